@@ -32,8 +32,8 @@ public sealed interface ActionHandler<I extends Record, O> extends Hand<I, O>
   Outcome<O> act(I input, Attempt attempt);
 
   /**
-   * Sees what acting would do; changes nothing. Its facts are those that {@link
-   * ActionContract#approvalFacts} names.
+   * Previews the action without changing anything. The facts are those named by {@link
+   * ActionContract#approvalFacts}.
    */
   @Override
   Look look(I input, Attempt attempt);

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Compares what an approval rests on with what is there now. */
+/** Compares the approved facts with the target's current state. */
 public final class ApprovedFacts {
   private static final int SHOWN = 200;
 

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What a handler may know and do while it acts, previews or probes. */
+/** The context available to a handler while it acts, previews or probes. */
 public interface Attempt {
   /** The key of the progress under which a handler notes its {@link #advice}. */
   String ADVICE = "advice";
@@ -22,7 +22,7 @@ public interface Attempt {
     return 1;
   }
 
-  /** Who asked and who approved, by their signatures. Outside a run nobody did. */
+  /** The requester and approvers, verified by signature. There are none outside a run. */
   default Proven proven() {
     return new Proven(false, "");
   }

@@ -29,7 +29,7 @@ public final class Prepared<O> {
   private final Function<Fidelity, Look> looking;
   private final Supplier<Rest<O>> sending;
 
-  /** What is left to do once no conflict may start the change again. */
+  /** The work that follows a sent change, outside the retry on conflicts. */
   interface Rest<O> {
     Outcome<O> finish();
   }
@@ -61,9 +61,9 @@ public final class Prepared<O> {
   }
 
   /**
-   * Something is to be changed.
+   * Prepares a change.
    *
-   * @param sending sends it, and tells what came of it
+   * @param sending sends the change and returns its output
    */
   public static <O> Prepared<O> change(Map<String, ?> facts, List<?> effects, Supplier<O> sending) {
     return awaited(facts, effects, sending, output -> new Outcome<>(output, true));

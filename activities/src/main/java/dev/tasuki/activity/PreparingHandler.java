@@ -6,8 +6,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /**
- * A handler that changes something. It says in {@link #prepare} what there is to do; what approvers
- * approved is compared with that here, for all of them, and only then it is sent.
+ * A handler that makes changes. {@link #prepare} describes the change; this interface compares it
+ * with the approved facts before sending it.
  */
 public non-sealed interface PreparingHandler<I extends Record, O> extends ActionHandler<I, O> {
   /** Reads the target and decides; changes nothing. */

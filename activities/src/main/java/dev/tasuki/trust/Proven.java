@@ -27,7 +27,7 @@ public record Proven(
     approvers = List.copyOf(approvers);
   }
 
-  /** Of a call that nobody approved, in a run without a parent. */
+  /** Creates an instance for a call without approvers, in a run without a parent. */
   public Proven(boolean aside, String requester) {
     this(aside, requester, List.of(), Optional.empty(), Optional.empty(), Optional.empty());
   }

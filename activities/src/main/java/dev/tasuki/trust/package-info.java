@@ -1,4 +1,7 @@
-/** Who requested and approved an action. It keeps its released name for own actions. */
+/**
+ * The requester and approvers of an action. The package keeps its released name because custom
+ * actions use it.
+ */
 @NullMarked
 package dev.tasuki.trust;
 

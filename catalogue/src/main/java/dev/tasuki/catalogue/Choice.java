@@ -6,7 +6,10 @@ import dev.tasuki.values.problem.NearestName;
 import java.util.List;
 import java.util.Optional;
 
-/** What the constant inputs of a call choose: facts, or what is wrong with them. */
+/**
+ * The result of selecting a contract variant by a call's constant inputs: its facts, or an input
+ * error.
+ */
 public sealed interface Choice permits ContractFacts, Choice.Missing, Choice.Unknown {
   /**
    * A constant input that has to be there is left out.

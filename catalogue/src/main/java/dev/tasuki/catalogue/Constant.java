@@ -5,7 +5,9 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** This input takes no template: what it says decides risk, type or schema. */
+/**
+ * Marks an input that cannot be a template, because its value determines the risk, type or schema.
+ */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.RECORD_COMPONENT)
 public @interface Constant {}

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Puts a contract together. It begins with {@link ActionContract#read} or {@link
- * ActionContract#change}. Unless it is told otherwise, the action works on no cluster or account,
- * has no dry run and needs no permission.
+ * Builds an action contract, starting from {@link ActionContract#read} or {@link
+ * ActionContract#change}. By default the action targets no cluster or account, has no dry run and
+ * needs no permissions.
  */
 public final class ContractBuilder<I extends Record, O> {
   private final String name;

@@ -54,7 +54,9 @@ public record ContractSchema(List<Input> inputs, ValueType output, List<Output> 
       fields = List.copyOf(fields);
     }
 
-    /** What it says decides what the action does, or is one of a few words. */
+    /**
+     * Whether the input must be a literal, because it selects the action's behaviour or is an enum.
+     */
     public boolean takesNoTemplate() {
       return constant || !words.isEmpty();
     }
@@ -174,7 +176,7 @@ public record ContractSchema(List<Input> inputs, ValueType output, List<Output> 
     return new ContractSchema(inputs, read.output(), read.outputs());
   }
 
-  /** What an input record says by itself, whatever variants the catalogue knows. */
+  /** The inputs that a record declares, ignoring contract variants. */
   public static List<Input> inputsOf(Class<? extends Record> input) {
     return SchemaReader.inputs(input);
   }

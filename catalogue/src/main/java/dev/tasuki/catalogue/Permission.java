@@ -25,6 +25,6 @@ public sealed interface Permission {
 
   record SlackScope(String scope) implements Permission {}
 
-  /** Another system that tasuki.yml names: which, and what it has to allow. */
+  /** A permission required in an external system configured in tasuki.yml. */
   record Integration(String what) implements Permission {}
 }

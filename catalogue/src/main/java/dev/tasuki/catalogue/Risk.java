@@ -2,7 +2,7 @@ package dev.tasuki.catalogue;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** What a step can do to whoever depends on its target, mildest first. */
+/** A step's potential impact on users of its target, from lowest to highest. */
 public enum Risk {
   @JsonProperty("read")
   READ,
@@ -25,7 +25,9 @@ public enum Risk {
     return this != READ;
   }
 
-  /** Whether anything of it stays; what does not may stand where nothing is to be changed. */
+  /**
+   * Whether the effect persists. Steps without a lasting effect are allowed where changes are not.
+   */
   public boolean lasts() {
     return atLeast(REVERSIBLE);
   }

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads what input and output records say about themselves by components and annotations. */
+/** Derives schemas from the components and annotations of input and output records. */
 final class SchemaReader {
   private static final String CATALOGUE = "dev.tasuki.catalogue.";
 

@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * What a contract says differently where its constant inputs have these values. It is immutable: a
- * method that takes something returns another variant.
+ * Overrides of a contract for specific values of its constant inputs. Immutable: each modifier
+ * returns a new variant.
  */
 public final class Variant {
   private final SortedMap<String, String> when;

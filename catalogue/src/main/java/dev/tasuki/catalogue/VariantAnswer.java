@@ -5,7 +5,7 @@ import dev.tasuki.values.type.ValueType;
 import java.util.List;
 import java.util.Optional;
 
-/** What a variant of an action answers. */
+/** The output type of an action variant. */
 public sealed interface VariantAnswer {
   record OfRecord(Class<?> record) implements VariantAnswer {}
 

@@ -10,11 +10,11 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * How constant inputs decide what a contract says.
+ * The variants of a contract, selected by constant inputs.
  *
- * @param by the constant inputs that decide, the widest first; empty if none does
- * @param source of {@link #all}; not asked before a runbook names the action
- * @param open what holds where one more input is given; empty if every combination is listed
+ * @param by the selecting inputs, most general first; empty if there are none
+ * @param source supplies {@link #all}; not called until a runbook uses the action
+ * @param open handles unlisted combinations, marked by an extra input; empty if all are listed
  */
 public record Variants(List<String> by, VariantSource source, Optional<Open> open) {
   private static final Variants NONE = new Variants(List.of(), List::of, Optional.empty());

@@ -5,7 +5,7 @@ import java.lang.reflect.Constructor;
 import picocli.CommandLine;
 import picocli.CommandLine.IFactory;
 
-/** Makes commands, giving those that ask for it the terminal and the texts. */
+/** Instantiates commands, and injects the terminal and messages where needed. */
 final class CommandFactory implements IFactory {
   private final Terminal terminal;
   private final Messages messages;

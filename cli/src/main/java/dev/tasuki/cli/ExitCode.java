@@ -2,7 +2,7 @@ package dev.tasuki.cli;
 
 import dev.tasuki.problem.RunbookError;
 
-/** What scripts may rely on. */
+/** The exit codes of the CLI, on which scripts may rely. */
 public enum ExitCode {
   DONE(0),
   /** Problems found, a file missing, a run failed, refused, denied, aborted. */

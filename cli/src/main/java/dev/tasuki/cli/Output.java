@@ -1,6 +1,6 @@
 package dev.tasuki.cli;
 
-/** How an answer is written; the words are what is typed. */
+/** The output format. Constants are lowercase to match the option values. */
 public enum Output {
   text,
   json

@@ -80,7 +80,7 @@ public abstract class ServerCommand extends OutputCommand {
     }
   }
 
-  /** Sends what a person orders, and prints what became of it. */
+  /** Posts the user's request and prints the result. */
   public final ExitCode order(Api api, String path, Object request) {
     return print(
         api.post(path, request, Answer.class),

@@ -18,12 +18,12 @@ import java.util.SortedMap;
 import java.util.function.Function;
 
 /**
- * What a command has around it.
+ * The I/O and environment of a command.
  *
- * @param ask shows a question and gives the line that was typed; empty at the end of the input
- * @param interactive whether a person sits at both ends
- * @param askSecret asks without showing what is typed
- * @param color whether the text may be coloured
+ * @param ask prompts for a line; returns empty at the end of input
+ * @param interactive whether both input and output are a terminal
+ * @param askSecret prompts without echo
+ * @param color whether output may be coloured
  */
 public record Terminal(
     PrintWriter out,
@@ -46,7 +46,7 @@ public record Terminal(
     out.flush();
   }
 
-  /** Prints what is only for a person to read, in rows that fit the terminal. */
+  /** Prints human-readable text, wrapped to the terminal's width. */
   public void show(String text) {
     print(fitted(text));
   }

@@ -52,10 +52,11 @@ public final class Binder {
   }
 
   /**
-   * Whether a key has no value, as when a template's variable is unset, where leaving it out would
-   * allow the most. The caller then takes the meaning that allows least.
+   * Returns true, with a warning, if the key is present without a value, as when a template
+   * variable is unset. Use it where omitting the key is the most permissive choice; the caller then
+   * applies the most restrictive value.
    *
-   * @param meaning that value, as it would be written
+   * @param meaning that restrictive value, as it would be written
    */
   public boolean isBlank(String key, String meaning) {
     if (yaml.isBlank(key)) {

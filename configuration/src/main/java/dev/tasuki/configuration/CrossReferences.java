@@ -21,7 +21,7 @@ import java.util.TreeSet;
 public final class CrossReferences {
   public static final String OWNER = "@owner";
 
-  /** Before the name of an integration, where it stands for who asks for something. */
+  /** The prefix of an alert integration's name when it is used as a requester. */
   public static final String ALERT = "alert:";
 
   private final Problems problems;
@@ -31,7 +31,10 @@ public final class CrossReferences {
   /** Slack user or hash of a token → member or client. */
   public final SortedMap<String, String> owners = new TreeMap<>();
 
-  /** What a name stands for. As the form of a value: a name that the file has to declare. */
+  /**
+   * The kind of thing that a name refers to. As a value form, it accepts a name that must be
+   * declared elsewhere in the file.
+   */
   public enum Kind implements ValueForm<String> {
     CLUSTER,
     ACCOUNT,

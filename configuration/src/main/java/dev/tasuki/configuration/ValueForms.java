@@ -77,9 +77,8 @@ public final class ValueForms {
   }
 
   /**
-   * A reference to a secret. The value is shown neither in the message nor in the source line of
-   * the rendered problem: who mistakes this key for one that takes the secret itself has written it
-   * there.
+   * A reference to a secret. An invalid value is shown neither in the message nor in the quoted
+   * source line, because the user may have written the secret itself there.
    */
   public static ValueForm<SecretReference> secret(String key) {
     ValueForm<String> text =

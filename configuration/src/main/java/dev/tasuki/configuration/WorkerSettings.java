@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The worker: where it tells how it is, and what it does.
+ * The worker's management address, pools and cache.
  *
- * @param pools that it serves; {@value #DEFAULT_POOL} also runs the runs themselves
- * @param restoredAt when Temporal's database was last restored from a backup: runs that began
- *     before then may have done more than the database knows
+ * @param pools the pools that it serves; {@value #DEFAULT_POOL} also runs the workflows
+ * @param restoredAt when Temporal's database was last restored from a backup; runs that started
+ *     earlier may have done more than their histories show
  * @param cachedRuns how many open runs are kept in memory, {@value #FEWEST_CACHED_RUNS} to {@value
- *     #MOST_CACHED_RUNS}; any other is replayed from its history once something happens to it
+ *     #MOST_CACHED_RUNS}; any other run is replayed from its history on its next event
  */
 public record WorkerSettings(
     String host,
@@ -25,7 +25,10 @@ public record WorkerSettings(
   public static final int FEWEST_CACHED_RUNS = 10;
   public static final int MOST_CACHED_RUNS = 100_000;
 
-  /** Less than were measured with a heap of 192 MB: docs/develop/performance.md. */
+  /**
+   * The default is below the number measured to fit in a 192 MB heap; see
+   * docs/develop/performance.md.
+   */
   static final int CACHED_RUNS = 300;
 
   public WorkerSettings {

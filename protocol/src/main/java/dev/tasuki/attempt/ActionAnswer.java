@@ -12,18 +12,17 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What an attempt that came to its end reports.
+ * The result of a completed attempt.
  *
- * @param output the contract's output record as JSON; where {@code kept}, what the runbook keeps of
- *     it as {@link dev.tasuki.values.type.Kept} writes it
- * @param changed false if everything was as asked for already; such a step is not undone
- * @param kept whether the answer was reduced by its {@link Keeping}
- * @param flaw why the answer could not be reduced, where it could not; then there is no output
- * @param evidence {@code sha256:} and 64 hexadecimal digits of what was sealed
- * @param auditIds of the change requests that it sent, as the target's own audit log has them; at
- *     most 500, the first ones
- * @param next how the first of the call's {@link ActionCall#next} reads ended, in their order
- * @param advice what users have to do as long as the change stays; only shown
+ * @param output the contract's output record as JSON; if {@code kept}, only what the runbook keeps,
+ *     encoded by {@link dev.tasuki.values.type.Kept}
+ * @param changed false if the target was already in the desired state; such a step is not undone
+ * @param kept whether the output was reduced by its {@link Keeping}
+ * @param flaw why reducing the output failed; if present, there is no output
+ * @param evidence the digest of the stored evidence: {@code sha256:} and 64 hexadecimal digits
+ * @param auditIds the ids of its first 500 change requests in the target's audit log
+ * @param next the results of those {@link ActionCall#next} reads that were done, in order
+ * @param advice what users must do while the change is in place; for display only
  */
 @LeavesOutEmpty
 public record ActionAnswer(
@@ -95,13 +94,13 @@ public record ActionAnswer(
     return flawed(Text.literal(flaw), changed);
   }
 
-  /** The same, and what was sealed. */
+  /** Returns a copy with the digest of the stored evidence. */
   public ActionAnswer sealed(String digest) {
     return new ActionAnswer(
         output, changed, kept, flaw, Optional.of(digest), auditIds, next, advice, flawText);
   }
 
-  /** The same, and what was sent for it. */
+  /** Returns a copy with the audit ids of the requests that were sent. */
   public ActionAnswer audited(List<String> sent) {
     return new ActionAnswer(output, changed, kept, flaw, evidence, sent, next, advice, flawText);
   }

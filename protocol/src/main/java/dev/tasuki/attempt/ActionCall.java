@@ -20,29 +20,27 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * One attempt of one step, as the handler gets it. The start is not in it: a handler that acts
- * reads what the starter signed where the run began, since nobody but the server writes that.
+ * The input of an action handler for one attempt of one step. It omits the signed start: a handler
+ * reads that from the beginning of the run's history, which only the Temporal server writes.
  *
- * @param input resolved: every template rendered, absent optionals left out, presets not filled in
- * @param step path of the step
- * @param group of attempts, from 1; rises only when a person orders a repeat after a definite
- *     outcome, or the input changes; {@link #ANY_GROUP} of a preview for what a run that was set
- *     back did
- * @param attempt within the group, from 1
- * @param approvedFacts what the approval of this step rests on; absent where no gate covers it
- * @param hint what the last attempt's heartbeat said; never proof
- * @param approval that it runs under; absent where no gate covers it
- * @param risk of the step, if the runbook raises it above the catalogue's
- * @param cleared resets of the run that a probe or a person has looked after for this step; see
- *     {@link FailureDetails#reset}
- * @param keeping what is wanted of the answer; absent where the whole of it is
- * @param changes orders of responders by which inputs of this step differ from what the runbook
- *     says, the latest last
- * @param pass by which an approver of a freeze lets the step pass
- * @param turnedAway how many calls of the step a handler has refused without that counting as an
- *     attempt; absent for none
- * @param next reads that the worker may do after this one, in their order
- * @param alertResolved when the sender of the run's alert said that it is resolved
+ * @param input with templates rendered and absent optionals omitted; defaults are not filled in
+ * @param step the path of the step
+ * @param group the attempt group, from 1. It increases only when a user retries after a definite
+ *     outcome, or the input changes. {@link #ANY_GROUP} when checking what a run did before a reset
+ * @param attempt the number within the group, from 1
+ * @param approvedFacts the facts that approvers saw; absent if no gate covers the step
+ * @param hint the previous attempt's heartbeat details, which are not proof
+ * @param approval the proof of approval; absent if no gate covers the step
+ * @param risk the step's risk, if the runbook raises it above the catalogue's
+ * @param cleared the resets that a probe or a user has cleared for this step; see {@link
+ *     FailureDetails#reset}
+ * @param keeping the parts of the result to keep; absent to keep all
+ * @param changes responders' commands that overrode the step's inputs, oldest first
+ * @param pass the command that exempts the step from a freeze
+ * @param turnedAway how many calls a handler refused without counting them as attempts; absent for
+ *     none
+ * @param next reads that the worker may do after this one, in order
+ * @param alertResolved when the source reported the run's alert as resolved
  */
 @LeavesOutEmpty
 public record ActionCall(
@@ -65,7 +63,7 @@ public record ActionCall(
     Optional<Integer> turnedAway,
     List<NextRead> next,
     Optional<Instant> alertResolved) {
-  /** A reset takes with it how many groups there were. */
+  /** Matches every attempt group. After a reset, the run no longer knows how many there were. */
   public static final int ANY_GROUP = 0;
 
   private static final int TOKEN_DIGITS = 40;
@@ -115,8 +113,8 @@ public record ActionCall(
   }
 
   /**
-   * What the target knows the change by: the same for all attempts of a group. At most 64 ASCII
-   * characters; with {@link #ANY_GROUP} the beginning of all of them.
+   * The idempotency token, which all attempts of a group share; at most 64 ASCII characters. For
+   * {@link #ANY_GROUP}, the prefix of the tokens of all groups.
    */
   public String token() {
     String digest = Json.digestOfText(run.firstRunId() + "/" + step);
@@ -126,7 +124,7 @@ public record ActionCall(
         + (group == ANY_GROUP ? "" : group);
   }
 
-  /** Whether it is this change that the target knows by a token. */
+  /** Whether an idempotency token found on the target belongs to this change. */
   public boolean made(String token) {
     return group == ANY_GROUP ? token.startsWith(token()) : token.equals(token());
   }

@@ -16,7 +16,10 @@ public sealed interface ProbeAnswer {
   /** With what the lost attempt would have reported. */
   record Happened(ActionAnswer answer) implements ProbeAnswer {}
 
-  /** Asked after settling, by a fact that is conclusive. */
+  /**
+   * The attempt had no effect. Requires conclusive evidence, read after the request can no longer
+   * take effect.
+   */
   record DidNotHappen(String because, @Beside Text becauseText) implements ProbeAnswer {
     public DidNotHappen {
       becauseText = Text.beside(because, becauseText);

@@ -4,19 +4,19 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.Optional;
 
 /**
- * The place a run works in.
+ * The cluster or AWS account that a run works on.
  *
- * @param name of the configured cluster or account; {@code none} for a run that has no place
+ * @param name its configured name; {@code none} for a run without a target
  * @param kind {@code cluster}, {@code account}, {@code none}, or {@code ring} for a run whose
- *     children have the places
- * @param account configured account that the cluster stands in, or the account itself; empty for
- *     {@code none}
+ *     children have the targets
+ * @param account the name of the cluster's account, or of the account itself; empty for {@code
+ *     none}
  * @param region the AWS region; empty for {@code none}
- * @param environment as configured; {@code production} where the configuration is silent
- * @param owner the group that owns it, with {@code @}; empty where none is configured
- * @param pool of the workers that hold its credentials; absent for the default one
- * @param id the account's twelve digits; absent where none is configured
- * @param eks EKS's name of the cluster; absent for what is no EKS cluster
+ * @param environment as configured; {@code production} by default
+ * @param owner the owning group, with {@code @}; empty if not configured
+ * @param pool the worker pool that has its credentials; absent for the default pool
+ * @param id the twelve-digit account id; absent if not configured
+ * @param eks the cluster's name in EKS; absent for other targets
  */
 public record Target(
     String name,
@@ -43,7 +43,7 @@ public record Target(
         Optional.empty());
   }
 
-  /** Whether it is a place at all. */
+  /** False for {@code none}, the placeholder of a run without a target. */
   @JsonIgnore
   public boolean isPlace() {
     return !kind.equals("none");

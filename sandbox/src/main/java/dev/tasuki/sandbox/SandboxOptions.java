@@ -36,7 +36,7 @@ public record SandboxOptions(
   private static final int NODES = 6;
   private static final int REAL_NODES = 2;
 
-  /** What its cluster is. */
+  /** The kind of cluster that the sandbox uses. */
   public enum Cluster {
     /** A fake in this process. */
     FAKE,

@@ -12,7 +12,7 @@ import java.net.URI;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The links that the demo prints. Those to the console sign Hanako in, who may approve. */
+/** The links that the demo prints. Console links sign in as Hanako, an approver. */
 public record ShownLinks(Sandbox sandbox) {
   /** Empty while the console is off. */
   public Optional<String> console() {

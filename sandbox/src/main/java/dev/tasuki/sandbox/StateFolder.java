@@ -81,7 +81,7 @@ final class StateFolder implements AutoCloseable {
     return file("tasuki.yml");
   }
 
-  /** What the generated configuration names. */
+  /** The values used to generate the configuration. */
   record Facts(
       SandboxPorts ports,
       String kubeconfig,

@@ -2,7 +2,10 @@ package dev.tasuki.problem;
 
 import java.util.Locale;
 
-/** What an error means for whoever has to go on; decides, in one place, whether a repeat helps. */
+/**
+ * The category of an error, which says who must act. It is the one place that decides whether a
+ * retry can help.
+ */
 public enum ErrorCategory {
   /** A mistake in a runbook or in tasuki.yml; its author fixes it. */
   AUTHOR,

@@ -10,7 +10,10 @@ import dev.tasuki.protocol.policy.GatePolicies;
 import dev.tasuki.worker.incident.PresentSeverities;
 import io.temporal.activity.Activity;
 
-/** Tells a run who may pass its gate, by the owner, environment and severity of now. */
+/**
+ * The activity that tells a run who may approve its gate, based on the current owner, environment
+ * and severity.
+ */
 final class AskForPolicy implements EngineActivity<GateRequest, GatePolicy> {
   private final GatePolicies policies;
   private final TargetLookup targets;

@@ -12,7 +12,10 @@ import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowOptions;
 import io.temporal.client.WorkflowStub;
 
-/** Has a broken gate reviewed, by a workflow that outlives the run and is as restricted. */
+/**
+ * The activity that requests the review of a bypassed gate. The review workflow outlives the run,
+ * and is restricted to the same group.
+ */
 public final class AskForReview implements EngineActivity<BrokenGate, ReviewAsked> {
   private final WorkflowClient client;
 
@@ -30,7 +33,7 @@ public final class AskForReview implements EngineActivity<BrokenGate, ReviewAske
     return BrokenGate.class;
   }
 
-  /** Repeated after a lost answer it is the same gate. */
+  /** Idempotent: a retry after a lost response reports the same gate. */
   @Override
   public ReviewAsked run(BrokenGate gate) {
     String run = gate.workflowId();

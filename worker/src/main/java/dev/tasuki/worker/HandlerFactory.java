@@ -95,7 +95,7 @@ import java.util.Optional;
 import java.util.concurrent.ForkJoinPool;
 import java.util.function.Function;
 
-/** Everything that acts, with one client for each cluster and account. */
+/** Creates the action handlers, with one client for each cluster and account. */
 @Factory
 final class HandlerFactory {
   private static final Duration SLACK_CALL = Duration.ofSeconds(10);

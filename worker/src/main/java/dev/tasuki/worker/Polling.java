@@ -127,7 +127,8 @@ final class Polling {
       return;
     }
     Diagnosis now = TemporalCheckup.refused(configuration.temporal(), status, Locale.ENGLISH);
-    // An outage shows by several codes in turn, so only another fix is another problem.
+    // One outage can produce several status codes, so a problem is new only if its suggested fix
+    // differs.
     boolean known = outage.map(Diagnosis::mend).equals(Optional.of(now.mend()));
     outage = Optional.of(now);
     state = State.UNREACHABLE;

@@ -33,7 +33,7 @@ public final class StepTargets implements EngineActivity<TargetRequest, Target> 
   }
 
   /**
-   * The place of a name; a cluster where both have it.
+   * Finds a target by name. If a cluster and an account share the name, returns the cluster.
    *
    * @throws RunbookException with {@code TARGET_UNCONFIGURED}
    */

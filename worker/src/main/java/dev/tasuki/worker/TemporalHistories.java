@@ -33,7 +33,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Reads histories from the server. What it finds never changes, so it is kept, the last used of it.
+ * Reads workflow histories from Temporal. The results never change, so the most recently used are
+ * cached.
  */
 public final class TemporalHistories implements RunHistories {
   private static final int KEPT = 200;
@@ -135,7 +136,10 @@ public final class TemporalHistories implements RunHistories {
     return new ChildOrder(order.getWorkflowType().getName(), digest(order.getInput()));
   }
 
-  /** With the metadata: of a value in the payload store they say that the data name it. */
+  /**
+   * The digest includes the metadata, which says whether the data is a reference to the payload
+   * store.
+   */
   private static String digest(Payloads payloads) {
     return Json.digest(
         payloads.getPayloadsList().stream()

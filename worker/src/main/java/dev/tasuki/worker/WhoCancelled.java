@@ -35,7 +35,7 @@ public final class WhoCancelled implements EngineActivity<RunReference, Cancelle
   public Canceller run(RunReference run) {
     ByteString next = ByteString.EMPTY;
     do {
-      // A refusal of Temporal passes, or the run says that the canceller is unknown.
+      // If this call keeps failing, the run reports the canceller as unknown.
       GetWorkflowExecutionHistoryResponse page =
           TemporalHistories.page(client, run.workflowId(), "", PAGE_EVENTS, next);
       Optional<Canceller> found =

@@ -39,8 +39,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks from time to time at what a worker needs beside Temporal: without some of it nothing goes
- * on, and the rest is only missed by those runs that use it.
+ * Periodically checks the worker's dependencies other than Temporal. Some are essential; the others
+ * affect only the runs that use them.
  */
 @Context
 final class WorkerCheckups {

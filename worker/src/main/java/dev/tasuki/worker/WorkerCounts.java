@@ -13,8 +13,8 @@ import jakarta.inject.Singleton;
 import java.util.function.Supplier;
 
 /**
- * What this worker counts for operators. Every series is there from the beginning: the first lost
- * attempt would otherwise be no increase to whoever alerts on it.
+ * The worker's counters. Every series is registered at startup; otherwise an alert rule would not
+ * see the first lost attempt as an increase.
  */
 @Singleton
 final class WorkerCounts implements RunWatcher {

@@ -28,7 +28,9 @@ import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.sts.model.GetCallerIdentityResponse;
 
-/** Decides where a request goes, whether it may, and who signs it. */
+/**
+ * Resolves the account, region and credentials of an AWS request, and checks that it is allowed.
+ */
 public final class AccountAccess implements AwsAccess {
   /** Through a system of {@code tasuki.yml} these only tell users, which no count may hinder. */
   private static final Set<String> MESSAGES = Set.of("sesv2", "connect");

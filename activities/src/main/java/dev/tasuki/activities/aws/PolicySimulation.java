@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Asks IAM what a principal may do. It asks as the identity that reads, and outside any run. */
+/**
+ * Checks a principal's permissions with the IAM policy simulator, using the read identity and
+ * outside any run.
+ */
 final class PolicySimulation implements AutoCloseable {
   private static final int MOST = 10_000;
 

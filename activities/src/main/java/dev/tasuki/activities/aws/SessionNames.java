@@ -6,10 +6,11 @@ import dev.tasuki.values.json.Json;
 import java.net.IDN;
 
 /**
- * What CloudTrail shows of a session. STS takes 64 characters of {@code [\w+=,.@-]} for each.
+ * The session name and source identity that CloudTrail shows. STS allows 64 characters of {@code
+ * [\w+=,.@-]} for each.
  *
- * @param session the run
- * @param source who approved, or else who asked
+ * @param session identifies the run
+ * @param source the approvers, or the requester if there are none
  */
 record SessionNames(String session, String source) {
   /** For what belongs to no run. */

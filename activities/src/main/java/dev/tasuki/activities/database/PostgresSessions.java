@@ -63,7 +63,7 @@ record PostgresSessions(Connection connection) implements SessionServer {
     }
   }
 
-  /** One statement compares and ends. */
+  /** Checks that the session is unchanged and terminates it, in a single statement. */
   @Override
   public boolean end(DatabaseSession session) throws SQLException {
     try (PreparedStatement end =

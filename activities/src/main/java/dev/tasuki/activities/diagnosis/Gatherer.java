@@ -59,7 +59,7 @@ public final class Gatherer {
   private final MetricSource metrics;
   private final AtomicInteger answered = new AtomicInteger();
 
-  /** One that reads no metrics. */
+  /** Creates a gatherer without metric sources. */
   public Gatherer(KubernetesClient client, InstantSource clock) {
     this(client, clock, MetricSources.NONE);
   }
@@ -108,7 +108,10 @@ public final class Gatherer {
     return requirePods(snapshot);
   }
 
-  /** Reads what the rules ask for, and then what they ask for with those answers. */
+  /**
+   * Performs the reads that the rules request, in rounds, since each result may lead to further
+   * reads.
+   */
   private Snapshot followUp(Snapshot begun, SnapshotReads reader, LongSupplier forRound) {
     Snapshot snapshot = begun;
     for (int round = 0; round <= ROUNDS; round++) {

@@ -312,7 +312,10 @@ public final class ActionActivity implements DynamicActivity {
     return call.target().kind().equals("cluster") ? TargetKind.CLUSTER : TargetKind.ACCOUNT;
   }
 
-  /** What constant inputs say that nobody knows may change something. */
+  /**
+   * Whether the call may make a change. With unknown constant inputs, the contract's base risk
+   * applies.
+   */
   private static boolean changes(ActionHandler<?, ?> handler, ActionCall call) {
     return handler.contract().choose(call.input()) instanceof ContractFacts facts
         ? facts.risk().changes()

@@ -8,9 +8,8 @@ import io.temporal.common.converter.DataConverter;
 import java.time.Duration;
 
 /**
- * Sees to it that an answer can travel while there is still somebody who can say that it cannot:
- * after the activity has returned, a payload store that takes no large answer would make the SDK
- * report a change that was done as one that failed.
+ * Offloads a large result to the payload store while the activity can still handle a failure. If
+ * the store failed after the activity returned, the SDK would report a completed change as failed.
  */
 final class AnswerOffload {
   private static final int TRIES = 10;

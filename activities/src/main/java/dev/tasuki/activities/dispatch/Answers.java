@@ -17,7 +17,9 @@ import dev.tasuki.values.problem.CauseText;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/** Reduces answers to what the runbook keeps of them, before anything of them travels. */
+/**
+ * Reduces action results to the fields that the runbook keeps, before they are sent to Temporal.
+ */
 final class Answers {
   /** What an answer may weigh in a history, as canonical JSON, where there is no payload store. */
   static final int ANSWER_BYTES = 64 * 1024;

@@ -56,7 +56,7 @@ public final class FailureMapper {
       noted = Collections.unmodifiableSortedMap(new TreeMap<>(noted));
     }
 
-    /** Of one that no audit log knows of, and that noted nothing. */
+    /** Creates the progress of an attempt without audit log references or progress details. */
     public Progress(String activity, boolean changes, boolean sent) {
       this(activity, changes, sent, List.of(), Collections.emptySortedMap(), !sent);
     }

@@ -2,7 +2,7 @@ package dev.tasuki.activities.dispatch;
 
 import java.util.SortedMap;
 
-/** Tells Temporal that an attempt lives, and hears how the attempt stands. */
+/** Sends an attempt's heartbeats to Temporal, and returns whether the attempt is still current. */
 interface Heartbeats {
   /** Sends one heartbeat and waits for the answer. */
   Standing beat(SortedMap<String, Object> details);

@@ -9,9 +9,9 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Tells the run what its attempt says of itself, so that everybody who follows the run reads it.
- * Each telling stands in the history for ever: only what is new, not in the first moments, and
- * rarely.
+ * Forwards an attempt's progress line to its run, where users can see it. Each report stays in the
+ * history permanently, so only changed lines are sent, after an initial delay and at a limited
+ * rate.
  */
 final class LineReports {
   private static final long FIRST_NANOS = Duration.ofSeconds(2).toNanos();

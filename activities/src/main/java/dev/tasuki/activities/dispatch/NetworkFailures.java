@@ -13,7 +13,7 @@ import java.security.cert.CertificateException;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 
-/** Reads what every client has beneath it: the exceptions of the network. */
+/** Classifies the network exceptions common to all clients. */
 public final class NetworkFailures implements FailureReader {
   private static final int DEPTH = 12;
 

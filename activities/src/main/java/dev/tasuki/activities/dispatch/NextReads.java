@@ -52,7 +52,7 @@ final class NextReads {
     }
     NextReads next = new NextReads(read);
     try {
-      // One that is too slow ends by the limit of its own request, and nobody hears it.
+      // A slow read ends at its own request timeout, and its result is discarded.
       Thread.ofVirtual().name("next reads").start(() -> next.readOn(first, reads)).join(time);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -15,14 +15,14 @@ public sealed interface TargetFailure {
   }
 
   /**
-   * The target answered, and its answer says that it did not do it.
+   * The target responded that it did not carry out the request.
    *
-   * @param retryAfter how long it asks to wait
+   * @param retryAfter the delay that it asks for
    */
   record Refused(RunbookError code, Text text, Optional<Duration> retryAfter)
       implements TargetFailure {}
 
-  /** The request never left: nothing listens there, or nobody knows the name. */
+  /** The request was never sent, for example because the connection was refused or DNS failed. */
   record Unsent(Text text) implements TargetFailure {}
 
   /** No answer, or one that does not say whether it was done, such as a 5xx. */

@@ -22,8 +22,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 
 /**
- * One attempt, alive as long as Temporal says so. Heartbeats go out by a timer of its own, three in
- * each heartbeat timeout, whatever the handler is waiting for.
+ * An attempt that is valid for as long as Temporal considers it current. A separate timer sends
+ * three heartbeats per heartbeat timeout, even while the handler is blocked.
  */
 final class TemporalAttempt implements Attempt, AutoCloseable {
   /**
@@ -56,7 +56,7 @@ final class TemporalAttempt implements Attempt, AutoCloseable {
   private volatile boolean sent;
   private volatile int readAttempt = 1;
 
-  /** What lets a change through besides Temporal. */
+  /** An additional check, besides Temporal's, that must pass before a change is sent. */
   @FunctionalInterface
   interface Pass {
     /**

@@ -12,7 +12,7 @@ import dev.tasuki.values.problem.CauseText;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/** Stores what a step was given and answered, as canonical JSON. */
+/** Stores a step's input and output as canonical JSON. */
 public final class StepEvidence {
   private final Optional<PayloadStore> store;
 

@@ -1,8 +1,8 @@
 /**
- * What is kept as evidence of a step.
+ * Records the evidence of steps.
  *
- * <p>Enter by {@link dev.tasuki.activities.evidence.StepEvidence}. Where the bytes go is the
- * payload store's matter.
+ * <p>Start at {@link dev.tasuki.activities.evidence.StepEvidence}. The payload store decides where
+ * it is stored.
  */
 @NullMarked
 package dev.tasuki.activities.evidence;

@@ -7,10 +7,10 @@ import org.eclipse.jgit.lib.ObjectId;
 
 /** What the files of a branch would be after a revert, an edit or a merge. */
 public sealed interface NewTree {
-  /** It can be done. */
+  /** The new tree was built. */
   record Made(ObjectId tree) implements NewTree {}
 
-  /** It takes a person; the text names the file and line. */
+  /** The change must be made manually; the text names the file and line. */
   record Stuck(Text why) implements NewTree {}
 
   /** Throws {@code TARGET_INVALID} if it is stuck. */

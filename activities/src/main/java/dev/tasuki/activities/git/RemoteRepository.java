@@ -28,7 +28,7 @@ public final class RemoteRepository {
   private final ReentrantLock inUse = new ReentrantLock();
   private @Nullable RepositoryCopy copy;
 
-  /** What is done with the copy. */
+  /** An operation on the local copy of the repository. */
   public interface Work<T> {
     T with(RepositoryCopy copy) throws IOException;
   }
@@ -46,7 +46,7 @@ public final class RemoteRepository {
     return client;
   }
 
-  /** What an approval rests on. */
+  /** Identifies the repository in approval facts. */
   public String identity() {
     return declared.site() + "/" + declared.project();
   }

@@ -18,8 +18,8 @@ import java.util.Optional;
 import org.eclipse.jgit.revwalk.RevCommit;
 
 /**
- * Works out where a new value has to be written. It is written only if it stands in exactly one
- * place.
+ * Finds where in the repository to write a new value. An edit is made only if exactly one location
+ * matches.
  */
 record EditPlan(FaultyFields fault, RepositoryCopy copy) {
   private static final int MOST_FILES = 2_000;

@@ -52,11 +52,11 @@ record FaultyFields(
       Pattern.compile("argocd-.*|kustomize-controller|helm-controller");
 
   /**
-   * One scalar. Each value is empty where there is none, or it is not known.
+   * A scalar field. Each value is empty if it is absent or unknown.
    *
-   * @param path as {@link YamlValue#path} has it
-   * @param earlier what it was before the release
-   * @param wanted what a diagnosis proposes
+   * @param path in the format of {@link YamlValue#path}
+   * @param earlier the value before the release
+   * @param wanted the value that the diagnosis proposes
    */
   record Field(List<String> path, String faulty, String earlier, String wanted) {
     Field {

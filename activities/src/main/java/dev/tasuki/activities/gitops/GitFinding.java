@@ -5,15 +5,15 @@ import dev.tasuki.values.message.Text;
 import java.util.Optional;
 
 /**
- * What a repository says about a fault.
+ * The result of tracing a fault to a repository.
  *
- * @param origin the commit and what it changed; empty if none is to blame
- * @param note what a person has to know besides, or to do
- * @param sync that brought the commit
+ * @param origin the responsible commit and its change; empty if there is none
+ * @param note further information or instructions for the responder
+ * @param sync the sync that deployed the commit
  */
 record GitFinding(
     Way way, Text origin, Text note, TraceFault.GitFix fix, Optional<FaultySync> sync) {
-  /** What can be done in Git. */
+  /** Whether Git offers a fix, already contains one, or neither. */
   enum Way {
     FIX,
     CORRECTED,

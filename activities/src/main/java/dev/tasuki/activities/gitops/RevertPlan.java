@@ -144,7 +144,7 @@ record RevertPlan(
   }
 
   private static Text shown(ChangedValues.Changed change) {
-    // Of a whole file, both beginnings would be the same.
+    // Omit multi-line values: once truncated, the old and new ones would look the same.
     if (change.valueBefore().strip().contains("\n") || change.valueAfter().strip().contains("\n")) {
       return Text.literal(field(change));
     }

@@ -112,7 +112,10 @@ public record Tracer(
             .toList());
   }
 
-  /** The first source that has the fault; otherwise what the nearest one says. */
+  /**
+   * Returns the finding of the first source that contains the fault, or else that of the nearest
+   * source.
+   */
   private Found inGit(FaultyFields fault, Control control) {
     Controller nearest = control.chain().getFirst();
     List<GitFinding> doubts = new ArrayList<>();

@@ -8,7 +8,7 @@ import dev.tasuki.catalogue.incident.UpdateIncident.Output;
 import dev.tasuki.incidents.model.IncidentCommand;
 import dev.tasuki.protocol.incident.IncidentAccess;
 
-/** Passes on what a run has found. */
+/** Reports the cleanup items that a run found to its incident. */
 public record ReportCleanupItemsHandler(IncidentAccess incidents)
     implements PreparingHandler<Input, Output> {
   @Override

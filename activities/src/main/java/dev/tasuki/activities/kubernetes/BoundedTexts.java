@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Texts of a stranger, who may write very many of them, as approvers see them: never all without
- * bound, and never without how many there are. That comes first, wherever the end is cut off.
+ * Shows approvers an untrusted, possibly very long list of texts. The output is bounded, and a long
+ * list starts with its count so that truncation cannot hide it.
  */
 record BoundedTexts(List<String> items) {
   /** What Slack shows of a fact. */

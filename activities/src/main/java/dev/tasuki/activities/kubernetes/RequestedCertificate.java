@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What the certificate would say, as approvers see it who decide on it, and why it is never
+ * Describes a requested certificate for approvers, and gives any reason why it must not be
  * approved.
  */
 final class RequestedCertificate {

@@ -31,7 +31,7 @@ import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Asks the metrics API who uses how much. */
+/** Reads the CPU and memory usage of nodes or pods from the metrics API. */
 public record TopHandler(KubernetesClients clients) implements ReadingHandler<Input, Output> {
   private static final int READ = 10_000;
 

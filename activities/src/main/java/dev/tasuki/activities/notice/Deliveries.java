@@ -28,11 +28,11 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The parts of one notice within one attempt, and what became of each. One that fails keeps no
- * other from being sent. Thread-safe.
+ * Tracks the deliveries of one notice within an attempt. A failed delivery does not block the
+ * others. Thread-safe.
  *
- * <p>Nobody can look for a mail or a call. So Temporal is told of one before it goes out, and a
- * later attempt that finds this note does not send it again.
+ * <p>Mails and phone calls cannot be looked up afterwards, so each is recorded in Temporal before
+ * it is sent, and a retry skips those recorded.
  */
 final class Deliveries {
   private static final FailureMapper FAILURES = new FailureMapper(List.of(SystemFailure.READER));
@@ -76,10 +76,10 @@ final class Deliveries {
   }
 
   /**
-   * Sends what must not be sent twice.
+   * Sends a delivery at most once.
    *
-   * @param word says how it ended, for later attempts too
-   * @return that word; empty if it failed, or nobody knows
+   * @param word maps the output to an outcome, which is saved for later attempts
+   * @return the outcome; empty if sending failed or the outcome is unknown
    */
   <I extends Record, O> Optional<String> once(
       String name,

@@ -66,7 +66,7 @@ record PagedNotices(
       }
       return deliveries.soFar();
     }
-    // The pager of any other group would tell users outside a restricted incident of it.
+    // Paging any other group would disclose a restricted incident.
     List<String> names = only.isEmpty() ? notice.to() : List.of(only);
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       for (String name : names) {

@@ -1,8 +1,8 @@
 /**
- * Carries the notices of an incident to responders: by Slack, pager, phone and mail.
+ * Delivers incident notices to responders by Slack, pager, phone and mail.
  *
- * <p>Enter by {@link dev.tasuki.activities.notice.DeliverNotice}. Who is told what, and when again,
- * is decided by the workflow of the incident and not here.
+ * <p>Start at {@link dev.tasuki.activities.notice.DeliverNotice}. The incident workflow decides
+ * recipients, content and reminders.
  */
 @NullMarked
 package dev.tasuki.activities.notice;

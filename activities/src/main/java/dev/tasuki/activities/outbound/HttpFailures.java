@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import okhttp3.Headers;
 
-/** Says what a failed request means, and what to do about it. */
+/** Maps failed HTTP requests to errors with advice. */
 final class HttpFailures {
   private static final long LONGEST_WAIT_SECONDS = 3_600;
   private static final int QUOTED = 300;

@@ -53,7 +53,7 @@ public final class OutboundHttp {
    */
   public record Received(int status, Headers headers, String text, boolean cut) {}
 
-  /** No byte of the request has left; the cause says why. */
+  /** No part of the request was sent; the cause gives the reason. */
   public static final class NotSentException extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -169,7 +169,7 @@ public final class OutboundHttp {
         got.status(), got.headers(), new String(got.body().toByteArray(), UTF_8), got.cut());
   }
 
-  /** What came back, where it need not be text. */
+  /** A response whose body may be binary. */
   public record Bytes(int status, Headers headers, ByteString body, boolean cut) {}
 
   /** As {@link #send}. */
@@ -187,7 +187,8 @@ public final class OutboundHttp {
                   }
                   Response response = chain.proceed(chain.request());
                   headers.set(response.headers());
-                  // It would repeat by itself after a 408 or 503 that asks for no wait.
+                  // Prevent OkHttp from automatically retrying a 408 or 503 that specifies no
+                  // delay.
                   return response.newBuilder().header("Retry-After", "1").build();
                 })
             .build()

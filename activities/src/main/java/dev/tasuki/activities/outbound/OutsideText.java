@@ -3,7 +3,7 @@ package dev.tasuki.activities.outbound;
 import dev.tasuki.values.message.ShortText;
 import java.util.regex.Pattern;
 
-/** Makes text from outside fit to be kept and passed on. */
+/** Sanitizes and truncates untrusted text before it is stored or forwarded. */
 public final class OutsideText {
   /** Control characters, halves of characters, and what turns the direction of writing. */
   private static final Pattern UNSEEN =

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** What Tasuki writes into a system, to find its own change there again. */
+/** Markers that Tasuki writes to an external system to recognize its own changes later. */
 public final class StepMarks {
   /** How far the clocks of a system and of Tasuki may be apart. */
   public static final Duration CLOCKS = Duration.ofMinutes(5);
@@ -21,7 +21,7 @@ public final class StepMarks {
 
   private StepMarks() {}
 
-  /** A short word that stands for these texts, fit to be a label. */
+  /** Returns a short digest of the texts that is valid as a label. */
   public static String of(String... parts) {
     String digest = Json.digest(List.of(parts));
     return "tasuki-" + digest.substring(digest.length() - DIGITS);
@@ -37,7 +37,7 @@ public final class StepMarks {
     return call.lineage().since().minus(CLOCKS).truncatedTo(ChronoUnit.SECONDS);
   }
 
-  /** What a probe says that has found the change. */
+  /** The result of a probe that found that the change was made. */
   public static ProbeAnswer found(Record output) {
     return new ProbeAnswer.Happened(new ActionAnswer(Json.tree(output), true));
   }

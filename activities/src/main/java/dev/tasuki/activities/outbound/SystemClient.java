@@ -169,7 +169,7 @@ public final class SystemClient {
     return http;
   }
 
-  /** Of one request. */
+  /** The timeout of one request. */
   public Duration limit() {
     return limit;
   }

@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 
 /** A request to a named system failed. It has no cause, since that may quote a secret. */
 public final class SystemFailure extends RuntimeException {
-  /** For the {@code FailureMapper}. */
+  /** Lets {@code FailureMapper} classify these exceptions. */
   public static final FailureReader READER =
       thrown -> thrown instanceof SystemFailure failed ? Optional.of(failed.how) : Optional.empty();
 

@@ -30,7 +30,7 @@ import okhttp3.HttpUrl;
 import okhttp3.Request;
 import okhttp3.RequestBody;
 
-/** One request to a named system, ended by a read or a change. Not thread-safe. */
+/** Builds a request to a configured system, and sends it as a read or a change. Not thread-safe. */
 public final class SystemRequest {
   private static final int MOST_MEBIBYTES = 4;
   private static final int REDIRECTS = 3;
@@ -47,7 +47,7 @@ public final class SystemRequest {
   private Optional<Duration> ownLimit = Optional.empty();
   private Signing signing = (_, _, _) -> Map.of();
 
-  /** Gives the headers that prove who sends a request. */
+  /** Supplies the authentication headers of a request. */
   @FunctionalInterface
   public interface Signing {
     Map<String, String> headers(String method, URI url, byte[] body);
@@ -126,7 +126,7 @@ public final class SystemRequest {
         });
   }
 
-  /** As {@link #read}; empty where the system says that there is no such thing. */
+  /** Like {@link #read}, but returns empty if the resource is not found. */
   public Optional<SystemAnswer> find() {
     try {
       return Optional.of(read());

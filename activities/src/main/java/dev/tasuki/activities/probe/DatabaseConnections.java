@@ -27,7 +27,7 @@ public record DatabaseConnections(AddressGuard guard, ProbeSecrets secrets) {
   /** MySQL's code for a session of another user, which has no SQL state of its own. */
   private static final int NOT_OWNER = 1095;
 
-  /** What is done with one connection. */
+  /** An operation on a database connection. */
   public interface Work<T> {
     T on(Connection connection) throws SQLException;
   }

@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLSocket;
 
-/** Makes one handshake, and tells of the certificates. */
+/** Performs a TLS handshake and reports the server's certificates. */
 public record InspectTlsHandler(ProbeHosts hosts, InstantSource clock)
     implements ReadingHandler<Input, Output> {
   private static final Duration WITHIN = Duration.ofSeconds(10);

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeoutException;
 
-/** What probed servers say, as it may stand in an answer. */
+/** Sanitizes, masks and truncates text from probed servers. */
 final class ProbeText {
   static final int LINE = 512;
   static final String TIMED_OUT = "timed out";

@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Properties;
 
-/** What differs between databases: the driver's settings, and how a session is limited. */
+/** The driver settings and session limits of each database engine. */
 enum SqlEngine {
   POSTGRES,
   MYSQL,

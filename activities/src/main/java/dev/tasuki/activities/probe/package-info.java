@@ -1,8 +1,8 @@
 /**
- * Asks whether something answers: HTTP, TCP, TLS, DNS and databases. That it does not is an answer.
- * That tasuki.yml does not allow the question is an error.
+ * Probes for HTTP, TCP, TLS, DNS and databases. An unreachable host is a normal result; a probe
+ * that tasuki.yml does not allow is an error.
  *
- * <p>Enter by {@link dev.tasuki.activities.probe.ProbeHosts}, through which every connection goes.
+ * <p>Start at {@link dev.tasuki.activities.probe.ProbeHosts}, through which every connection goes.
  */
 @NullMarked
 package dev.tasuki.activities.probe;

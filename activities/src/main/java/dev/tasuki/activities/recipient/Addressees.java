@@ -26,7 +26,7 @@ public record Addressees(Supplier<People> current, Locale language, InstantSourc
       new Addressees(
           new People(new TreeMap<>(), new TreeMap<>()), Locale.ENGLISH, InstantSource.system());
 
-  /** Among members who never change. */
+  /** Creates an instance with a fixed set of members. */
   public Addressees(People people, Locale language, InstantSource clock) {
     this(() -> people, language, clock);
   }
@@ -35,7 +35,10 @@ public record Addressees(Supplier<People> current, Locale language, InstantSourc
     return current.get();
   }
 
-  /** Persons, and the members of groups with those who stand in for them; each once, by name. */
+  /**
+   * Resolves user and group names to members, including substitutes, deduplicated and sorted by
+   * name.
+   */
   public List<Member> of(List<String> names, Target target) {
     return names.stream()
         .flatMap(name -> name.startsWith("@") ? group(name, target) : Stream.of(person(name)))

@@ -11,11 +11,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Whom something about an incident is for, as the groups stand now.
+ * The recipients of an incident notice, by current group membership.
  *
- * @param members each once, by name
- * @param missed a line for each name that leads to nobody who may know of the incident, and for
- *     each problem of an on-call schedule
+ * @param members deduplicated and sorted by name
+ * @param missed a line for each name that resolves to no one with access to the incident, and for
+ *     each on-call schedule problem
  */
 public record Audience(List<Member> members, List<Text> missed) {
   public Audience {

@@ -9,7 +9,7 @@ import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Map;
 
-/** Says what a task would ask; the run itself asks it. */
+/** Previews a manual task. The workflow assigns the task itself, without this handler. */
 public final class TaskHandler implements PreparingHandler<Input, Output> {
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {

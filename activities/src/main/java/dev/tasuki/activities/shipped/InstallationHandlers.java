@@ -44,12 +44,11 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The handlers that work from what an installation knows: its members, its runbooks and freezes,
- * and what it lets be probed.
+ * The handlers that depend on the installation's members, runbooks, freezes and probe settings.
  *
- * @param slack absent where Slack is not configured
- * @param channel id of the one that runs are announced in
- * @param routing gives the runs of an incident its channel instead
+ * @param slack absent if Slack is not configured
+ * @param channel id of the channel where runs are announced
+ * @param routing redirects an incident's runs to the incident's channel
  */
 public record InstallationHandlers(
     ProbeSettings probes,
@@ -63,7 +62,7 @@ public record InstallationHandlers(
     Optional<SlackApi> slack,
     String channel,
     IncidentRouting routing) {
-  /** Where nothing is configured. */
+  /** The handlers for an empty configuration. */
   public static final InstallationHandlers NONE =
       new InstallationHandlers(
           ProbeSettings.NONE,

@@ -90,10 +90,10 @@ public final class ShippedHandlers {
   private ShippedHandlers() {}
 
   /**
-   * The hands on these systems.
+   * Creates the shipped action handlers for these systems.
    *
-   * @param works what may be run within clusters
-   * @param uploads let a node store its logs
+   * @param works what may run in clusters
+   * @param uploads signs the URLs to which nodes upload logs
    */
   public static HandlerList on(
       KubernetesClients clusters,

@@ -75,7 +75,7 @@ public final class IncidentPosts {
     if (slack.find(place, metadata::isOn, notice.at().minus(SKEW)).isPresent()) {
       return;
     }
-    // Slack tells nobody of a mention in a channel that they are not in.
+    // Slack does not notify users of mentions in channels that they have not joined.
     if (!users.isEmpty() && !channel.equals(usual)) {
       IncidentChannel.dispensable(() -> new SlackChannels(slack).invite(channel, users));
     }

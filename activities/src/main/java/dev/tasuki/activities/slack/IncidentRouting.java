@@ -43,7 +43,7 @@ public record IncidentRouting(Optional<IncidentAccess> incidents) {
         .toList();
   }
 
-  /** Who commands the run's incident, if the run asks them something. */
+  /** The incident commander, if an open approval request is addressed to that role. */
   Optional<String> askedCommander(Announcement announcement) {
     boolean asked =
         announcement.view().questions().stream()

@@ -104,7 +104,7 @@ final class PagerFallback {
         needs.add(new Need(key, question.asked(), question.awaited()));
       }
     }
-    // Who paused a run knows of it.
+    // A paused run needs no page: the user who paused it already knows.
     for (Wait wait : Wait.of(view, Optional.empty())) {
       List<String> groups =
           wait instanceof Wait.Answer(var form) ? form.who() : List.of(view.target().owner());

@@ -3,9 +3,9 @@ package dev.tasuki.activities.slack;
 import java.util.Optional;
 
 /**
- * Where a message stands and what it shows, as the run remembers it: {@code CHANNEL TS DIGEST}.
+ * A posted Slack message, stored in the run as {@code CHANNEL TS DIGEST}.
  *
- * @param shows digest of what was sent last; {@link #CLOSED} once nothing more will be sent
+ * @param shows digest of the last content sent; {@link #CLOSED} after the final update
  */
 record Posted(String channel, String ts, String shows) {
   static final String CLOSED = "closed";

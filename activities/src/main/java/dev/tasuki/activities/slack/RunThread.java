@@ -58,7 +58,7 @@ final class RunThread {
     }
   }
 
-  /** A message of its own for each wait and reminder: Slack tells nobody of one that is edited. */
+  /** Each wait and reminder gets its own message, because Slack does not notify users of edits. */
   private List<PostedMessages.Wanted> wanted() {
     List<PostedMessages.Wanted> all = new ArrayList<>();
     all.add(

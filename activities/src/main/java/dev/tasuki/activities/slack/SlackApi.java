@@ -117,7 +117,7 @@ public final class SlackApi implements AutoCloseable {
         .build();
   }
 
-  /** Where a message goes. */
+  /** The destination channel and thread of a message. */
   record Place(String channel, Optional<String> thread, boolean broadcast) {}
 
   /** Posts and answers the timestamp, which is the message's id in its channel. */

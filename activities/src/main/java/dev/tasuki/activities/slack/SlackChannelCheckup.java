@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Whether a worker can tell users in the channel what goes on, and find again what it told. */
+/** Checks that a worker can post to the Slack channel and read its messages back. */
 public final class SlackChannelCheckup implements Checkup {
   private static final String TOKEN = "slack.bot-token";
   private static final String CHANNEL = "slack.channel";

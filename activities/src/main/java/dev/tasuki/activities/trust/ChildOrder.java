@@ -1,9 +1,9 @@
 package dev.tasuki.activities.trust;
 
 /**
- * What a parent's history says of a child that it started.
+ * The start of a child workflow, as recorded in its parent's history.
  *
- * @param type of the child's workflow
- * @param inputDigest over the bytes of the input, as {@link ExecutionStart#inputDigest}
+ * @param type the child's workflow type
+ * @param inputDigest digest of the input bytes, as in {@link ExecutionStart#inputDigest}
  */
 public record ChildOrder(String type, String inputDigest) {}

@@ -3,10 +3,10 @@ package dev.tasuki.activities.trust;
 import java.util.Optional;
 
 /**
- * What the Temporal server itself says of runs: nobody but the server writes it. Thread-safe.
+ * Reads facts from run histories, which only the Temporal server can write. Thread-safe.
  *
  * <p>Both methods throw a {@link dev.tasuki.problem.RunbookException} with {@code
- * TEMPORAL_UNREACHABLE} when Temporal does not answer.
+ * TEMPORAL_UNREACHABLE} if Temporal does not respond.
  */
 public interface RunHistories {
   /** How an execution began; empty when Temporal has none, or none any more. */

@@ -25,9 +25,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * What a worker believes. Everything that it is told by Temporal may have been written by somebody
- * who holds no more than the namespace, so it asks three things: did the starter start this run, is
- * this call one of that run, and did the right approvers approve what it is about to do.
+ * Authorizes action calls on a worker. Anyone with access to the Temporal namespace could forge a
+ * task, so it verifies that the starter started the run, that the call belongs to that run, and
+ * that the required approvers approved it.
  */
 public final class Trust implements Credentials {
   private final Verifier verifier;
@@ -35,7 +35,7 @@ public final class Trust implements Credentials {
   private final ApprovalCheck approvals;
   private final TargetRule reachable;
 
-  /** As {@link ReachableTargets#check}. */
+  /** Checks that a run may act on a target; see {@link ReachableTargets#check}. */
   @FunctionalInterface
   public interface TargetRule {
     void check(StartRecord signed, String runbook, TargetKind kind, Target target, boolean changes);
@@ -48,7 +48,7 @@ public final class Trust implements Credentials {
     default void checkRequester(StartRecord signed) {}
   }
 
-  /** As {@link CurrentApprovers#of}. */
+  /** Looks up the current rights of an approver; see {@link CurrentApprovers#of}. */
   @FunctionalInterface
   public interface Approvers {
     Optional<Person> of(Person signed, Instant at, String runbook, String environment);

@@ -11,9 +11,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether the inputs of a call are those that the definition writes, as far as they can be told
- * without what the run has seen: what is no template is as it is written, and what is not written
- * is not there.
+ * Checks a call's inputs against the runbook definition, as far as possible without the run's
+ * state: literal values must match, and no inputs may be added.
  */
 final class WrittenInputs {
   private WrittenInputs() {}

@@ -1,10 +1,10 @@
 /**
- * Whether a call may be obeyed: Temporal is the memory, not the authority, so every handler makes
- * sure of what the starter signed before it touches anything.
+ * Authorizes action calls. Temporal stores state but is not trusted, so every handler verifies what
+ * the starter signed before it acts.
  *
- * <p>Enter by {@link dev.tasuki.activities.trust.Trust}. What Temporal itself knows comes in by
- * {@link dev.tasuki.activities.trust.RunHistories}; what the handler then does is no matter of this
- * package.
+ * <p>Start at {@link dev.tasuki.activities.trust.Trust}. {@link
+ * dev.tasuki.activities.trust.RunHistories} supplies the facts recorded by the Temporal server. The
+ * actions themselves are in other packages.
  */
 @NullMarked
 package dev.tasuki.activities.trust;

@@ -51,7 +51,7 @@ public record RunNotices(Locale language, ZoneId zone, Function<RunView, String>
       switch (wait) {
         case Wait.Order(var held) -> due.add(notice(announcement, key, "held", asked.of(held)));
         case Wait.Answer(var form) -> due.add(notice(announcement, key, "form", asked.of(form)));
-        // Who paused it knows.
+        // No notice: the user who paused the run already knows.
         case Wait.Resume _ -> {}
       }
     }
@@ -65,7 +65,7 @@ public record RunNotices(Locale language, ZoneId zone, Function<RunView, String>
     return due;
   }
 
-  /** A diagnosis that no alert has started is news only if it names a cause. */
+  /** A diagnosis that was not started by an alert is announced only if it names a cause. */
   private boolean hasFinding(RunView view) {
     return FindingCard.of(view, language)
         .filter(card -> card.named() || view.alert().isPresent())

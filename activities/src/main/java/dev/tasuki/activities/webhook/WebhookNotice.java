@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * One message for a chat. Its texts are data, and no payload lets them become markup or a mention.
+ * A chat webhook message. Its texts are always sent as plain text, never as markup or mentions.
  *
- * @param key names it among all notices
+ * @param key uniquely identifies the notice
  */
 public record WebhookNotice(String key, String title, List<String> lines, Optional<Link> link) {
   private static final int LONGEST = 600;

@@ -11,8 +11,8 @@ import dev.tasuki.catalogue.Targets;
 import dev.tasuki.catalogue.TypeName;
 
 /**
- * {@code alertmanager.unsilence}: expires the silence of this run that has this key. One that is
- * gone, or has ended, is reported as unchanged; nobody else's is touched.
+ * {@code alertmanager.unsilence}: expires this run's silence with the given key. A missing or
+ * expired silence is reported as unchanged. Other silences are never touched.
  */
 public final class Unsilence {
   public static final ActionContract<Input, Output> CONTRACT =

@@ -13,13 +13,12 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
- * Hides what could be a credential in an object, wherever it stands: values of Secrets, also of
- * those within other objects; of environment variables; of annotations and fields that are named
- * like credentials; copies of whole objects in annotations; and what {@link Masks} finds in any
- * other text. The structure stays, so that one sees what there is.
+ * Masks possible credentials anywhere in an object, keeping its structure. It covers Secret values
+ * (also in nested Secrets), environment variable values, annotations and fields named like
+ * credentials, object copies in annotations, and whatever {@link Masks} finds in other text.
  */
 public final class CredentialMasking {
-  /** What stands in the place of a value. */
+  /** The placeholder for a masked value. */
   public static final String MARK = "(hidden)";
 
   /** A longer annotation of a Secret may be a copy of it. */

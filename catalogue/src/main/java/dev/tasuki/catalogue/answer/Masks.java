@@ -16,7 +16,7 @@ import java.util.function.UnaryOperator;
  * The one masking of outside text. Mask a text before you shorten it, or half of a secret may stay.
  */
 public final class Masks {
-  /** What stands in the place of a secret. */
+  /** The placeholder for a masked secret. */
   public static final String MARK = "***";
 
   /** A process serves one team, so that no caller can forget its patterns. */

@@ -22,7 +22,7 @@ public final class WholeObjects {
 
   private WholeObjects() {}
 
-  /** A copy without what could be a credential and what is too long to read. */
+  /** Returns a copy without possible credentials and overly long fields. */
   public static ObjectNode shown(String apiVersion, String kind, ObjectNode object) {
     // Items of a list do not say what they are, and by that Secrets are known.
     ObjectNode typed = object.objectNode().setAll(object);

@@ -7,8 +7,8 @@ import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.git.GitContracts;
 
 /**
- * {@code argocd.restore-autosync}: ends a pause, whoever began it. Its other settings stay as they
- * are.
+ * {@code argocd.restore-autosync}: re-enables auto-sync, regardless of who paused it. Other
+ * settings are unchanged.
  */
 public final class RestoreAutosync {
   /** Approval fact: what Argo CD would deploy. */

@@ -10,8 +10,8 @@ import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.TypeName;
 
 /**
- * {@code argocd.resume-autosync}: takes back the pause of this run, and nobody else's. Argo CD then
- * brings back what Git says.
+ * {@code argocd.resume-autosync}: re-enables auto-sync only if this run paused it. Argo CD then
+ * restores the state in Git.
  */
 public final class ResumeAutosync {
   public static final ActionContract<Input, Output> CONTRACT =

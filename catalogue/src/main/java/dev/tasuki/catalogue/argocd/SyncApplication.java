@@ -12,13 +12,12 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * {@code argocd.sync}: asks Argo CD for one sync operation and waits until it has ended.
+ * {@code argocd.sync}: starts an Argo CD sync and waits for it to finish.
  *
- * <p>{@code TARGET_CONFLICT} while an operation of somebody else is under way; one that a lost
- * attempt of this step has asked for is waited for, and not asked for again. {@code TARGET_INVALID}
- * when Argo CD ends it as {@code Failed} or {@code Error}, or when another revision is asked for
- * than the one that an automated sync would bring back at once. {@code OUTCOME_UNKNOWN} when it
- * goes on beyond {@code within}.
+ * <p>Fails with {@code TARGET_CONFLICT} if another operation is running; one started by a lost
+ * attempt of this step is awaited instead of repeated. Fails with {@code TARGET_INVALID} if the
+ * sync ends as {@code Failed} or {@code Error}, or if auto-sync would immediately replace the
+ * requested revision. Fails with {@code OUTCOME_UNKNOWN} if it takes longer than {@code within}.
  */
 public final class SyncApplication {
   /** Approval fact: UID of the Application. */

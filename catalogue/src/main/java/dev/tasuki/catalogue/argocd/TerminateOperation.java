@@ -9,8 +9,8 @@ import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.TypeName;
 
 /**
- * {@code argocd.terminate}: asks Argo CD to break off the operation that is under way. It only
- * asks: Argo CD ends it, hooks included, when it comes to it, and what was synced so far stays.
+ * {@code argocd.terminate}: requests termination of the running operation. Argo CD stops it and its
+ * hooks asynchronously; resources already synced are not rolled back.
  */
 public final class TerminateOperation {
   /**

@@ -52,7 +52,7 @@ public final class ContainPrincipal {
 
   private ContainPrincipal() {}
 
-  /** What is forbidden. */
+  /** Whether to deny all access or only existing sessions. */
   public enum Mode {
     @JsonProperty("all")
     ALL,

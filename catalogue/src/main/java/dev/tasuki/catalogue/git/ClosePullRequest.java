@@ -4,7 +4,7 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 
-/** {@code git.close-pull-request}: one that has been merged is left. */
+/** {@code git.close-pull-request}: closes a branch's pull request, unless it is already merged. */
 public final class ClosePullRequest {
   public static final ActionContract<GitContracts.Branches, GitContracts.Changed> CONTRACT =
       ActionContract.change(

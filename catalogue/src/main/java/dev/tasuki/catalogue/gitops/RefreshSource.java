@@ -10,8 +10,8 @@ import dev.tasuki.catalogue.Targets;
 import dev.tasuki.catalogue.git.GitContracts;
 
 /**
- * {@code gitops.refresh}: what a webhook of the Git server would do. It starts no sync that the
- * controller would not start by itself.
+ * {@code gitops.refresh}: makes Argo CD or Flux check for new commits, as a Git webhook would. It
+ * starts no sync that the controller would not start itself.
  */
 public final class RefreshSource {
   /** Approval fact: UID of the Application or GitRepository that is asked. */

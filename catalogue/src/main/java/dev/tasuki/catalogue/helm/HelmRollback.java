@@ -15,9 +15,9 @@ import dev.tasuki.catalogue.kubernetes.RunJob;
 import java.time.Duration;
 
 /**
- * {@code helm.rollback}: {@code helm rollback --wait} to a revision, by a Job that runs once
- * whatever becomes of the worker. That helm does not end well is an answer ({@code ok} is false):
- * the release may then be half rolled back, and {@code helm.history} tells how it stands.
+ * {@code helm.rollback}: runs {@code helm rollback --wait} in a Job, which runs once even if the
+ * worker fails. A Helm failure is a normal result ({@code ok} is false). The release may then be
+ * partly rolled back; {@code helm.history} shows its state.
  */
 public final class HelmRollback {
   public static final ActionContract<Input, Output> CONTRACT =

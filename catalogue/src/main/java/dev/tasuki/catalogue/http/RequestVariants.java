@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** What {@code http.request} is for a system, a method and a path. */
+/** The contract variants of {@code http.request}, by system, method and path. */
 sealed interface RequestVariants extends VariantSource {
   /** The requests of a {@code tasuki.yml}, and no others. */
   record Declared(List<DeclaredRequest> requests) implements RequestVariants {

@@ -8,7 +8,7 @@ import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.SameAs;
 import java.time.Instant;
 
-/** {@code incident.todo}: the incident reminds the owner until it is done. */
+/** {@code incident.todo}: adds an action item. Its owner is reminded until it is done. */
 public final class AddActionItem {
   public static final ActionContract<Input, UpdateIncident.Output> CONTRACT =
       ActionContract.change("incident.todo", Input.class, UpdateIncident.Output.class)

@@ -8,8 +8,8 @@ import dev.tasuki.catalogue.TypeName;
 import java.util.List;
 
 /**
- * {@code runbook.match}: runbooks whose triggers fit the alerts come first, then those whose
- * category and words fit. Nothing is started.
+ * {@code runbook.match}: ranks runbooks, first by triggers that match the alerts, then by category
+ * and keywords. It starts nothing.
  */
 public final class MatchRunbooks {
   public static final ActionContract<Input, Output> CONTRACT =
@@ -49,7 +49,7 @@ public final class MatchRunbooks {
     }
   }
 
-  /** What fits, best first. */
+  /** The matching runbooks, best first. */
   @TypeName("house.MatchRunbooks.Output")
   public record Output(
       @Describe(value = "The runbooks.", example = "[ { id: node-replace, title: Replace nodes } ]")

@@ -7,10 +7,10 @@ import dev.tasuki.catalogue.TypeName;
 import java.util.List;
 
 /**
- * {@code kubernetes.access-review}: one SelfSubjectAccessReview for each question, so that a
- * missing permission is found before the first change. What only reads is asked of the identity
- * that reads, everything else of the one that changes; a run that diagnoses never loads that one,
- * and says so in {@code unasked}.
+ * {@code kubernetes.access-review}: sends a SelfSubjectAccessReview for each permission, to find
+ * missing ones before the first change. Reads are checked for the read identity, and the rest for
+ * the change identity. A diagnose run never loads the change identity, and lists those checks in
+ * {@code unasked}.
  */
 public final class AccessReview {
   public static final ActionContract<Input, Output> CONTRACT =

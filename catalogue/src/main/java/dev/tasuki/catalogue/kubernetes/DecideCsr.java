@@ -17,14 +17,13 @@ import dev.tasuki.catalogue.kubernetes.workload.Rollout;
 import java.util.List;
 
 /**
- * {@code kubernetes.csr-decide}: approves or denies a CertificateSigningRequest that is what the
- * runbook expects: of that signer, that requester, and those names ({@code TARGET_INVALID}). Once
- * decided, Kubernetes takes no other word ({@code TARGET_CONFLICT}).
+ * {@code kubernetes.csr-decide}: approves or denies a CertificateSigningRequest. Its signer,
+ * requester and names must match the runbook's ({@code TARGET_INVALID}). A decision cannot be
+ * changed ({@code TARGET_CONFLICT}).
  *
- * <p>Who approves sees what the certificate would say. Never approved, only denied, is a request
- * that cannot be read in one way only, that does not prove its key by its signature, that asks to
- * be a CA, or that names the organization {@code system:masters} ({@code TARGET_INVALID}). What
- * else its signer asks of it is left to the signer.
+ * <p>Approvers see the certificate's content. A request can only be denied if it is ambiguous, has
+ * an invalid signature, requests a CA certificate or names the organization {@code system:masters}
+ * ({@code TARGET_INVALID}). Further checks are left to the signer.
  */
 public final class DecideCsr {
   /** Approval fact: UID of the request. */

@@ -89,7 +89,7 @@ public final class DeleteObject {
     }
   }
 
-  /** What becomes of what it owns. */
+  /** The deletion propagation policy for dependent objects. */
   public enum Propagation {
     @JsonProperty("background")
     BACKGROUND,

@@ -141,7 +141,7 @@ public enum Kind {
     return namespaced;
   }
 
-  /** What runbooks see of it. */
+  /** The flat record type that runbooks see for this kind. */
   public Class<? extends KubernetesObject> flat() {
     return flat;
   }

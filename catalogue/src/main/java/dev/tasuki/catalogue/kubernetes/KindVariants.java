@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
 
-/** What the constant inputs {@code kind} and {@code apiVersion} decide. */
+/** The contract variants selected by the constant inputs {@code kind} and {@code apiVersion}. */
 final class KindVariants {
   private static final String KIND = "kind";
   private static final String API_VERSION = "apiVersion";

@@ -27,7 +27,7 @@ public final class NetCheck {
   /** Approval fact: the image with its digest. */
   public static final String IMAGE = "image";
 
-  /** Approval fact: what is asked. */
+  /** Approval fact: the targets to check. */
   public static final String TARGETS = "targets";
 
   public static final ActionContract<Input, Output> CONTRACT =

@@ -10,8 +10,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * {@code kubernetes.logs}: what containers wrote, the newest last: the end of it in the answer, the
- * whole in the payload store. What looks like a credential is masked before it leaves the worker.
+ * {@code kubernetes.logs}: reads container logs, oldest line first. The output holds the tail, and
+ * the payload store the full text. Possible credentials are masked before they leave the worker.
  */
 public final class PodLogs {
   public static final ActionContract<Input, Output> CONTRACT =

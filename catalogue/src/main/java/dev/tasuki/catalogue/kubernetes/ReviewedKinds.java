@@ -17,7 +17,7 @@ import java.util.Optional;
  * beforehand.
  */
 public final class ReviewedKinds {
-  /** Of a kind that nobody reviewed. */
+  /** The risk of changing a kind that has not been reviewed. */
   public static final Risk UNKNOWN = DANGEROUS;
 
   private static final List<ReviewedKind> ALL =

@@ -18,7 +18,7 @@ public final class Times {
    */
   public static final Timing OF_DRAIN = CHANGE.lasting(Duration.ofHours(4), Duration.ofHours(1));
 
-  /** One patch, ten minutes for a fresh pod to start, and its trial. */
+  /** Allows for one patch, ten minutes for a new pod to start, and its canary test. */
   public static final Timing OF_TRIAL =
       CHANGE.lasting(Duration.ofMinutes(30), Duration.ofMinutes(30));
 

@@ -73,7 +73,7 @@ public final class Top {
     }
   }
 
-  /** What one of them uses. */
+  /** The resource usage of one node or pod. */
   @TypeName("kubernetes.Top.Use")
   public record Use(
       @Describe(value = "Its name.", example = Patterns.NODE_EXAMPLE) @Bounds(max = "253")

@@ -5,8 +5,8 @@ import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.TypeName;
 
 /**
- * What something within a cluster has written: its end here, the whole in the payload store. What
- * looks like a credential is masked in both, before it leaves the worker.
+ * The output of a container: the tail here, and the full text in the payload store. Possible
+ * credentials are masked in both before they leave the worker.
  */
 @TypeName("kubernetes.Written")
 public record Written(

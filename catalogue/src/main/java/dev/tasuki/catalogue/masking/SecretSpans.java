@@ -68,7 +68,7 @@ public final class SecretSpans {
     return secret.get(position);
   }
 
-  /** A part of the text, with each secret replaced by what the mask makes of it. */
+  /** Returns a range of the text, with {@code mask} applied to each secret. */
   public String replaced(int from, int to, UnaryOperator<String> mask) {
     StringBuilder shown = new StringBuilder();
     int at = from;

@@ -34,14 +34,14 @@ public record ClusterRoles(List<Permission.Rbac> read, List<Permission.Rbac> cha
     change = List.copyOf(change);
   }
 
-  /** For all of these calls. */
+  /** Returns the roles needed to make all of these calls. */
   public static ClusterRoles of(Collection<ContractFacts> calls) {
     return new ClusterRoles(
         merged(calls.stream().flatMap(call -> rules(call, wanted -> reads(call, wanted)))),
         merged(calls.stream().flatMap(call -> rules(call, wanted -> changes(call, wanted)))));
   }
 
-  /** For these rights, whoever needs them: those for reading, and all the others. */
+  /** Splits the permissions into a read role and a change role. */
   public static ClusterRoles split(Collection<Permission.Rbac> rights) {
     return new ClusterRoles(
         merged(wanted(rights.stream()).filter(one -> looks(one) || asksItself(one))),

@@ -6,7 +6,10 @@ import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.TypeName;
 
-/** {@code tcp.probe}: whether something listens. That nothing does is an answer. */
+/**
+ * {@code tcp.probe}: checks whether a port accepts connections. A closed port is a normal result,
+ * not an error.
+ */
 public final class TcpProbe {
   public static final ActionContract<Input, Output> CONTRACT =
       ActionContract.read("tcp.probe", Input.class, Output.class)

@@ -12,8 +12,8 @@ import dev.tasuki.catalogue.TypeName;
 import java.util.List;
 
 /**
- * {@code slack.open-channel}: a channel of this name, or the one that there is. Users who are in it
- * already stay.
+ * {@code slack.open-channel}: creates the named channel, or reuses it if it exists. Existing
+ * members stay.
  */
 public final class OpenChannel {
   /** Approval fact: the Slack users who are let in. */

@@ -18,8 +18,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * {@code people.task}: work that only a person can do, as a change like any other. The run itself
- * asks; where nobody has said whether it was done, responders are asked that first.
+ * {@code people.task}: a manual task, treated like any other change. The workflow assigns it; if
+ * its outcome is unknown, responders are first asked whether it was done.
  */
 public final class DoTask {
   public static final String NAME = "people.task";

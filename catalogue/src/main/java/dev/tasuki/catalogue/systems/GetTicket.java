@@ -6,7 +6,7 @@ import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.TypeName;
 
-/** {@code ticket.get}: how a ticket stands. */
+/** {@code ticket.get}: reads the current state of a ticket. */
 public final class GetTicket {
   public static final ActionContract<Input, Output> CONTRACT =
       ActionContract.read("ticket.get", Input.class, Output.class)

@@ -11,9 +11,9 @@ import dev.tasuki.catalogue.slack.PostMessage;
 import java.util.List;
 
 /**
- * {@code people.notify}: one message in Slack that mentions users, each before the text in the
- * language that tasuki.yml gives them. After a lost attempt it is looked for, as {@link
- * PostMessage} is.
+ * {@code people.notify}: posts one Slack message that mentions each user before the text in their
+ * language from tasuki.yml. After a lost attempt it searches for the message, like {@link
+ * PostMessage}.
  */
 public final class SendNotification {
   public static final ActionContract<Input, PostMessage.Output> CONTRACT =

@@ -1,8 +1,8 @@
 /**
- * The contracts of the actions that reach users: {@code pager.*}, {@code ticket.*}, {@code mail.*},
- * {@code phone.*}, {@code people.*}, one class each with its input and output.
+ * Contracts of the actions that contact users: {@code pager.*}, {@code ticket.*}, {@code mail.*},
+ * {@code phone.*} and {@code people.*}. Each is one class with its input and output.
  *
- * <p>Enter by {@link dev.tasuki.catalogue.StandardCatalogue}. No client of any of them comes in.
+ * <p>Start at {@link dev.tasuki.catalogue.StandardCatalogue}. This package contains no clients.
  */
 @NullMarked
 package dev.tasuki.catalogue.systems;

@@ -41,12 +41,11 @@ public final class AnswerCompletion {
   }
 
   /**
-   * What came of it.
+   * The completed output.
    *
-   * @param answer JSON: sorted maps, lists, texts, numbers and booleans; durations and timestamps
-   *     ISO-8601 text
-   * @param flaws what is unknown or of another type; such fields are completed as if they were left
-   *     out
+   * @param answer JSON: sorted maps, lists, strings, numbers and booleans, with durations and
+   *     timestamps in ISO-8601
+   * @param flaws unknown or wrongly typed fields, which are treated as omitted
    */
   public record Completed(Object answer, List<Flaw> flaws) {
     public Completed {

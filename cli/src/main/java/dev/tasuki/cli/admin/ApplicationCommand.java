@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** One of the applications, in this terminal. */
+/** Runs a server application in the foreground, in a child JVM. */
 public abstract class ApplicationCommand extends TerminalCommand {
   private static final int INTERRUPTED = 130;
   private static final int TERMINATED = 143;
@@ -35,7 +35,7 @@ public abstract class ApplicationCommand extends TerminalCommand {
     return exit(room.await(room.serve(program(), List.of("--config", file), new TreeMap<>())));
   }
 
-  /** Who ends it by a signal got what was wanted. */
+  /** Maps the child's exit code. Stopping it with SIGINT or SIGTERM counts as success. */
   public static ExitCode exit(int code) {
     return switch (code) {
       case 0, INTERRUPTED, TERMINATED -> ExitCode.DONE;

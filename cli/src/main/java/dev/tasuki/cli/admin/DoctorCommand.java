@@ -56,7 +56,7 @@ public final class DoctorCommand extends ConfiguredCommand {
     }
   }
 
-  /** For programs. */
+  /** The machine-readable output. */
   private record Answer(boolean well, List<Diagnosis> checks) {}
 
   @Override

@@ -8,9 +8,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 
-/** What the doctor found, for users: what is wrong stands last, above the prompt. */
+/** Formats the doctor's report. Problems come last, just above the prompt. */
 final class DoctorText {
-  /** Who can read what a service may not. */
+  /** Root can read files that the service's user cannot. */
   static final String ROOT = "root";
 
   private final Messages texts;

@@ -199,7 +199,7 @@ public final class PermissionsCommand extends LibraryCommand {
     return documents.toString();
   }
 
-  /** For users. */
+  /** Formats a permission for display. */
   public static String written(Permission permission) {
     return switch (permission) {
       case Permission.Rbac rbac ->

@@ -92,7 +92,7 @@ public final class TokenCommand extends CommandGroup {
         }
         return ExitCode.DONE;
       }
-      // A tasuki.yml with errors is told before there is a token that nobody knows what to do with.
+      // Report errors in tasuki.yml before handing out a token that could not be used.
       String lines =
           alerts
               ? integration(plain)
@@ -221,7 +221,7 @@ public final class TokenCommand extends CommandGroup {
           + "\n";
     }
 
-    /** Where there is no tasuki.yml here, nobody is known. */
+    /** Whether the member is configured; false if there is no local tasuki.yml. */
     private boolean known(String member) {
       return found()
           .map(terminal()::configuration)

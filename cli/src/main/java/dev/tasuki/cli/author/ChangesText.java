@@ -6,7 +6,7 @@ import dev.tasuki.cli.IndentedText;
 import dev.tasuki.protocol.plan.ChangeList;
 import dev.tasuki.protocol.plan.ChangeRow;
 
-/** Lays out what a runbook may change, what it asks before, and what takes it back. */
+/** Formats a runbook's possible changes, with their approvals and undo steps. */
 public final class ChangesText {
   private ChangesText() {}
 

@@ -27,7 +27,7 @@ public abstract class LibraryCommand extends OutputCommand {
               + " then only the shipped runbooks.")
   @Nullable Path config;
 
-  /** What can be loaded; files with errors are left out and told on the way. */
+  /** Loads the library. Files with errors are reported and skipped. */
   public final Library library() {
     Optional<TasukiConfiguration> configuration = configuration();
     Library library =

@@ -26,7 +26,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** A runbook for users who have to decide whether it helps them. */
+/** Describes a runbook so that users can decide whether it applies. */
 final class RunbookText {
   private static final int LONGEST_SUMMARY = 2000;
 

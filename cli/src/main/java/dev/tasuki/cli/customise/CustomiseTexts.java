@@ -3,7 +3,7 @@ package dev.tasuki.cli.customise;
 import dev.tasuki.values.message.Messages;
 import java.util.Locale;
 
-/** What commands say about settings and copies. */
+/** The messages of the commands that customise and copy runbooks. */
 public final class CustomiseTexts {
   private CustomiseTexts() {}
 

@@ -10,7 +10,7 @@ import dev.tasuki.values.message.Messages;
 import java.util.List;
 import java.util.Locale;
 
-/** What tasuki.yml has set of a runbook, and for which targets. */
+/** Formats a runbook's settings from tasuki.yml, and the targets they apply to. */
 public final class SettingsText {
   private final Messages texts;
   private final IndentedText text;

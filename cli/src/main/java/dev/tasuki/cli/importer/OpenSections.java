@@ -18,10 +18,10 @@ final class OpenSections {
   private final List<Section> open = new ArrayList<>();
 
   /**
-   * The whole file, or a part of it.
+   * The whole file, or one section.
    *
-   * @param steps those that are arranged
-   * @param parts those that what follows may still be an alternative to
+   * @param steps the steps already arranged
+   * @param parts pending parts, to which later content may still be an alternative
    */
   private record Section(
       int level, String heading, Relation relation, List<DraftStep> steps, List<Part> parts) {}

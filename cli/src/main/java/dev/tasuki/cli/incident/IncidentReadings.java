@@ -44,7 +44,7 @@ final class IncidentReadings {
     ja
   }
 
-  /** The options of what is handed on to others; the starter writes it. */
+  /** Options for exporting an incident document, which the starter renders. */
   static final class Paper {
     @Option(
         names = "--language",

@@ -11,7 +11,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** The tasuki.yml of the chart's trial: the chart's settings, with what is kept on the volume. */
+/**
+ * Generates tasuki.yml for an evaluation install of the Helm chart, from the chart's settings and
+ * the state on the volume.
+ */
 final class GeneratedSettings {
   private final Path source;
   private final SettingsFile settings;

@@ -29,7 +29,7 @@ import java.util.SortedSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Tries with Slack what a user has given. A refusal ends the command, and says what to do. */
+/** Validates the user's input against the Slack API. A rejection ends the command with advice. */
 final class SlackChecks implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 

@@ -9,7 +9,7 @@ import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.values.message.Messages;
 import java.util.function.Consumer;
 
-/** A plan for users: where, what would change and who may approve; whole, also every step. */
+/** Formats a plan: its target, changes and approvers, and in the full form every step. */
 final class PlanText {
   private final Messages texts;
   private final IndentedText text;

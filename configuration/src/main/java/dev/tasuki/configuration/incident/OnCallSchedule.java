@@ -22,13 +22,13 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Who is on call when. A shift begins on each of {@code days} and lasts until the next one begins,
- * so that nights and weekends have somebody too.
+ * An on-call schedule. A shift begins on each of {@code days} and lasts until the next one begins,
+ * so nights and weekends are covered too.
  *
- * @param leader stands behind everybody, and has no term
- * @param days on which a shift begins; at least one
- * @param rotation is on call where no term is
- * @param pagerDuty goes before terms and rotation
+ * @param leader the backup for everybody, who has no term
+ * @param days the days on which a shift begins; at least one
+ * @param rotation applies when no term does
+ * @param pagerDuty takes precedence over terms and rotation
  * @param mayTake members and groups who may take over a shift, besides those on the schedule
  */
 public record OnCallSchedule(
@@ -114,7 +114,7 @@ public record OnCallSchedule(
     return "@duty:" + name;
   }
 
-  /** The group of those who stand behind. */
+  /** The name of the group of backup responders. */
   public String backupGroup() {
     return group() + ":backup";
   }

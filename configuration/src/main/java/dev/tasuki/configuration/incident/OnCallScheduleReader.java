@@ -39,7 +39,10 @@ public final class OnCallScheduleReader {
       ValueForm.matching(
           "[A-Z0-9]{5,20}", Text.of("noun.pagerduty-schedule"), Text.of("pagerduty.id.hint"));
 
-  /** A shorter rest after a term is none, unless it is as long as that term. */
+  /**
+   * The minimum rest between two terms. After a shorter term, a rest as long as that term is
+   * enough.
+   */
   private static final int REST_DAYS = 28;
 
   /** An on-call schedule with the two groups that it makes. */

@@ -75,8 +75,8 @@ public record OutsideShifts(
             .add(new Shift(member.orElse(entry.name()), entry.from(), entry.until()));
       }
     }
-    // PagerDuty's shifts are known for some days only, so a right that came from them is not
-    // asked for again.
+    // PagerDuty's shifts are only known for a few days, so the right to take over, which may have
+    // come from them, is not checked again.
     List<Shift> takeovers =
         board.takeovers(schedule.name()).stream()
             .filter(shift -> people.members().containsKey(shift.who()))

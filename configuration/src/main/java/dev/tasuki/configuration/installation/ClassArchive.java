@@ -10,7 +10,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * An archive of a program's classes, which a JVM leaves at its end and which the next starts by.
+ * A class data sharing (CDS) archive, which a JVM writes on exit so that the next one starts
+ * faster.
  */
 public final class ClassArchive {
   private static final int BEGINNING = 4;
@@ -36,8 +37,8 @@ public final class ClassArchive {
   }
 
   /**
-   * Whether it is there, whole, and younger than each of these jars. Java would not use any other,
-   * and never fix it.
+   * Whether the archive exists, is complete and is no older than any of these jars. Otherwise the
+   * JVM would neither use nor regenerate it.
    */
   public static boolean isOf(Path file, List<String> jars) {
     long made = file.toFile().lastModified();

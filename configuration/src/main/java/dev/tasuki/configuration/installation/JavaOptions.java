@@ -6,8 +6,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The JVM's options that the operator sets: {@code JAVA_OPTS}, split at white space. They stand
- * behind ours, so that theirs hold.
+ * The operator's JVM options: {@code JAVA_OPTS}, split at white space. They come after Tasuki's
+ * options, so they take precedence.
  */
 public final class JavaOptions {
   /** The JVM does not start with two of them. */

@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Takes TCP ports of the loopback interface for processes that this JVM starts, until it ends. A
- * port stays taken while nobody listens on it, so that a server that was killed finds it again: the
- * UDP port of the same number, which no server of ours uses, is the mark that others see.
+ * Reserves loopback TCP ports for child processes until this JVM exits. A port stays reserved while
+ * nothing listens on it, so a killed server can restart on it. The reservation is made by binding
+ * the UDP port of the same number, which none of our servers uses.
  */
 public final class Ports {
   /** Below those that systems give to outgoing connections, which would take a free one at once. */

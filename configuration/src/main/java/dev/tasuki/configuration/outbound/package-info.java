@@ -1,6 +1,6 @@
 /**
- * The way out of a process: its proxy and the certificate authorities that it trusts. Every client
- * is made by {@link dev.tasuki.configuration.outbound.Outbound}, or from what it says.
+ * Outbound connections: the proxy and the trusted certificate authorities. Every client is created
+ * by {@link dev.tasuki.configuration.outbound.Outbound}, or configured from it.
  */
 @NullMarked
 package dev.tasuki.configuration.outbound;

@@ -16,7 +16,7 @@ import java.util.TreeMap;
  */
 public record ApiSettings(
     Duration session, SortedMap<String, Issuer> issuers, SortedMap<String, Client> clients) {
-  /** Before the name of a client, where it stands for who asks for something. */
+  /** The prefix of an API client's name when it is used as a requester. */
   public static final String CLIENT = "api:";
 
   public static final ApiSettings NONE =

@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A time in which nothing is changed in some places, as {@code tasuki.yml} has it.
+ * A change freeze, as defined in {@code tasuki.yml}.
  *
- * @param targets clusters and accounts, of an account also the clusters in it; with {@code
- *     environments} both empty: everywhere
- * @param approvers groups with {@code @} that may let a step pass; empty: nobody
+ * @param targets clusters and accounts; an account includes its clusters. If this and {@code
+ *     environments} are both empty, the freeze applies everywhere
+ * @param approvers groups, with {@code @}, that may exempt a step; if empty, nobody may
  */
 public record Freeze(
     String name,
@@ -54,12 +54,12 @@ public record Freeze(
   }
 
   /**
-   * Every week, by the clock on the wall there. On a night when the clock changes, a time that is
-   * left out is the moment of the change; of a time that comes twice, a freeze begins at the first
-   * and ends at the second.
+   * A weekly freeze in local time. When daylight saving skips a time, the moment of the transition
+   * is used. When a time occurs twice, the freeze begins at the first occurrence and ends at the
+   * second.
    *
-   * @param days on which it begins
-   * @param until on the next day where it is not after {@code from}
+   * @param days the days on which it begins
+   * @param until the end time; on the next day if it is not after {@code from}
    */
   public record Weekly(List<DayOfWeek> days, LocalTime from, LocalTime until, ZoneId zone)
       implements When {
@@ -119,7 +119,7 @@ public record Freeze(
     return when.endIfOn(now);
   }
 
-  /** Whether it is about a place at a moment. */
+  /** Whether the freeze applies to this target, regardless of the time. */
   public boolean covers(Target place) {
     return (targets.isEmpty() && environments.isEmpty())
         || targets.contains(place.name())

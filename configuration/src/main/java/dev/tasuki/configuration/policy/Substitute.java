@@ -3,10 +3,10 @@ package dev.tasuki.configuration.policy;
 import java.time.LocalDate;
 
 /**
- * Who stands in for a person who is away: has that person's groups meanwhile, and counts as one
- * person.
+ * The substitute of an absent member. The substitute gets that member's groups, but still counts as
+ * one person.
  *
- * @param by name of the member
- * @param until ISO date, in UTC; from its beginning on nobody stands in
+ * @param by the substitute's member name
+ * @param until the first day, in UTC, on which the substitution no longer applies
  */
 public record Substitute(String by, LocalDate until) {}

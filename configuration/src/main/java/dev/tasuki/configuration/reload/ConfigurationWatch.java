@@ -59,7 +59,7 @@ public final class ConfigurationWatch {
             + " "
             + Files.readAttributes(file, BasicFileAttributes.class).fileKey();
       } catch (IOException e) {
-        // The refusal comes from reading it, which gives the reason.
+        // Reading the file will fail too, and reports the reason.
         return "";
       }
     }
@@ -107,7 +107,10 @@ public final class ConfigurationWatch {
             : "; restart this process to apply " + String.join(", ", state.needsRestart()));
   }
 
-  /** A file is judged once two looks in a row have found the same, so not while it is written. */
+  /**
+   * Polls the file. It is loaded only after two consecutive polls find it unchanged, to avoid
+   * loading it while it is being written.
+   */
   public void look() {
     Sight now = Sight.of(file);
     boolean settled = now.equals(last);

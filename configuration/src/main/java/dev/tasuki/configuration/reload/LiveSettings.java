@@ -141,8 +141,8 @@ public final class LiveSettings {
   }
 
   /**
-   * Takes away the access that a refused file no longer gives; without such a file, all is as the
-   * one in force says.
+   * Revokes the access that a rejected file no longer grants. Without a rejected file, restores the
+   * last accepted settings.
    */
   synchronized void keepOnly(Optional<Sections> refused) {
     written = refused.map(read -> Removals.apply(accepted, read)).orElse(accepted);

@@ -3,7 +3,7 @@ package dev.tasuki.configuration.systems;
 import java.net.URI;
 import java.util.Set;
 
-/** The addresses that keys and tokens may travel to and from. */
+/** Decides whether a URL is safe for transferring keys and tokens. */
 public final class PrivateUrls {
   private static final Set<String> THIS_MACHINE = Set.of("localhost", "127.0.0.1", "[::1]");
 

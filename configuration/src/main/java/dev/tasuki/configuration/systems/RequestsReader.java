@@ -145,7 +145,7 @@ public final class RequestsReader {
                     Text.of("request.path.hint", "/flags/{flag}")));
   }
 
-  /** The name of a header that leaves the request where it is. */
+  /** Reads a header name, and rejects headers that affect how the request is routed or framed. */
   public static Optional<String> header(Scalar value, Binder in) {
     if (ROUTING.matcher(value.text().replace('_', '-')).matches()) {
       in.refuse(

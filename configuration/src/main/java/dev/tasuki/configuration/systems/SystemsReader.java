@@ -217,7 +217,7 @@ public final class SystemsReader {
         .path("certificate-authority");
   }
 
-  /** A token alone is a bearer's; with a user it is the password. */
+  /** Without a user, the token is a bearer token; with a user, it is the password. */
   private SystemsReader login() {
     setting("user", WORD).secret("token");
     return in.has("user") ? require("token") : this;
@@ -256,7 +256,10 @@ public final class SystemsReader {
         .aws();
   }
 
-  /** What the series of its targets have, where it holds those of other clusters too. */
+  /**
+   * Reads the labels that select the targets' series in a system that also stores those of other
+   * clusters.
+   */
   private SystemsReader labels() {
     return mapping(
         "labels",

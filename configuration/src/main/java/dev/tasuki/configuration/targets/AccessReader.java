@@ -19,7 +19,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Reads how a cluster is reached, as who reads and as who changes. */
+/** Reads a cluster's connection settings: one identity for reads, and one for changes. */
 public final class AccessReader {
   private static final String KUBECONFIG = "kubeconfig";
   private static final String CONTEXT = "context";
@@ -43,7 +43,7 @@ public final class AccessReader {
 
   private AccessReader() {}
 
-  /** As who reads; {@code region} is that of the cluster, empty if it has none. */
+  /** The access for reads. {@code region} is the cluster's region, or empty if it has none. */
   static ClusterAccess reading(String name, Binder in, String region) {
     oneWay(name, in);
     Optional<String> endpoint = in.value(ENDPOINT, ValueForms::baseUrl);
@@ -65,7 +65,7 @@ public final class AccessReader {
     return access;
   }
 
-  /** As who changes; empty where nobody does. */
+  /** The access for changes; empty for a read-only cluster. */
   static Optional<ClusterAccess> changing(String name, Binder cluster, ClusterAccess reading) {
     Text what = Text.of("subject.cluster.change", name);
     Optional<ClusterAccess> access =
@@ -170,7 +170,7 @@ public final class AccessReader {
     }
   }
 
-  /** A token that goes out in the open is everybody's. */
+  /** Rejects an endpoint that would send the token over the network unencrypted. */
   private static void secure(Binder in, String url) {
     if (!PrivateUrls.isPrivate(URI.create(url))) {
       in.refuse(ENDPOINT, Text.of("access.unencrypted", url), Text.of("write.https"));

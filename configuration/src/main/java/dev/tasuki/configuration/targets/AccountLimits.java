@@ -6,14 +6,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What no runbook can exceed in an account.
+ * The limits that apply to every runbook in an account.
  *
- * @param protectedAccount nothing is changed in it
- * @param protectedTags key → value, in which {@code *} stands for any text
- * @param breakGlass names of roles, users and groups, likewise
- * @param ssmDocuments that may be run on instances, likewise
- * @param secrets references that parameters of {@code aws.call} may name
- * @param buckets to whose objects the generated policies are narrowed; empty for all
+ * @param protectedAccount whether all changes to the account are forbidden
+ * @param protectedTags the tags of protected resources, as key → value, where {@code *} matches any
+ *     text
+ * @param breakGlass name patterns of the break-glass roles, users and groups, which are protected
+ * @param ssmDocuments name patterns of the documents that may be run on instances
+ * @param secrets the secret references that parameters of {@code aws.call} may use
+ * @param buckets the buckets to whose objects the generated policies are limited; empty for all
  * @param principals the roles and users that those policies let Tasuki change; empty for all
  */
 public record AccountLimits(

@@ -4,14 +4,14 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * How, and as whom, a cluster is reached.
+ * How to connect and authenticate to a cluster.
  *
- * @param login where it is, and who speaks to it
- * @param tokenFile absolute; its text is the bearer token in the place of the login's own, read
- *     anew for each request, since whoever put it there rotates it
- * @param endpoint URL of the API server in the place of the login's own
- * @param authority who signed the API server's certificate, likewise
- * @param proxy URL of an HTTP proxy on the way there
+ * @param login the source of the address and the identity
+ * @param tokenFile absolute path of a bearer token that overrides the login's; it is read for each
+ *     request, because it is rotated externally
+ * @param endpoint overrides the login's API server URL
+ * @param authority overrides the login's certificate authority
+ * @param proxy URL of an HTTP proxy to connect through
  */
 public record ClusterAccess(
     Login login,
@@ -26,7 +26,7 @@ public record ClusterAccess(
         login, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
   }
 
-  /** Where a cluster is, and who speaks to it. */
+  /** The source of a cluster's address and of the identity that connects to it. */
   public sealed interface Login {
     /**
      * By a context of a kubeconfig.

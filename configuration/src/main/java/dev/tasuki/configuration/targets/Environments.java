@@ -62,7 +62,7 @@ public final class Environments {
     }
   }
 
-  /** The environment of a place; silence is never a lesser one. */
+  /** Reads a target's environment. A missing or unknown one counts as production, the strictest. */
   String read(MappingReader place) {
     Optional<Scalar> written = place.scalar("environment");
     String environment =
@@ -84,8 +84,8 @@ public final class Environments {
   }
 
   /**
-   * A rule for an environment in which nothing is holds nowhere, once all places are read. Rules
-   * other than freezes may provide for the usual ones.
+   * Warns of rules that name an environment without targets, since they never apply. Rules other
+   * than freezes may name the standard environments anyway. Call it after all targets are read.
    */
   public void check(Problems problems) {
     SortedSet<String> usualOrUsed = new TreeSet<>(USUAL);

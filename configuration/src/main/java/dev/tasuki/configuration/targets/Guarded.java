@@ -4,7 +4,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** What nobody changes in a cluster by Tasuki unless its {@code may-change} names it. */
+/**
+ * Kinds of objects that Tasuki refuses to change unless the cluster's {@code may-change} lists
+ * them.
+ */
 public enum Guarded {
   /** Roles and their bindings. */
   RBAC("rbac"),

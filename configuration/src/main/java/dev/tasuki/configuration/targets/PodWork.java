@@ -8,7 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What runs within clusters for runbooks: nothing that is not named here.
+ * The allowlist of images and commands that runbooks may run in clusters.
  *
  * @param images by the names that runbooks use
  * @param commands by name

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Accounts and clusters in the order in which one runbook goes over them.
+ * A staged rollout: the accounts and clusters on which one runbook runs, in waves.
  *
- * @param watch whether what begins to fire on a target stops the ring
- * @param ignore beginnings of the names of alerts and alarms that do not
- * @param organization the account in which AWS Organizations is asked about the units at each start
+ * @param watch whether a new alert or alarm on a target stops the ring
+ * @param ignore name prefixes of the alerts and alarms that do not stop it
+ * @param organization the account in which AWS Organizations is queried for the units at each start
  */
 public record Ring(
     String name,
@@ -27,7 +27,7 @@ public record Ring(
     except = List.copyOf(except);
   }
 
-  /** What shows that a target does worse. */
+  /** The source of the alerts that show that a target has degraded. */
   public enum Signal {
     ALERTMANAGER,
     CLOUDWATCH
@@ -46,12 +46,12 @@ public record Ring(
   }
 
   /**
-   * What approvers are asked about together.
+   * Targets that are approved together.
    *
-   * @param targets names of accounts and clusters; none of them is in an earlier wave. With an
-   *     organization, all that a start may come to select
-   * @param atMost targets at the same time, from 1
-   * @param soak how long this wave is watched, and the next one waits
+   * @param targets names of accounts and clusters that are in no earlier wave. With an
+   *     organization, all that a start could select
+   * @param atMost the maximum number of targets at a time, at least 1
+   * @param soak how long this wave is watched before the next one starts
    */
   public record Wave(
       List<String> targets, int atMost, Optional<Duration> soak, Selection selection) {

@@ -16,7 +16,7 @@ public final class TargetLookup {
     this.configuration = configuration;
   }
 
-  /** The place of a name; a cluster where both have it; empty where none is configured. */
+  /** Finds a target by name. If a cluster and an account share the name, returns the cluster. */
   public Optional<Target> find(String name) {
     return Optional.ofNullable(configuration.clusters().get(name))
         .map(this::of)

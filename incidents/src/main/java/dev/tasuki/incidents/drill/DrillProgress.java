@@ -9,14 +9,14 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * How far a drill has come; only its organisers see it.
+ * The progress of a drill, visible only to its organisers.
  *
- * @param played how many of its injects
+ * @param played how many injects have happened
  * @param incident empty before the first alert
- * @param faults ids of the runs that made the failure, and of those that restore
- * @param ending absent while it is run
- * @param left what could not be put back, one line each
- * @param over whether everything that can be put back has been
+ * @param faults ids of the runs that injected faults or restore them
+ * @param ending absent while the drill runs
+ * @param left what could not be restored, one line each
+ * @param over whether everything that can be restored has been
  */
 public record DrillProgress(
     String id,

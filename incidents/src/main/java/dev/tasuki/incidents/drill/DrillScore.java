@@ -101,7 +101,10 @@ public record DrillScore(int total, List<Item> items) {
       return item(name, possible, within.test(limit), within.test(limit.multipliedBy(2)));
     }
 
-    /** The worst that responders said, or else that of the alert; what time did is not theirs. */
+    /**
+     * Scores the highest severity that responders set, or else the alert's. Automatic escalation by
+     * time does not count.
+     */
     Optional<Item> severity() {
       IncidentSeverity judged =
           entries(Kind.SEVERITY)

@@ -42,7 +42,7 @@ public sealed interface Inject {
       Duration at, String title, IncidentSeverity severity, String service, boolean security)
       implements Inject {}
 
-  /** Something that is noticed. Who practises cannot tell a true one from one that misleads. */
+  /** A clue for the participants, who cannot tell whether it is true or misleading. */
   record Sign(Duration at, String text) implements Inject {}
 
   /** From now on this person must not answer or approve. */

@@ -35,10 +35,13 @@ import java.util.Optional;
   @JsonSubTypes.Type(value = IncidentCommand.Sign.class, name = "sign")
 })
 public sealed interface IncidentCommand {
-  /** Answers the calls that are meant for this person. The first to answer commands. */
+  /**
+   * Acknowledges the pages addressed to this responder. The first to acknowledge becomes the
+   * incident commander.
+   */
   record Acknowledge() implements IncidentCommand {}
 
-  /** How it stands; {@code outside} for what was told to customers and partners. */
+  /** A status update, or a customer update if {@code outside} is true. */
   record News(String text, boolean outside) implements IncidentCommand {}
 
   /** Anybody raises it; only the commander lowers it, with a reason. */
@@ -66,7 +69,7 @@ public sealed interface IncidentCommand {
   /** The commander names who is called first when another has to command. */
   record Deputy(String person) implements IncidentCommand {}
 
-  /** Calls a person or a group with {@code @}, again and again until one answers. */
+  /** Pages a member, or a group with {@code @}, repeatedly until somebody acknowledges. */
   record Call(String who, String text) implements IncidentCommand {}
 
   /** A line for the timeline; {@code at} where it happened earlier. */
@@ -82,9 +85,9 @@ public sealed interface IncidentCommand {
   record Join(String run) implements IncidentCommand {}
 
   /**
-   * Something to prevent a repeat.
+   * Adds an action item.
    *
-   * @param owner a person, or a group with {@code @}
+   * @param owner a member, or a group with {@code @}
    * @param ticket may be empty
    */
   record Todo(String what, String owner, Instant due, String ticket) implements IncidentCommand {}
@@ -99,7 +102,8 @@ public sealed interface IncidentCommand {
   record Field(String name, String text) implements IncidentCommand {}
 
   /**
-   * Responders know of what starts regulatory notifications; {@code since} where they knew earlier.
+   * Records that responders know of a trigger of regulatory notifications, which starts their
+   * deadlines. {@code since} is set if they knew earlier.
    */
   record Aware(String trigger, Optional<Instant> since, String text) implements IncidentCommand {}
 
@@ -110,10 +114,10 @@ public sealed interface IncidentCommand {
   record Waive(String duty, String reason) implements IncidentCommand {}
 
   /**
-   * A run has looked for what is left behind. It replaces what was found before.
+   * The result of a run's scan for cleanup items. It replaces the previous result.
    *
-   * @param actions whose traces it looked for, such as {@code alert.silence}
-   * @param left one line for each thing that is still there
+   * @param actions the actions whose effects were scanned for, such as {@code alert.silence}
+   * @param left one line for each item that remains
    */
   record Found(List<String> actions, List<String> left) implements IncidentCommand {
     public Found {

@@ -32,14 +32,16 @@ public record IncidentEntry(
   public enum Kind {
     /** The severity. */
     OPENED,
-    /** Who is called, with commas. */
+    /** The recipients of the page, separated by commas. */
     CALLED,
-    /** Who is called now, with commas. */
+    /** The recipients of this round of the page, separated by commas. */
     CALLED_AGAIN,
-    /** The way of a call; the text says whom it went out to. */
+    /** The paging method; the text lists the recipients. */
     REACHED,
     ACKNOWLEDGED,
-    /** Who is being called, and commands until somebody answers. */
+    /**
+     * The responder who is being paged, and is provisional commander until somebody acknowledges.
+     */
     COMMAND_ASSIGNED,
     /** Who commanded before; empty for nobody. */
     COMMAND_TAKEN,

@@ -38,7 +38,7 @@ public final class IncidentIds {
     return String.format(Locale.ROOT, "INC-%d-%04d", year, number);
   }
 
-  /** Of a restricted incident, by a number that chance gave. */
+  /** Builds the id of a restricted incident from a random number. */
   public static String restricted(int year, int chance) {
     return String.format(Locale.ROOT, "INC-%d-R%06d", year, Math.floorMod(chance, 1_000_000));
   }

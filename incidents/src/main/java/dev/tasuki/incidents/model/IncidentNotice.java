@@ -8,13 +8,13 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Something that users are told, in one way.
+ * A notification to send by one paging method.
  *
- * @param key names it among all incidents; sent again it is the same one
- * @param to members, and groups with {@code @}; empty for whoever reads the channel
- * @param subject what each kind says
- * @param entry of {@link Kind#LOGGED}
- * @param round of a call, from 1; otherwise 0
+ * @param key the idempotency key, unique across incidents
+ * @param to members, and groups with {@code @}; empty to address the channel
+ * @param subject depends on the kind
+ * @param entry the log entry, for {@link Kind#LOGGED}
+ * @param round the round of a page, from 1; otherwise 0
  */
 public record IncidentNotice(
     String key,
@@ -31,18 +31,18 @@ public record IncidentNotice(
     to = List.copyOf(to);
   }
 
-  /** The key of one round of a call. */
+  /** The idempotency key of one round of a page. */
   public static String callKey(String incident, String call, int round, PagingMethod way) {
     return incident + ":" + call + ":" + round + ":" + way.word();
   }
 
   /** What it is about. */
   public enum Kind {
-    /** Somebody has to answer; the subject is the call's id. */
+    /** A page that needs an acknowledgement; the subject is the page's id. */
     CALL,
-    /** Somebody has to take the command; the subject is the call's id. */
+    /** A page that asks somebody to take command; the subject is the page's id. */
     CALL_TO_COMMAND,
-    /** For pagers: the call of this id is over, with all its rounds. */
+    /** Tells the pager that the page with this id has ended, with all its rounds. */
     CALL_OVER,
     /** An entry of the log that everybody should see. */
     LOGGED,

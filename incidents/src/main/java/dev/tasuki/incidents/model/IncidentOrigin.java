@@ -10,15 +10,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * An opening as it was allowed. The starter signs that of a person.
+ * An authorized request to open an incident. The starter signs it if it comes from a user.
  *
- * @param owners the groups that own its targets: what {@code @owner} means
- * @param person {@link IncidentRecord#ofRun} for a run
- * @param clickId the same one of the same person opens one incident
- * @param announce whether Slack is configured, or a webhook that may be told of it
- * @param version of the workflows' behaviour, which an incident keeps for its whole life
- * @param firstPeople a name that may be called → the first person whom it stands for at the opening
- * @param pagerTells whether the pager can be asked who has acknowledged a page
+ * @param owners the groups that own the targets, to which {@code @owner} resolves
+ * @param person the requester; {@link IncidentRecord#ofRun} for a run
+ * @param clickId the idempotency key, per person
+ * @param announce whether Slack is configured, or a webhook that may be notified
+ * @param version the version of the workflow behaviour, fixed for the incident's lifetime
+ * @param firstPeople a name that can be paged → its first member when the incident was opened
+ * @param pagerTells whether the pager can be queried for acknowledgements
  */
 @SignedAs("IncidentOrigin")
 public record IncidentOrigin(
@@ -44,7 +44,10 @@ public record IncidentOrigin(
   /** Since 1, a restricted incident takes none of the numbers that are given in order. */
   public static final int VERSION = CALENDAR_DAYS;
 
-  /** Among {@link #firstPeople}: who is called where the names of a call stand for nobody. */
+  /**
+   * The key in {@link #firstPeople} of the responder to page when a page's recipients resolve to
+   * nobody.
+   */
   public static final String LAST_RESORT = "";
 
   public IncidentOrigin {

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A command to an incident as it was allowed. The starter signs that of a person.
+ * An authorized command to an incident. The starter signs it if it comes from a user.
  *
- * @param clickId the same one of the same person counts once
- * @param gone the incident's commander and owners of regulatory notifications, as far as tasuki.yml
- *     no longer has them; left out where there is none, so that earlier signatures still fit
+ * @param clickId the idempotency key, per person
+ * @param gone the commander and the owners of regulatory notifications that tasuki.yml no longer
+ *     has; omitted from JSON if empty, so that older signatures still verify
  */
 @SignedAs("IncidentRecord")
 public record IncidentRecord(
@@ -31,7 +31,7 @@ public record IncidentRecord(
     gone = List.copyOf(gone);
   }
 
-  /** To an incident of which nobody is gone. */
+  /** For an incident whose commander and notification owners are all still in tasuki.yml. */
   public IncidentRecord(
       String incident, IncidentCommand command, Person person, String clickId, Instant at) {
     this(incident, command, person, clickId, at, List.of());

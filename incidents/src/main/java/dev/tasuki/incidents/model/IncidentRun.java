@@ -22,18 +22,19 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * What an incident knows of one of its runs. Texts are cut, and lists hold their last entries.
+ * An incident's summary of one of its runs. Texts are truncated, and lists keep their latest
+ * entries.
  *
- * @param state the word of a {@link RunState}; {@value #STARTING} before its first word; {@value
- *     #GONE} if it ended without one, or never began
+ * @param state the word of a {@link RunState}; {@value #STARTING} before the run's first report;
+ *     {@value #GONE} if it ended without a report, or never started
  * @param now what it is doing, or how it ended
- * @param waits what it asks of responders now
- * @param answers what users said, without the fields of forms
+ * @param waits its open requests to responders
+ * @param answers users' answers, without form fields
  * @param unattended true for an automatic diagnosis; otherwise absent, so that signed reports keep
  *     their digest
  * @param verified as in {@link RunView}
- * @param finding absent too where an earlier release has told of the run
- * @param stepTitles of the steps that its texts and its entries in the log name by their paths
+ * @param finding also absent if an earlier release reported the run
+ * @param stepTitles the titles of the steps that its texts and log entries refer to by path
  */
 public record IncidentRun(
     String id,
@@ -245,7 +246,7 @@ public record IncidentRun(
         stepTitles);
   }
 
-  /** It stays the same while a run only works on, so that it is told seldom. */
+  /** Summarizes a run. Routine progress does not change the summary, so few updates are sent. */
   public static IncidentRun of(RunView run) {
     Text now = run.state().ended() ? ending(run) : Text.EMPTY;
     return new IncidentRun(

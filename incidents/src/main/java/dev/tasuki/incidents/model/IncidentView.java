@@ -16,22 +16,23 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The one truth about an incident. Texts of users and runs are data: whoever shows them escapes
- * them.
+ * The authoritative state of an incident. Texts from users and runs are raw; escape them for
+ * display.
  *
  * @param id such as {@code INC-2026-0142}
- * @param opening as it was said; its severity is the first one
- * @param rule of the present severity
- * @param commander absent only where tasuki.yml has nobody who may command
- * @param deputy empty for nobody
- * @param calls that nobody has answered yet
- * @param channel id in Slack; empty until there is one
+ * @param opening the original request, with the initial severity
+ * @param rule the rule for the current severity
+ * @param commander absent only if tasuki.yml has nobody who may command
+ * @param deputy empty if there is none
+ * @param calls the unacknowledged pages
+ * @param channel the Slack channel id; empty until there is one
  * @param links name → address
  * @param fields those of {@link #FIELDS} that are filled in
  * @param obstacles why it cannot be closed now
- * @param revision number of the last entry of the log
- * @param log oldest first; of a very long one the journal has the entries that are left out
- * @param unconfirmed whether nobody has answered yet, so that the commander is who is being called
+ * @param revision the number of the last log entry
+ * @param log oldest first; entries dropped from a very long log remain in the journal
+ * @param unconfirmed whether nobody has acknowledged yet, so the commander is the responder being
+ *     paged
  */
 public record IncidentView(
     String id,
@@ -116,11 +117,11 @@ public record IncidentView(
   }
 
   /**
-   * A call that nobody has answered.
+   * An unacknowledged page.
    *
-   * @param to all who have been called so far
-   * @param round how often, from 1
-   * @param again when it is repeated
+   * @param to everybody paged so far
+   * @param round how many times it was sent, from 1
+   * @param again when it is sent next
    */
   public record OpenCall(String id, List<String> to, Instant since, int round, Instant again) {
     public OpenCall {
@@ -128,7 +129,7 @@ public record IncidentView(
     }
   }
 
-  /** Something to prevent a repeat; the ticket is empty until there is one. */
+  /** An action item. The ticket is empty until there is one. */
   public record Prevention(
       int number,
       String what,
@@ -239,7 +240,10 @@ public record IncidentView(
         .anyMatch(it -> it.number() > last && it.kind() == kind && it.subject().equals(number));
   }
 
-  /** Without these runs and what the log says of them; what they leave open loses its words. */
+  /**
+   * Returns a copy without these runs and their log entries. Their obstacles to closing remain,
+   * redacted.
+   */
   public IncidentView without(List<String> hidden) {
     return with(
         runs.stream().filter(run -> !hidden.contains(run.id())).toList(),

@@ -5,11 +5,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a run asks a starter to have diagnosed for its incident.
+ * A run's request that a starter start diagnoses for its incident.
  *
- * @param candidates the best first, each the id of a runbook and then {@code NAME=VALUE} for its
- *     parameters
- * @param known {@code NAME=VALUE} for any candidate that requires such a parameter
+ * @param candidates best first; each is a runbook id followed by {@code NAME=VALUE} parameters
+ * @param known {@code NAME=VALUE} pairs for any candidate that requires such a parameter
  */
 public record WantedDiagnoses(
     String run, String incident, List<String> candidates, List<String> known) {

@@ -21,13 +21,13 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * The metrics of the incidents that were opened in a period. Drills are counted, and in no other
- * figure.
+ * The metrics of the incidents opened in a period. Drills are counted separately and excluded from
+ * all other metrics.
  *
- * @param until the first moment that is no longer in the period
- * @param severities by the worst severity that each had
- * @param todos added to prevent repeats; of these {@code todosInTime} were done when due, and
- *     {@code todosOverdue} are open beyond that
+ * @param until the end of the period, exclusive
+ * @param severities grouped by each incident's highest severity
+ * @param todos the number of action items, of which {@code todosInTime} were done on time and
+ *     {@code todosOverdue} are overdue
  */
 public record IncidentMetrics(
     Instant from,
@@ -55,20 +55,21 @@ public record IncidentMetrics(
   public record OfSeverity(IncidentSeverity severity, int incidents, List<Spread> times) {}
 
   /**
-   * The runs of one runbook that belonged to these incidents.
+   * The runs of one runbook in these incidents.
    *
-   * @param executions those that could change something and have ended
-   * @param succeeded executions that left nothing to do; one that was handed over has
-   * @param undone executions that took a change back, or failed to
+   * @param executions the runs in execute mode that have ended
+   * @param succeeded the executions that left nothing to do, which excludes those that were handed
+   *     over
+   * @param undone the executions that rolled back a change, or failed to
    */
   public record OfRunbook(String runbook, int runs, int executions, int succeeded, int undone) {}
 
   /**
-   * One person's load.
+   * One responder's workload.
    *
-   * @param incidents in which the person did anything
-   * @param inCommand until the incident was resolved
-   * @param atNight calls answered from 22:00 to 06:00
+   * @param incidents the incidents that the responder took part in
+   * @param inCommand the time as commander, up to resolution
+   * @param atNight the pages acknowledged from 22:00 to 06:00
    * @param decisions approvals, denials and answers in runs
    */
   public record OfPerson(

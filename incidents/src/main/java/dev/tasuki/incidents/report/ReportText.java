@@ -120,7 +120,10 @@ public final class ReportText {
     return ReportFirstPage.fits(text) ? Stream.empty() : words.text(key, text).lines();
   }
 
-  /** What a scan found and responders settled is no change of a run, and may speak of one. */
+  /**
+   * Lists the changes, and separately the settled cleanup items that a scan found, which may or may
+   * not refer to one of those changes.
+   */
   private Stream<String> changes() {
     Stream<String> settled =
         report.course().stream()

@@ -35,7 +35,7 @@ public record ReportedChange(
     Fate fate,
     String by,
     String detail) {
-  /** The longest that an incident takes as found. */
+  /** The maximum length that an incident accepts for a cleanup item. */
   private static final int LINE = 300;
 
   /** The incident counts what these put in place as a cleanup item, until it is gone. */
@@ -99,7 +99,10 @@ public record ReportedChange(
         : IncidentWords.titles(run, runs).name(detail);
   }
 
-  /** How a closing run names a change whose clean-up was not done, and responders settle it. */
+  /**
+   * The name under which a change that was not cleaned up is reported by the closing run, and
+   * settled by responders.
+   */
   public static String cleanupItem(IncidentRun run, RunView.Change change) {
     return ShortText.of(change.what() + " (" + run.id() + ")", LINE);
   }
@@ -167,7 +170,8 @@ public record ReportedChange(
       return Fate.UNDO_FAILED;
     }
     if (WATCHED.contains(change.action()) && !isOpen(view, run, change)) {
-      // A scan puts what it finds in the place of what runs have said, under words of its own.
+      // A scan replaces the runs' cleanup items with differently worded ones, so they cannot be
+      // matched.
       return foundSomething(view) ? Fate.UNKNOWN : Fate.GONE;
     }
     if (change.cleanUp().isPresent()) {

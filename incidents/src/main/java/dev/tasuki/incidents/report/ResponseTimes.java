@@ -13,15 +13,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * How long each part of a response took; absent where it has not happened, or nobody said when.
+ * The duration of each stage of a response; absent if it has not happened or its time is unknown.
  *
- * @param detect from the occurrence to the detection
- * @param answer from the opening, when responders are paged, to the first answer; where a person
- *     opened it, from the call that another person answered first
- * @param contain from the detection to the time that responders gave, or else to the phase {@code
+ * @param detect from occurrence to detection
+ * @param answer from the opening, when responders are paged, to the first acknowledgement; if a
+ *     user opened the incident, from the first page that somebody else acknowledged
+ * @param contain from detection to the time that responders entered, or else to the phase {@code
  *     mitigating}
- * @param mitigate from the detection to {@code monitoring}
- * @param resolve from the detection to its end, when the incident is resolved
+ * @param mitigate from detection to {@code monitoring}
+ * @param resolve from detection to resolution
  */
 public record ResponseTimes(
     Optional<Duration> detect,
@@ -43,7 +43,10 @@ public record ResponseTimes(
         reached(view, IncidentPhase.RESOLVED).map(at -> between(detected, at)));
   }
 
-  /** Who opens it commands at once: taking the command from that person later answers no call. */
+  /**
+   * The time to acknowledge. A user who opens an incident is its commander at once, so taking
+   * command from that user is not an acknowledgement.
+   */
   private static Optional<Duration> answer(IncidentView view) {
     boolean commanded = false;
     Instant called = view.opened();

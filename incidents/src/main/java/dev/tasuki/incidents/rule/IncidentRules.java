@@ -35,10 +35,10 @@ public record IncidentRules(
   }
 
   /**
-   * The shipped rules.
+   * The default rules.
    *
-   * @param duty who is on call; called beside the owner for the two worst severities
-   * @param backup who stands behind them
+   * @param duty the on-call responders, paged with the owner for the two highest severities
+   * @param backup the responders that those pages escalate to
    */
   public static IncidentRules calling(List<String> duty, List<String> backup) {
     List<String> all = Stream.concat(duty.stream(), OWNER.stream()).toList();

@@ -6,13 +6,13 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * A duty to notify somebody outside, such as a regulator. Whether it applies is for lawyers to say;
- * Tasuki keeps its clock.
+ * The rule for a regulatory notification. Tasuki tracks the deadline; lawyers decide whether it
+ * applies.
  *
- * @param trigger what responders must know for the clock to start, such as {@code personal-data}
- * @param within counted from when responders knew
- * @param owner group with {@code @} that answers for it; empty for the commander
- * @param calendar present where {@code within} is whole days of a calendar, and no elapsed time
+ * @param trigger the discovery that starts the deadline, such as {@code personal-data}
+ * @param within counted from when responders became aware
+ * @param owner the responsible group, with {@code @}; empty for the commander
+ * @param calendar present if {@code within} is in calendar days instead of elapsed time
  */
 public record NotificationRule(
     String name,

@@ -7,13 +7,15 @@ import java.util.Optional;
 /**
  * One row of the table {@code severities}.
  *
- * @param call groups and members who are called at once; {@code @owner} owns the target
- * @param then those who are called as well once nobody has answered in time
- * @param answerWithin absent: responders are told once, and nobody waits for an answer
- * @param newsEvery absent: a status update is due only when something changes
- * @param outsideNewsEvery the same for customers and partners
- * @param raiseAfter how long an incident stays unmitigated at this severity before it is raised
- * @param reviewWithinDays business days
+ * @param call the groups and members to page at once; {@code @owner} is the target's owner
+ * @param then those to page as well if nobody acknowledges in time
+ * @param answerWithin the time to acknowledge; if absent, responders are notified once and need not
+ *     acknowledge
+ * @param newsEvery the interval of status updates; if absent, one is due only when something
+ *     changes
+ * @param outsideNewsEvery the same for customer updates
+ * @param raiseAfter how long an incident may stay unmitigated before its severity is raised
+ * @param reviewWithinDays in business days
  */
 public record SeverityRule(
     List<String> call,

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The sections of the one text, in the order in which somebody who was just woken needs them. */
+/**
+ * Builds the sections of an incident's status text, in the order that a responder who was just
+ * paged needs them.
+ */
 record IncidentStatus(IncidentView view, Instant now, Wording words) {
   private static final int ENDED_RUNS = 5;
 

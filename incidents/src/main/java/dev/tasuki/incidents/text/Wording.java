@@ -56,7 +56,8 @@ public final class Wording {
   }
 
   /**
-   * Calls every run that came to its end done, as the reports do that were signed in those words.
+   * Returns a wording that shows every completed run as "done", to reproduce reports that were
+   * signed with that wording.
    */
   public Wording withPlainStates() {
     return new Wording(language, zone, localTimes, true);

@@ -1,4 +1,4 @@
-/** The way of the AWS SDK out of a process, for the stores in S3 and for the action handlers. */
+/** Outbound HTTP for the AWS SDK, used by the S3 stores and the action handlers. */
 @NullMarked
 package dev.tasuki.journal.aws;
 

@@ -39,10 +39,9 @@ import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 
 /**
- * The evidence of a run and its children: its entries, the files that they name, and every head of
- * the journal from its first entry to its last. That of an incident has the same of its log and of
- * all its runs. The heads prove that no entry between them was left out, so that making a bundle
- * needs no key.
+ * The evidence of a run and its children: their journal entries, the files that these refer to, and
+ * every segment head from the first entry to the last. An incident's bundle covers its log and all
+ * its runs. The heads prove that no entry was omitted, so creating a bundle needs no key.
  *
  * @param parts the content of the ZIP file, by name
  */

@@ -108,9 +108,10 @@ final class ChainEnd {
   }
 
   /**
-   * Stores those that are not there yet, and tells each of them. May be repeated after a failure.
+   * Stores the entries that are not stored yet, and completes their futures. Safe to retry.
    *
-   * @param spooled all that others may have stored from the spool, among these entries or not
+   * @param spooled all entries that other processes may have stored from the spool, whether or not
+   *     they are in this batch
    */
   void store(List<WaitingEntry> entries, Collection<WaitingEntry> spooled) throws IOException {
     follow();
@@ -138,7 +139,10 @@ final class ChainEnd {
     open.forEach(entry -> entry.absentThrough = OptionalLong.of(number()));
   }
 
-  /** Tells it if it is among the recent ones. Also true of one that nobody wants any more. */
+  /**
+   * Completes the entry's future if it was stored recently. Also returns true for a cancelled
+   * entry.
+   */
   private boolean isStored(WaitingEntry entry) {
     Seen seen = recent.get(entry.id);
     if (seen != null) {

@@ -32,8 +32,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The journal of one process. One thread stores all that waits as one segment, and tries until it
- * succeeds. What has happened anyway waits in the spool meanwhile.
+ * The journal writer of one process. One thread stores the queued entries as one segment, and
+ * retries until it succeeds. Meanwhile, entries about events that have already happened wait in the
+ * spool.
  */
 public final class ChainedJournal implements Journal {
   private static final Logger LOG = LoggerFactory.getLogger(ChainedJournal.class);
@@ -113,7 +114,7 @@ public final class ChainedJournal implements Journal {
   }
 
   private boolean appended(List<JournalEntry> entries) {
-    // Nobody waits for a store that has been away for longer than that already.
+    // The timeout counts from the start of an outage, so callers do not wait during a long one.
     long deadline =
         away().map(Outage::sinceNanos).orElseGet(System::nanoTime) + writer.patience().toNanos();
     if (writer.holds() && deadline - System.nanoTime() <= 0) {
@@ -127,7 +128,8 @@ public final class ChainedJournal implements Journal {
       all.forEach(one -> one.stored.cancel(false));
       throw unreachable();
     }
-    // Only now: had another process stored it from the spool, it would have counted as a repeat.
+    // Spool only now: if another process had stored the entry from the spool, it would have looked
+    // like a duplicate.
     all.forEach(this::toSpool);
     awaitKept(all);
     return true;

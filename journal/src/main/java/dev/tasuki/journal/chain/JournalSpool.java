@@ -21,9 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps on disk what the store does not take, and brings in what other processes have left there.
- * Only its own thread touches the folder, so a folder that hangs stops nobody. A store that answers
- * in time causes no write.
+ * Buffers entries on disk while the store is unavailable, and picks up those that other processes
+ * left. Only its own thread accesses the folder, so a hanging file system blocks no caller. Nothing
+ * is written while the store answers in time.
  */
 final class JournalSpool {
   private static final Logger LOG = LoggerFactory.getLogger(JournalSpool.class);

@@ -20,7 +20,7 @@ record LookBack(JournalStore store, List<String> trusted) {
   /** How far the clocks of two writers may differ. */
   private static final Duration CLOCKS = Duration.ofMinutes(1);
 
-  /** Tells those that stand in a segment up to this one that they are stored. */
+  /** Marks as stored the entries that are found in a segment up to {@code through}. */
   void settle(List<WaitingEntry> entries, long through) throws IOException {
     long first = through + 1;
     for (WaitingEntry entry : entries) {

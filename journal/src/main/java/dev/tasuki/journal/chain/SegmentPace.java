@@ -15,7 +15,7 @@ final class SegmentPace {
   /** A run is alone once no other has written for so long. */
   private static final long ALONE_NANOS = Duration.ofSeconds(1).toNanos();
 
-  /** A pause is at most one in so many parts of the mean time between the entries of its run. */
+  /** A pause is at most the mean interval between a run's entries, divided by this number. */
   private static final int PARTS = 50;
 
   private static final int RUNS_REMEMBERED = 5_000;

@@ -39,7 +39,7 @@ final class SpoolFolder {
     this.folder = folder.toAbsolutePath();
   }
 
-  /** The names in their order, as many as the spool may hold. Also measures how full it is. */
+  /** Lists the file names in order, up to the spool's capacity, and updates its measured size. */
   List<String> names() throws IOException {
     TreeSet<String> names = new TreeSet<>();
     try (DirectoryStream<Path> all = Files.newDirectoryStream(folder, "*" + SUFFIX)) {

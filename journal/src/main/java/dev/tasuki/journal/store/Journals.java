@@ -25,7 +25,7 @@ import java.util.function.Consumer;
 
 /** Opens the journal that a tasuki.yml names. */
 public final class Journals {
-  /** Less than the ten seconds of a workflow task, twice over. */
+  /** Two such waits fit within the ten-second timeout of a workflow task. */
   private static final Duration PATIENCE = Duration.ofSeconds(4);
 
   private Journals() {}

@@ -10,16 +10,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Asks to bring the run's messages to users up to date.
+ * A request to update a run's chat messages.
  *
- * @param messages key of a message ({@code run}, {@code gate:PATH:REVISION}) → where it stands, as
- *     an earlier {@link Announced} said
- * @param at the run's own time, by which users are reminded; absent where the run began under a
- *     build that reminds nobody of what is held
- * @param paused since when the run has been seen to be paused; absent if it is not
- * @param complete whether {@code messages} has all that was ever posted, so that nothing has to be
- *     looked for; absent where the run does not know {@link Announced#later}
- * @param occasion what the run belongs to
+ * @param messages message key ({@code run}, {@code gate:PATH:REVISION}) → its location, from an
+ *     earlier {@link Announced}
+ * @param at the workflow time, used for reminders; absent if the run started on a build without
+ *     reminders of held steps
+ * @param paused when the run was first seen to be paused; absent if it is not paused
+ * @param complete whether {@code messages} lists every posted message, so that none must be
+ *     searched for; absent if the run does not support {@link Announced#later}
+ * @param occasion the run's context, such as its incident
  */
 public record Announcement(
     RunView view,

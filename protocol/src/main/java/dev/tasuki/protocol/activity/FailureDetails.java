@@ -15,20 +15,18 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The details of a failure that a handler reports; they stand beside the failure's type, which is
- * the code.
+ * The details of a failure that a handler reports. The Temporal failure's type is the error code.
  *
  * @param code {@link dev.tasuki.problem.RunbookError#id}
  * @param message for users, at most 1,000 characters
- * @param retryAfter how long the target asked to wait
- * @param reset of a handler that did not act since the run was reset, or Temporal's database
- *     restored: a word that names this reset and no other
- * @param standstill of a handler that a switch kept from acting
- * @param auditIds as those of an {@link ActionAnswer}
- * @param noted what the attempt had noted of its progress when it may have sent a change; empty if
- *     it sent none. The next attempt gets it as its hint
- * @param untouched whether the attempt surely changed nothing: it sent no change, or the target
- *     refused each one
+ * @param retryAfter the delay that the target asked for
+ * @param reset the unique id of the reset or database restore that made the handler refuse to act
+ * @param standstill the pause or freeze that blocked the handler
+ * @param auditIds as in {@link ActionAnswer}
+ * @param noted the attempt's recorded progress, if it may have sent a change; otherwise empty. The
+ *     next attempt gets it as its hint
+ * @param untouched whether the attempt certainly changed nothing: it sent no change, or the target
+ *     rejected each one
  */
 @LeavesOutEmpty
 public record FailureDetails(

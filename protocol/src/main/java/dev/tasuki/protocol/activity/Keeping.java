@@ -12,13 +12,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a runbook wants of an answer. The handler reduces the answer to it, so that the rest never
- * comes into the history.
+ * The parts of an action's result that a runbook keeps. The handler drops the rest, so that it
+ * never enters the history.
  *
- * @param keep name → expression over {@code result}; empty where the whole answer is kept
- * @param variables what these expressions read beside {@code result}, as {@link Kept} writes it;
- *     {@code now} is when the attempt began
- * @param evidence title under which input and whole answer are sealed
+ * @param keep name → expression over {@code result}; empty to keep the whole result
+ * @param variables the values other than {@code result} that the expressions read, encoded by
+ *     {@link Kept}; {@code now} is the start of the attempt
+ * @param evidence the title under which the input and the full result are stored as evidence
  */
 public record Keeping(
     SortedMap<String, Expression> keep,

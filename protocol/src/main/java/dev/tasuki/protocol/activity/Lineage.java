@@ -7,15 +7,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Where a run comes from, as far as it does not change when somebody resets the run in Temporal.
+ * The origin of a run. It survives a Temporal reset, and so is used to detect one.
  *
- * @param originalRunId the Temporal run id that the execution began with; if it has another one
- *     now, it was reset. Of a child whose parent had been reset when it began: the parent's. Absent
- *     where it is the first of the run's chain, as of nearly all
- * @param since when the run, or the one that runs it, was asked for
- * @param under the runs that wait for its end, the nearest first
- * @param setBackAs of a run that was set back and then continued as new: the Temporal run id under
- *     which it was set back, so that what was said of this reset goes on counting
+ * @param originalRunId the Temporal run id that the execution started with; a different current id
+ *     means that it was reset. A child started after its parent's reset has the parent's. Absent in
+ *     the usual case, where it is the first id of the chain
+ * @param since when the run, or its parent, was requested
+ * @param under the ancestors that wait for this run, nearest first
+ * @param setBackAs for a run that was reset and then continued as new, the run id that identifies
+ *     the reset, so that decisions about it stay valid
  */
 @LeavesOutEmpty
 public record Lineage(
@@ -32,7 +32,7 @@ public record Lineage(
     this(originalRunId, since, List.of(), Optional.empty());
   }
 
-  /** The run id that tells by differing from the original one that the run was set back. */
+  /** The run id to compare with the original one. If they differ, the run was reset. */
   public String comparedTo(String runId) {
     return setBackAs.orElse(runId);
   }

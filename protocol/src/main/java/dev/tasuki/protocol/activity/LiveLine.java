@@ -8,11 +8,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What an attempt that goes on says of itself to users, such as the budget it waits for. A signal
- * to the run: shown while the step runs, and nothing is decided by it.
+ * A progress message from a running attempt, such as the disruption budget that it waits for. It is
+ * signalled to the run, and only displayed while the step runs.
  *
- * @param step path
- * @param line of any length; shown cut and escaped
+ * @param step the path of the step
+ * @param line of any length; truncated and escaped for display
  */
 public record LiveLine(String step, String line, @Beside Text lineText) {
   /** Name of the signal. */

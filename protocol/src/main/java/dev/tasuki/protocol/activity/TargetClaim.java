@@ -4,12 +4,12 @@ import dev.tasuki.attempt.RunReference;
 import java.util.List;
 
 /**
- * Resources that a step is about to change, to be counted against the limits of its run.
+ * Resources that a step is about to change, to be counted against its run's limits.
  *
- * @param root the outermost run, with which all runs inside it are counted
- * @param step a digest of run, step and inputs
- * @param aside whether the step takes back, or comes after, another one
- * @param targets a digest of each
+ * @param root the top-level run, whose count includes all its descendants
+ * @param step a digest of the run, the step and its inputs
+ * @param aside whether it is an undo or {@code finally} step
+ * @param targets a digest of each resource
  */
 public record TargetClaim(
     RunReference root,

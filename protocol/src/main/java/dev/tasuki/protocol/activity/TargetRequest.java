@@ -1,8 +1,8 @@
 package dev.tasuki.protocol.activity;
 
 /**
- * Asks the worker's configuration for a place that a step works on instead of the run's.
+ * Looks up, in the worker's configuration, the target of a step that overrides the run's target.
  *
- * @param name of a configured cluster or account
+ * @param name the name of a configured cluster or account
  */
 public record TargetRequest(String name) {}

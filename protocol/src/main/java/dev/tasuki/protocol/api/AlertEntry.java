@@ -5,9 +5,10 @@ import dev.tasuki.values.message.Text;
 import java.time.Instant;
 
 /**
- * Alerts of one name of which the same became.
+ * A group of alerts with the same name and outcome.
  *
- * @param message of the last: why it started nothing, or the command that starts what is held back
+ * @param message for the latest alert: why it started nothing, or the command that starts the
+ *     suppressed run
  */
 public record AlertEntry(
     Case what, long count, Instant first, Instant last, String message, @Beside Text messageText) {

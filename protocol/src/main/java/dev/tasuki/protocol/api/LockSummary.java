@@ -9,11 +9,12 @@ import java.util.Optional;
 /**
  * One lock of {@code GET /api/v1/locks}.
  *
- * @param key with the target in front
- * @param holder the run that has it; absent where it has gone and what it sent settles
- * @param with runs that the holder waits for; they have the lock with it
- * @param queue in the order in which they asked
- * @param settled before this nobody else gets it; absent unless a run that had it is gone
+ * @param key prefixed with the target
+ * @param holder the run that holds it; absent if that run is gone and its requests may still take
+ *     effect
+ * @param with the runs that the holder waits for, which share the lock
+ * @param queue the waiting runs, in request order
+ * @param settled the earliest time at which it is granted again; present only if a holder is gone
  */
 public record LockSummary(
     String key,

@@ -7,11 +7,12 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * {@code GET /api/v1/readiness}: what a night found. The numbers count pairs of runbook and target.
+ * {@code GET /api/v1/readiness}: the result of a nightly check. The numbers count pairs of runbook
+ * and target.
  *
- * @param checked of {@code planned}
- * @param tried of {@code checked}: those that were run. The others lack a sample
- * @param failing of {@code checked}: those with a finding
+ * @param checked how many of {@code planned} were checked
+ * @param tried how many of {@code checked} were run; the others lack sample parameters
+ * @param failing how many of {@code checked} have a finding
  * @param findings the first {@value #MOST_FINDINGS}
  */
 public record ReadinessReport(

@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One digest over many texts, by which it can be shown of each that it is one of them without
- * showing the others: a Merkle tree as in RFC 6962, in which an odd one goes up as it is, and no
- * leaf can pass for a node.
+ * A Merkle tree, which proves that a text is included without needing the other texts. As in RFC
+ * 6962, an unpaired node moves up unchanged, and leaves are hashed differently from inner nodes so
+ * that neither can pass for the other.
  */
 public final class DigestTree {
   private static final String LEAF = "leaf\n";
@@ -17,9 +17,10 @@ public final class DigestTree {
   private final List<List<String>> levels = new ArrayList<>();
 
   /**
-   * What stands beside the way from a leaf to the root, on one level.
+   * One element of an inclusion proof: the sibling on one level of the path from a leaf to the
+   * root.
    *
-   * @param left whether it stands before what comes from the leaf
+   * @param left whether the sibling is the left child
    */
   public record Sibling(boolean left, String digest) {}
 
@@ -45,7 +46,7 @@ public final class DigestTree {
     return levels.isEmpty() ? Json.digestOfText("") : levels.getLast().getFirst();
   }
 
-  /** What {@link #rootOf} needs beside one text, from below. */
+  /** The inclusion proof of a leaf for {@link #rootOf}, from the bottom up. */
   public List<Sibling> way(int leaf) {
     List<Sibling> way = new ArrayList<>();
     int at = leaf;
@@ -59,7 +60,7 @@ public final class DigestTree {
     return way;
   }
 
-  /** The root of the tree in which a text has this way. */
+  /** Computes the root from a leaf and its inclusion proof. */
   public static String rootOf(String leaf, List<Sibling> way) {
     String digest = leaf(leaf);
     for (Sibling sibling : way) {

@@ -9,14 +9,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The approval that a step runs under, so that a handler can check it by itself.
+ * Proof that a step was approved, which a handler verifies independently of the run.
  *
- * @param question that was answered
- * @param aside whether the step takes back, or comes after, one that the approval request is about
- * @param way by which the approval request covers the step; not all that it covers, so that what
- *     changes under one gate, however much, adds little to each call
- * @param deferred what was not known of this step's input when the approval request was asked
- * @param decisions those that approved
+ * @param question the approval request
+ * @param aside whether it is an undo or {@code finally} step of an approved step
+ * @param way the Merkle proof that the request covers the step; it keeps each call small however
+ *     many steps the gate covers
+ * @param deferred the step's inputs that were unknown when approval was requested
+ * @param decisions the signed approvals
  */
 @LeavesOutEmpty
 public record GateProof(

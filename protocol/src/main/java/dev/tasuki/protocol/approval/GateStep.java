@@ -53,7 +53,7 @@ public record GateStep(
     return paths;
   }
 
-  /** Of the step as a reader gets it, so that run and handler come to the same. */
+  /** The digest after a JSON round trip, so that the run and the handler compute the same value. */
   public String digest() {
     return Json.digest(Json.read(Json.write(this), GateStep.class));
   }

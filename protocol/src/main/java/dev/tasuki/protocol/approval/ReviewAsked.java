@@ -1,4 +1,4 @@
 package dev.tasuki.protocol.approval;
 
-/** The review of a run stands, and waits for a second person. */
+/** Confirms that a run's review is open and waits for a reviewer. */
 public record ReviewAsked(String id) {}

@@ -3,9 +3,9 @@ package dev.tasuki.protocol.breaker;
 import dev.tasuki.runs.breaker.Breaker;
 
 /**
- * Tells users of a breaker that is open.
+ * A request to announce an open breaker.
  *
- * @param workflowId of what keeps it
- * @param firstRunId of the first execution of that
+ * @param workflowId the id of the breaker workflow
+ * @param firstRunId the run id of that workflow's first execution
  */
 public record BreakerNotice(String workflowId, String firstRunId, Breaker breaker) {}

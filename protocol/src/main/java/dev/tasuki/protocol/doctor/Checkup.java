@@ -3,7 +3,7 @@ package dev.tasuki.protocol.doctor;
 import dev.tasuki.protocol.doctor.Diagnosis.Condition;
 import java.util.List;
 
-/** Looks at one part. It may take its time: {@link Checkups} does not wait longer than it wants. */
+/** A health check of one dependency. It may block, since {@link Checkups} enforces a timeout. */
 public interface Checkup {
   /** The key of tasuki.yml that it is about, such as {@code clusters.prod-a}. */
   String part();

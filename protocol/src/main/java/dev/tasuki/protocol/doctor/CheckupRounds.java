@@ -7,7 +7,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Looks again and again, so that a probe gets what was found last and waits for nothing. */
+/** Runs health checks periodically, so that a probe gets the latest result without waiting. */
 public final class CheckupRounds implements AutoCloseable {
   private final Checkups checkups;
   private final List<Checkup> parts;

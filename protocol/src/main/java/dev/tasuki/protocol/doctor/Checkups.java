@@ -19,7 +19,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Looks at all parts at once, each for a bounded time, so that a dead one holds up no other. */
+/**
+ * Runs health checks concurrently with a timeout, so that one that hangs does not block the others.
+ */
 public final class Checkups {
   private final Duration longest;
   private final Messages messages;
@@ -40,7 +42,10 @@ public final class Checkups {
     this.language = language;
   }
 
-  /** What they find, in their order. One that is late is left behind, and told to be so. */
+  /**
+   * Returns the results in the order of the checks. A check that exceeds the timeout is left
+   * running, and reported as timed out.
+   */
   public List<Diagnosis> run(List<? extends Checkup> checkups) {
     return together(each(checkups, _ -> {}));
   }

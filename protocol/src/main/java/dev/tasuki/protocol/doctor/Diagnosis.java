@@ -4,12 +4,12 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Optional;
 
 /**
- * How one thing is that Tasuki needs.
+ * The result of a health check of one dependency.
  *
- * @param part the key of tasuki.yml that it is about, such as {@code clusters.prod-a}
- * @param text what is so, or what is wrong; never a secret
- * @param mend what to do next
- * @param timedOut the check ran out of time, so that nothing is known to be wrong with the part
+ * @param part its key in tasuki.yml, such as {@code clusters.prod-a}
+ * @param text its state or its problem; never a secret
+ * @param mend how to fix the problem
+ * @param timedOut whether the check timed out, which does not prove that the dependency is broken
  */
 public record Diagnosis(
     String part, Condition condition, String text, Optional<String> mend, boolean timedOut) {

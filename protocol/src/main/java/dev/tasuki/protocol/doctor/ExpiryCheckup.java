@@ -42,7 +42,10 @@ public final class ExpiryCheckup implements Checkup {
     this.language = language;
   }
 
-  /** Of the last token of each member and client. One that has expired is left to rest. */
+  /**
+   * Checks the last token of each member and API client. Tokens that have already expired are not
+   * reported.
+   */
   public static ExpiryCheckup ofTokens(
       TasukiConfiguration configuration, InstantSource clock, Locale language) {
     return new ExpiryCheckup(

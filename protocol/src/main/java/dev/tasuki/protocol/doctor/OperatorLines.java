@@ -13,7 +13,10 @@ import java.util.stream.Stream;
 
 /** The lines of Temporal's own command line that prepare a namespace, ready for a shell. */
 public final class OperatorLines {
-  /** Half of what users look back at is older than Temporal's own three days. */
+  /**
+   * 30 days, because users often look up runs older than Temporal's default retention of three
+   * days.
+   */
   private static final String RETENTION = " --retention 720h";
 
   private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9._:/@-]+");

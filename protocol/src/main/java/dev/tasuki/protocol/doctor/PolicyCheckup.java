@@ -72,7 +72,7 @@ public final class PolicyCheckup implements Checkup {
         : found;
   }
 
-  /** Risks of which nobody could let a step pass there. */
+  /** The risks that no gate rule matches in this environment, so that nobody could approve them. */
   private List<String> ungated(String environment) {
     return Arrays.stream(Risk.values())
         .filter(Risk::changes)

@@ -1,10 +1,10 @@
 /**
- * How the parts are that Tasuki needs: what {@code tasuki doctor} says of each, and, in the same
- * words, whether worker and starter are ready.
+ * Health checks of Tasuki's dependencies, shared by {@code tasuki doctor} and the readiness probes
+ * of worker and starter.
  *
- * <p>Enter by {@link dev.tasuki.protocol.doctor.Checkups}, with one {@link
- * dev.tasuki.protocol.doctor.Checkup} for each part. Those that need a client of another system
- * stand in the package of that client.
+ * <p>Start with {@link dev.tasuki.protocol.doctor.Checkups}, which runs one {@link
+ * dev.tasuki.protocol.doctor.Checkup} for each dependency. A check that needs another system's
+ * client is in that client's package.
  */
 @NullMarked
 package dev.tasuki.protocol.doctor;

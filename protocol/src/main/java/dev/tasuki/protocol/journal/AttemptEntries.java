@@ -77,7 +77,10 @@ public record AttemptEntries(String action, ActionCall call) {
         JournalEntry.shortDigest(intentId() + found), "probe", action + ": " + found, Map.of());
   }
 
-  /** Of the call alone: it is the same when Temporal is set back, or somebody copies the call. */
+  /**
+   * Derived from the call alone, so it is the same after Temporal is reset or restored, and for a
+   * copied call.
+   */
   private String intentId() {
     return JournalEntry.shortDigest(
         Json.write(

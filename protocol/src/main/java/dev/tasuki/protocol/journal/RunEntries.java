@@ -91,7 +91,10 @@ public record RunEntries(
         Map.of(SEALED, sealed.digest()));
   }
 
-  /** What a person said, and the run counts while these approval requests are open. */
+  /**
+   * The entry for a decision, command or form answer that the run accepts. A decision's entry
+   * quotes its request from {@code open}.
+   */
   public JournalEntry counted(Signed<?> signed, String clickId, List<RunView.Question> open) {
     JournalEntry sent = SignedEntries.sent(signed, keys).orElseThrow();
     String kind = signed.body() instanceof AnswerRecord ? "answer" : "command";

@@ -27,7 +27,10 @@ import java.util.TreeMap;
 
 /** Entries for what a starter signs in a person's name. */
 public final class SignedEntries {
-  /** What was sent to a run, which makes an entry of its own if it counts it. */
+  /**
+   * The entry kind of a request sent to a run. The run writes another entry if it accepts the
+   * request.
+   */
   private static final String REQUEST = "request";
 
   private static final String COMMAND = "command";
@@ -142,8 +145,8 @@ public final class SignedEntries {
   }
 
   /**
-   * Reports what a worker does not believe. It names no person, and the same is stored once a
-   * minute.
+   * Records that a worker rejected something as untrusted. The entry names no user, and duplicates
+   * are stored once a minute.
    */
   public static void refused(Journal journal, String run, RunbookException why) {
     Instant now = Instant.now();

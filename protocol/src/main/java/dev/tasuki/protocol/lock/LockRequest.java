@@ -7,17 +7,17 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Asks the lock of a key to be given to a run, or to be taken back from it. A request may be
- * repeated: the lock knows its holder and its queue by run.
+ * A request to acquire or release a lock. It is idempotent, since the lock tracks its holder and
+ * queue by run.
  *
- * @param key with the target in front
- * @param release whether the run gives it back, or no longer wants it
- * @param asked when the run asked for it; a later request of the same run replaces an earlier one,
- *     and giving back an earlier one does not touch it
- * @param settle how long a change that the run has sent may still come through once the run is gone
- * @param under the runs that wait for this one, the nearest first: while one of them has the lock,
- *     this run has it too
- * @param restricted whether other runs may not know which run this is
+ * @param key prefixed with the target
+ * @param release true to release the lock or leave its queue
+ * @param asked when the run requested the lock; a later request of the same run replaces an earlier
+ *     one, and is unaffected by the earlier one's release
+ * @param settle how long the run's changes may still take effect after the run is gone
+ * @param under the ancestors that wait for this run, nearest first; it shares a lock that one of
+ *     them holds
+ * @param restricted whether the run's id must be hidden from other runs
  */
 public record LockRequest(
     String key,

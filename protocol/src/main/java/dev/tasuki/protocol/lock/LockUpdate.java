@@ -5,13 +5,13 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * What a lock tells a run that has asked for it.
+ * A lock's reply to a run's request.
  *
- * @param firstRunId of the run that it is meant for, since a workflow id returns
- * @param asked as in the request that it answers
- * @param place in the queue, from 1, when it was asked; 0 if the run need not wait
- * @param holder workflow id of the run that has it: of another one where this run waits, or shares
- *     it
+ * @param firstRunId identifies the recipient, since workflow ids are reused
+ * @param asked the time of the request that it answers
+ * @param place the queue position at the time of the request, from 1; 0 if the run need not wait
+ * @param holder the holder's workflow id, which is another run's if this run waits for or shares
+ *     the lock
  */
 public record LockUpdate(
     String key, String firstRunId, Instant asked, Word word, int place, Optional<String> holder) {

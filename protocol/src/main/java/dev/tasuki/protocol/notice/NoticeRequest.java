@@ -3,10 +3,10 @@ package dev.tasuki.protocol.notice;
 import java.time.Instant;
 
 /**
- * Tells users of something that does not work as they expect.
+ * A request to notify users of a problem.
  *
- * @param workflowId of what remembers that they are told
- * @param firstRunId of the first execution of that
- * @param at when it was noticed
+ * @param workflowId the id of the workflow that deduplicates the notice
+ * @param firstRunId the run id of that workflow's first execution
+ * @param at when the problem was noticed
  */
 public record NoticeRequest(String workflowId, String firstRunId, Instant at, Notice notice) {}

@@ -6,9 +6,9 @@ import dev.tasuki.values.message.Text;
 import java.util.List;
 
 /**
- * Who has acknowledged the pages of an incident's open calls.
+ * The pager's acknowledgements of an incident's open pages.
  *
- * @param notCounted a line for each acknowledgement that is no answer, with the reason
+ * @param notCounted a line for each acknowledgement that was ignored, with the reason
  */
 public record PageAnswers(
     List<Answered> answered, List<String> notCounted, @Beside List<Text> notCountedTexts) {
@@ -22,6 +22,9 @@ public record PageAnswers(
     this(answered, Text.inEnglish(notCounted), notCounted);
   }
 
-  /** A person who may give the incident commands, and the id of the call. */
+  /**
+   * An acknowledgement by a responder who may send commands to the incident; {@code call} is the
+   * page's id.
+   */
   public record Answered(Person person, String call) {}
 }

@@ -4,7 +4,7 @@ import dev.tasuki.incidents.model.IncidentOpening;
 import dev.tasuki.incidents.model.IncidentView;
 import java.util.List;
 
-/** Asks who has acknowledged the pages of these calls of an incident. */
+/** Asks the pager who has acknowledged these pages of an incident. */
 public record SentPages(
     String incident, IncidentOpening opening, List<IncidentView.OpenCall> calls) {
   public SentPages {

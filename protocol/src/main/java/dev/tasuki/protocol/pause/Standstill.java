@@ -4,13 +4,13 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Optional;
 
 /**
- * Why a handler did not act, or not to the end: a switch was off.
+ * The pause or freeze that kept a handler from starting or finishing a change.
  *
- * @param kind what it was
- * @param revision of the switchboard that the handler saw
- * @param midway whether the handler had changed something before, so that a later attempt goes on
- *     from there; only where an action may be repeated safely
- * @param frozen the freeze, where it is one
+ * @param kind pause or freeze
+ * @param revision the switchboard revision that the handler saw
+ * @param midway whether the handler had already made part of the change, which a later attempt
+ *     continues; only for actions that are safe to repeat
+ * @param frozen the details of a freeze
  */
 public record Standstill(Kind kind, int revision, boolean midway, Optional<Frozen> frozen) {
   /** A pause. */

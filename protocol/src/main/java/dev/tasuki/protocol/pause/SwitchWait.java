@@ -3,9 +3,9 @@ package dev.tasuki.protocol.pause;
 import dev.tasuki.attempt.RunReference;
 
 /**
- * A run wants to be told when a switch may be on again.
+ * A run's request to be signalled when a pause or freeze may have been lifted.
  *
- * @param revision of the switchboard that stopped it: where that has changed since, it is told at
- *     once
+ * @param revision the switchboard revision that blocked it; if something was lifted since, the run
+ *     is signalled at once
  */
 public record SwitchWait(RunReference run, int revision) {}

@@ -1,4 +1,4 @@
 package dev.tasuki.protocol.pause;
 
-/** The wish has reached whoever keeps the switches; that one is on again is told by a signal. */
+/** Confirms that the run is subscribed. A signal follows when a pause or freeze is lifted. */
 public record SwitchWaits(String run) {}

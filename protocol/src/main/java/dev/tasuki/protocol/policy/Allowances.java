@@ -15,10 +15,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Who may do what with runs of which runbook where. Nobody may execute without a rule that says so.
- * For commands to a run, see {@link #mayCommand}. Every other verb is open to whoever is
- * authenticated, as long as no rule names it; one that does leaves it to those whom the rules name.
- * A client of the API may do what its own entry says, and no rule counts for it.
+ * Authorizes operations on runs, by user, runbook and environment. Executing always requires a
+ * rule. For commands to a run, see {@link #mayCommand}. Any other verb is open to all authenticated
+ * users until a rule names it; then only the rules grant it. An API client has only the rights of
+ * its own entry, and rules do not apply to it.
  */
 public final class Allowances {
   private final Supplier<List<Allowance>> rules;

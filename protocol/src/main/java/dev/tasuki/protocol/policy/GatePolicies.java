@@ -16,9 +16,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Says who may pass a gate: the first rule of the policy that fits, made stricter by what the
- * runbook asks for. An approver of the runbook narrows one of the policy's approvals where the
- * policy would take that group anyway, and is one approval more otherwise.
+ * Determines who may approve a gate: the first matching policy rule, tightened by the runbook. An
+ * approver group that the runbook requires narrows one of the policy's approvals if the policy
+ * accepts that group, and otherwise adds an approval.
  */
 public final class GatePolicies {
   private static final String OWNER = "@owner";
@@ -109,7 +109,7 @@ public final class GatePolicies {
     return words.isEmpty() || words.contains(word);
   }
 
-  /** Outside incidents the owner stands in the commander's place. */
+  /** Outside an incident, the target's owner approves instead of the incident commander. */
   private String meant(String approver, GateRequest request) {
     return isCommander(approver) && request.severity().isEmpty() ? OWNER : approver;
   }

@@ -72,7 +72,10 @@ public final class IncidentNames {
         .anyMatch(place -> !configuration.systems().webhooks(place).isEmpty());
   }
 
-  /** Of each group the first in tasuki.yml who may command, or who stands in for that person. */
+  /**
+   * For each group, the first member in tasuki.yml who may be commander. An absent member is
+   * replaced by their substitute.
+   */
   private SortedMap<String, String> firstPeople(IncidentOpening opening, Instant now) {
     IncidentRights rights =
         new IncidentRights(new Allowances(configuration.policy().may()), targets);
@@ -135,9 +138,9 @@ public final class IncidentNames {
   }
 
   /**
-   * Whoever a command names is there, and may know of the incident.
+   * Checks that the member or group that a command names exists and may see the incident.
    *
-   * @param restrictedTo of the incident; empty for none
+   * @param restrictedTo the group that the incident is restricted to; empty for none
    * @throws RunbookException {@code PARAMETER_INVALID}, {@code INCIDENT_REFUSED}
    */
   public void check(IncidentCommand command, String restrictedTo, Instant now) {

@@ -9,10 +9,10 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * What is changed in the files before they are checked.
+ * Overrides applied to files before they are checked.
  *
  * @param runbook id of the runbook that {@code edit} rewrites
- * @param limits name → value, in whatever file the limit stands
+ * @param limits values by limit name, whichever file declares the limit
  */
 public record Adjustment(String runbook, UnaryOperator<Mapping> edit, Map<String, Object> limits) {
   static final Adjustment NONE = new Adjustment("", UnaryOperator.identity(), Map.of());

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What to write instead, for complaints of CEL whose fix is known. */
+/** Suggests corrections for known CEL errors. */
 public final class Advice {
   private static final Pattern TAKES = Pattern.compile("(\\S+) does not take \\((.*)\\)");
   private static final Pattern OTHER = Pattern.compile("optional\\((.*)\\)\\.\\((.*)\\)");

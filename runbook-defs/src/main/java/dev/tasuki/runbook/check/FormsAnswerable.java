@@ -10,7 +10,9 @@ import dev.tasuki.values.problem.NearestName;
 import java.util.List;
 import java.util.Optional;
 
-/** Somebody is in one of the groups that a form asks: the run would wait for nobody. */
+/**
+ * Checks that a form has at least one possible respondent; otherwise the run would wait in vain.
+ */
 final class FormsAnswerable implements Rule {
   /** Whoever owns the target; whether it has an owner is looked at where targets are. */
   private static final String OWNER = "@owner";

@@ -12,8 +12,8 @@ import java.util.IdentityHashMap;
 import java.util.Set;
 
 /**
- * The copied blocks in which the caller's constants say what some action does. What such a block
- * answers, risks and takes is only known in the caller's copy.
+ * The inlined blocks in which the caller's constants select an action's variant. Their outputs,
+ * risks and inputs are known only in the caller's copy.
  */
 final class OpenBlocks {
   private final Set<PlacedStep> blocks = Collections.newSetFromMap(new IdentityHashMap<>());

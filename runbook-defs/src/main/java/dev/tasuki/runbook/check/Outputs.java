@@ -90,7 +90,10 @@ public final class Outputs {
         : record(placed, action.keep(), scopes.ofResult(placed, answer));
   }
 
-  /** What {@code result} is in {@code until} and {@code give-up}: what is kept, if anything is. */
+  /**
+   * The type of {@code result} in {@code until} and {@code give-up}: the kept fields, if the step
+   * has any.
+   */
   public ValueType repeated(PlacedStep placed) {
     return of(placed).orElse(DYN);
   }

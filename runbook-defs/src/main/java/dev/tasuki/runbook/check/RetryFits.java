@@ -12,8 +12,8 @@ import dev.tasuki.values.problem.Place;
 import java.util.Optional;
 
 /**
- * What {@code retry-from} names can be started anew: a change before it, not in a group that is
- * over. Who gives up on a change and names none is warned.
+ * Checks that {@code retry-from} names an earlier change that is not in a finished group. Warns if
+ * a step gives up on a change without naming one.
  */
 final class RetryFits implements Rule {
   @Override

@@ -1,6 +1,6 @@
 package dev.tasuki.runbook.check;
 
-/** One thing that must be true of every runbook. */
+/** A validation rule applied to every runbook. */
 @FunctionalInterface
 public interface Rule {
   /** Adds a problem to the subject for every place where it is not. */

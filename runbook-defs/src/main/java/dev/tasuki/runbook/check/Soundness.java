@@ -14,7 +14,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Which files cannot be used, for they or what they use have errors. */
+/** Finds the files that are unusable because they or their dependencies have errors. */
 final class Soundness {
   private final SortedMap<Linked.Use, Judged> files = new TreeMap<>();
 

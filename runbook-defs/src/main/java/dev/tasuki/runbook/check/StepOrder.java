@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Which step comes before which, through blocks and loops; unlike {@link
- * dev.tasuki.runbook.outline.Outline}, which says what names are seen.
+ * The execution order of steps, across blocks and loops. For the visibility of names, see {@link
+ * dev.tasuki.runbook.outline.Outline}.
  */
 public final class StepOrder {
-  /** Where the ways to two steps part: the steps of one list that they stand in. */
+  /** The sibling steps at which the paths to two steps diverge. */
   private record Parting(PlacedStep first, PlacedStep second) {}
 
   private StepOrder() {}

@@ -97,7 +97,7 @@ public final class Subject {
     return open.has(block);
   }
 
-  /** What expressions read of answers; complete once all of them have been checked. */
+  /** The step outputs that expressions read; complete only after all expressions are checked. */
   public AnswersRead answersRead() {
     return answersRead;
   }

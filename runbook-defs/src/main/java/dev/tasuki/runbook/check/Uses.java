@@ -12,7 +12,7 @@ import dev.tasuki.values.problem.Place;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Where a file names another. */
+/** Locates a file's reference to another file. */
 final class Uses {
   private Uses() {}
 

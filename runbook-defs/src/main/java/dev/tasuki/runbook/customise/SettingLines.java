@@ -17,7 +17,7 @@ public final class SettingLines {
     return texts.text("heading");
   }
 
-  /** One line each. Those of a child begin with the child's id. */
+  /** Formats one line per setting. A child runbook's settings are prefixed with its id. */
   public List<String> of(String runbook, List<AppliedSetting> settings) {
     return settings.stream().map(one -> line(runbook, one)).toList();
   }

@@ -115,7 +115,7 @@ final class TriggerEdit {
   private static final class Edited {
     private final YamlNode node;
 
-    /** Condition → what the alerts that meet it start. The last one that fits counts. */
+    /** Maps each condition to the start mode of matching alerts. The last match wins. */
     private final SequencedMap<String, Scalar> exceptions = new LinkedHashMap<>();
 
     private Optional<Scalar> start = Optional.empty();

@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An approval request to approvers that a change waits for.
+ * An approval that a change waits for.
  *
- * @param ask the approval request
- * @param approvers groups of which one approval each is asked for, beyond what policy asks
- * @param expires overrides policy only to be shorter
+ * @param ask the text of the request
+ * @param approvers groups that must each approve once, in addition to the policy
+ * @param expires can shorten the policy's expiry, but not extend it
  */
 @LeavesOutEmpty
 public record Gate(

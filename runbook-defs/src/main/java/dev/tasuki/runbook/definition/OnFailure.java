@@ -2,7 +2,7 @@ package dev.tasuki.runbook.definition;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 
-/** What happens when a step fails for good. */
+/** What happens when a step fails permanently. */
 public enum OnFailure {
   HOLD("hold"),
   CONTINUE("continue"),

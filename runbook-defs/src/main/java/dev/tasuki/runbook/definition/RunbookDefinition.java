@@ -70,7 +70,7 @@ public record RunbookDefinition(
         otherBody);
   }
 
-  /** One that says no premise, and ends no temporary measure. */
+  /** Creates a definition that has no premise and ends no temporary measure. */
   public RunbookDefinition(
       String id,
       String title,

@@ -393,7 +393,7 @@ public sealed interface Step {
       with = Collections.unmodifiableSortedMap(new TreeMap<>(with));
     }
 
-    /** One that names no fix or finding, and says nothing about verification. */
+    /** Creates a finish step without a fix, finding or verification result. */
     public Finish(
         Head head,
         FinishOutcome outcome,

@@ -17,6 +17,6 @@ public sealed interface Undo {
     }
   }
 
-  /** It is not taken back, and why. */
+  /** The step has no undo, for the given reason. */
   record None(String why) implements Undo {}
 }

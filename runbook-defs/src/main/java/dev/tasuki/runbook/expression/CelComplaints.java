@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Says in Tasuki's words what CEL complains of. */
+/** Translates CEL errors into Tasuki's messages. */
 final class CelComplaints {
   private static final Pattern NO_OVERLOAD =
       Pattern.compile(

@@ -138,13 +138,13 @@ public sealed interface ExpressionTree {
   record Entry(ExpressionTree key, ExpressionTree value, boolean optional) {}
 
   /**
-   * Goes over a list or the keys of a map and gathers one value.
+   * A comprehension that folds a list or a map's keys into one value.
    *
-   * @param item the name of the item
-   * @param gathered the name of what is gathered
-   * @param begins what it is before the first item
-   * @param step what it is after an item
-   * @param result what is made of it at the end
+   * @param item the loop variable's name
+   * @param gathered the accumulator's name
+   * @param begins the accumulator's initial value
+   * @param step its value after each item
+   * @param result the final result, computed from the accumulator
    */
   record Loop(
       int offset,

@@ -30,7 +30,9 @@ record FieldPath(List<String> names) {
     return new Reference(names.getFirst(), names.get(1));
   }
 
-  /** What CEL would say, if it goes through records that have these fields; else empty. */
+  /**
+   * The result that CEL's type check would give for a path of known record fields; otherwise empty.
+   */
   Optional<Result> check(Map<String, ValueType> variables) {
     String root = names.getFirst();
     Optional<ExpressionTree> tree =

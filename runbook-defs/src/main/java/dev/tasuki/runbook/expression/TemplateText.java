@@ -27,7 +27,7 @@ public record TemplateText(List<Part> parts, Optional<Flaw> flaw) {
    */
   public record Code(String text, int offset) implements Part {}
 
-  /** What is wrong, and where, in {@code char}s. */
+  /** A template error and its offset in {@code char}s. */
   public record Flaw(int offset, Text message) {}
 
   /**

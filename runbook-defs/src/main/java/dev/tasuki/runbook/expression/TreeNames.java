@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** What a syntax tree names. */
+/** Collects the references, names and functions used in a CEL syntax tree. */
 final class TreeNames {
   private static final Set<String> INDEXES = Set.of("_?._", "_[_]", "_[?_]");
 

@@ -33,7 +33,7 @@ final class TreeReader {
     this.types = types;
   }
 
-  /** It goes deeper than rules look. */
+  /** The expression is nested too deeply for rules to inspect. */
   private static final class TooDeep extends Exception {
     private static final long serialVersionUID = 1L;
   }

@@ -62,7 +62,7 @@ final class Spacing {
     return events;
   }
 
-  /** What is open: a mapping waits for a key or a value. */
+  /** An unclosed YAML collection. A mapping tracks whether a key or a value comes next. */
   private static final class Open {
     final boolean mapping;
     final boolean braces;

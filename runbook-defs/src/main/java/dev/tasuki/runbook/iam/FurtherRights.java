@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * What AWS checks of the caller beside an operation's own action, where only a user guide says so
- * and the service authorization reference does not.
+ * Additional IAM actions that an operation requires, which AWS documents only in user guides and
+ * not in the service authorization reference.
  */
 public final class FurtherRights {
   private static final Predicate<RequestText> ALWAYS = Predicates.alwaysTrue();
@@ -114,7 +114,10 @@ public final class FurtherRights {
     return new Need(of, when, List.copyOf(actions));
   }
 
-  /** For a request with these parameters; with none, what every request needs. */
+  /**
+   * The additional actions for a request with these parameters; without parameters, those always
+   * required.
+   */
   public static List<String> of(String action, List<RequestText> params) {
     return NEEDS.stream()
         .filter(need -> action.matches(need.of()))

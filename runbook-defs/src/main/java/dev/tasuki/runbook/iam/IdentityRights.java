@@ -13,7 +13,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** What one identity has to be allowed, gathered call by call. */
+/** Accumulates the IAM permissions that one identity needs. */
 public final class IdentityRights {
   /** Of a managed policy. */
   private static final int LONGEST = 6_144;

@@ -153,7 +153,7 @@ public final class LeastRights {
         allow(acting, action, changed(call), runbook);
       } else {
         allow(read, action, name.contains("Simulate") ? List.of() : texts, runbook);
-        // Who copies an object reads it.
+        // The identity that copies an object also needs to read it.
         if (name.startsWith("s3:GetObject")) {
           allow(acting, action, texts, runbook);
         }
@@ -188,7 +188,10 @@ public final class LeastRights {
     return RequestText.in(Map.of("dbInstanceIdentifier", names, "dbClusterIdentifier", names));
   }
 
-  /** What an account that is never changed would need to change is dropped. */
+  /**
+   * The identity that needs the call's permissions. Change permissions are discarded for a
+   * read-only account.
+   */
   private IdentityRights acting(WrittenCall call) {
     if (!call.facts().risk().changes()) {
       return read;

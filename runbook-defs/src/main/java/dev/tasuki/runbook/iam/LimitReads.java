@@ -4,7 +4,7 @@ import dev.tasuki.configuration.targets.AccountLimits;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What the limits read before a change, as the identity that reads. */
+/** The IAM actions that the read identity needs to check account limits before a change. */
 public final class LimitReads {
   private LimitReads() {}
 

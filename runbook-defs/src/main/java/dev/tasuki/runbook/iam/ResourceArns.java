@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Fills AWS's ARN formats with what a request names. What is not sure stays a wildcard: a policy
- * that is too narrow would fail an approved change.
+ * Fills ARN formats from request parameters. Uncertain parts stay wildcards, since too narrow a
+ * policy would fail an approved change.
  *
  * @param region may be {@code *}
  */

@@ -14,9 +14,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Other inputs for a step that is tried again, by the same schema and bounds as what a runbook
- * writes. What decides what the action does, its constant inputs, stays as it was: its risk, its
- * repeat class and the gate around it rest on that.
+ * Validates replacement inputs for a retried step against the action's schema and bounds. Constant
+ * inputs cannot change, because the step's risk, repeat class and gate depend on them.
  */
 public final class ChangedInputs {
   private final Catalogue catalogue;

@@ -13,10 +13,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a step would have answered, filled in by the person who did its work.
+ * The output that a responder enters after doing a step manually.
  *
- * @param fields name → type of what the step gives to later ones; anything where nobody can say
- * @param open whether other fields may be given as well
+ * @param fields the types of the output fields, by name; dynamic if unknown
+ * @param open whether additional fields are allowed
  */
 public record FilledAnswer(SortedMap<String, ValueType> fields, boolean open) {
   private static final Pattern PATH = Pattern.compile("result((?:\\.[a-zA-Z_]\\w*)+)");

@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Whether a JSON value is one that an input takes. */
+/** Validates a JSON value against an input's type and bounds. */
 final class InputFit {
   private static final int SHOWN = 80;
 

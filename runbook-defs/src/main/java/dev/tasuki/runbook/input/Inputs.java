@@ -21,8 +21,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Reads the inputs of an action strictly: nothing unknown, nothing missing, nothing out of bounds.
- * The checker has proved most of it; what templates gave is only known now.
+ * Decodes action inputs, rejecting unknown, missing and out-of-range values. The checker covers
+ * most of this, but template results are known only at run time.
  */
 public final class Inputs {
   /** A list can have thousands of wrong items, and the failure stands in the history. */

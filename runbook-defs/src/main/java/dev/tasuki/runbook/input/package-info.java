@@ -1,10 +1,11 @@
 /**
- * What users fill in for a held step: other inputs, or what it would have answered. Text as it is
- * typed on a command line becomes values of the right type, and all that does not fit is said.
+ * Validates the replacement inputs or manual output that users enter for a held step. Command-line
+ * text is converted to typed values, and every mismatch is reported.
  *
- * <p>Enter by {@link dev.tasuki.runbook.input.ChangedInputs} and {@link
- * dev.tasuki.runbook.input.FilledAnswer}. {@link dev.tasuki.runbook.input.GivenInputs} checks what
- * a run gives an action in the same way. Nothing here evaluates expressions or knows a run.
+ * <p>Start at {@link dev.tasuki.runbook.input.ChangedInputs} and {@link
+ * dev.tasuki.runbook.input.FilledAnswer}. {@link dev.tasuki.runbook.input.GivenInputs} validates a
+ * run's action inputs in the same way. This package evaluates no expressions and holds no run
+ * state.
  */
 @NullMarked
 package dev.tasuki.runbook.input;

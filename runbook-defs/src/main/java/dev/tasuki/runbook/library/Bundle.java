@@ -95,7 +95,7 @@ public record Bundle(
     }
   }
 
-  /** Its files, each under a name that says where it stands. */
+  /** The bundle's files, with names prefixed to show that they come from a bundle. */
   public List<SourceText> sources() {
     return files.entrySet().stream()
         .map(file -> new SourceText(PLACE + file.getKey(), file.getValue()))

@@ -25,8 +25,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A signed bundle as a file: one line of JSON, of which every byte counts. What is not exactly the
- * canonical text of what it says is refused, so that two files never say the same.
+ * The file format of a signed bundle: one line of canonical JSON. Any other encoding is rejected,
+ * so each bundle has exactly one valid file.
  */
 public final class BundleFile {
   /** JSON writes one byte of a control character as six. */
@@ -80,7 +80,7 @@ public final class BundleFile {
   }
 
   /**
-   * What the bytes say, whoever signed it.
+   * Parses a bundle without verifying its signature.
    *
    * @throws RunbookException {@code BUNDLE_REFUSED}
    */
@@ -105,7 +105,7 @@ public final class BundleFile {
   }
 
   /**
-   * Refuses what none of these reviewers signed as it stands.
+   * Verifies that one of these reviewers signed exactly this bundle.
    *
    * @throws RunbookException {@code BUNDLE_REFUSED}, {@code KEY_UNUSABLE}
    */
@@ -144,7 +144,9 @@ public final class BundleFile {
     }
   }
 
-  /** What Jackson would read leniently, and an unknown format before anything else of it. */
+  /**
+   * Rejects an unknown format version first, then malformed content that Jackson would tolerate.
+   */
   private static void checkForm(JsonNode file) {
     JsonNode body = file.path("body");
     if (body.path("format").isInt() && body.path("format").asInt() != Bundle.FORMAT) {

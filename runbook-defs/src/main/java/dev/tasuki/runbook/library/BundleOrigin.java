@@ -13,7 +13,7 @@ public record BundleOrigin(String commit, String digest, String signer, Instant 
   private static final int PREFIX = "sha256:".length();
   private static final int DIGITS = 12;
 
-  /** As it stands in a signed start: {@code COMMIT@DIGEST by SIGNER}. */
+  /** The form used in signed start records: {@code COMMIT@DIGEST by SIGNER}. */
   public String text() {
     return "%s@%s by %s".formatted(commit, digest.substring(PREFIX, PREFIX + DIGITS), signer);
   }

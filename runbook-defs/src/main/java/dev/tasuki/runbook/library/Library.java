@@ -318,7 +318,7 @@ public final class Library {
     return kind(source).isPresent();
   }
 
-  /** What its first key says that it is; empty if it is no file of the language. */
+  /** Detects a file's kind from its first key; empty if it is not recognized. */
   public static Optional<FileKind> kind(SourceText source) {
     String first =
         source

@@ -29,7 +29,7 @@ public final class ServiceFolder {
     }
   }
 
-  /** Those that are not empty. Throws what the YAML parser throws. */
+  /** Reads the file's non-empty YAML documents. Parser exceptions propagate. */
   public static List<Object> documents(Path file) throws IOException {
     try (InputStream in = Files.newInputStream(file)) {
       return Streams.stream(new Load(LoadSettings.builder().build()).loadAllFromInputStream(in))

@@ -16,8 +16,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * All runbooks, blocks and guards by id. What stands in an earlier layer hides what a later one has
- * under the same id; in one layer an id stands for one thing.
+ * All runbooks, blocks and guards by id. Earlier layers override later ones; ids must be unique
+ * within a layer.
  */
 public final class Directory {
   private final SortedMap<String, ParsedRunbook> runnable = new TreeMap<>();

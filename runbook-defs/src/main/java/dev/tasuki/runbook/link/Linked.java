@@ -42,7 +42,7 @@ public record Linked(
     return parsed.kind();
   }
 
-  /** What others name it by. */
+  /** The kind and id by which other files refer to this one. */
   public Use asUse() {
     return new Use(parsed.kind(), parsed.definition().id());
   }

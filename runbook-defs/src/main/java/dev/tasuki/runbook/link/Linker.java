@@ -75,9 +75,9 @@ public final class Linker {
   }
 
   /**
-   * One of the files, with what it needs of others.
+   * Resolves a file's dependencies.
    *
-   * @param problems takes runs and guards that nobody defines, and blocks that include themselves
+   * @param problems receives references to undefined runbooks and guards, and recursive blocks
    */
   public Linked link(ParsedRunbook file, Problems problems) {
     Copied own = copied(file);

@@ -2,7 +2,7 @@ package dev.tasuki.runbook.link;
 
 import java.util.Optional;
 
-/** Which group of a configuration stands behind a group that a file names. */
+/** Maps a group named in a runbook file to a configured group. */
 @FunctionalInterface
 public interface Roles {
   /** The groups stay as they are written. */

@@ -209,7 +209,9 @@ public final class Translations {
         (id, phrase) -> words.getOrDefault(id, new TreeMap<>()).getOrDefault(phrase, phrase));
   }
 
-  /** Into a language of two letters; into one that nobody has written, nothing is translated. */
+  /**
+   * Returns the translation for a two-letter language code. Texts stay unchanged if there is none.
+   */
   public Translation into(String language) {
     SortedMap<String, SortedMap<String, String>> byId =
         texts.getOrDefault(language, new TreeMap<>());

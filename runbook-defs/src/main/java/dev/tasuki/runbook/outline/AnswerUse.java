@@ -6,8 +6,8 @@ import dev.tasuki.runbook.expression.References;
 import java.util.List;
 
 /**
- * Whether what users answer in a form can have to do with what others approve. It cannot where
- * nothing in the runbook reads it: then it is for the record, and who wrote it may decide as well.
+ * Finds the forms whose answers can affect an approval. If the runbook never reads an answer, it is
+ * only recorded, and its author may still approve.
  */
 public final class AnswerUse {
   private AnswerUse() {}

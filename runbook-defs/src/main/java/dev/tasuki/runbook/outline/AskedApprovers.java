@@ -4,13 +4,13 @@ import dev.tasuki.catalogue.systems.DoTask;
 import dev.tasuki.runbook.definition.Step;
 import java.util.List;
 
-/** Whom a step asks for an answer, or for work by hand. */
+/** Finds the users and groups to whom a form or manual task is assigned. */
 public final class AskedApprovers {
   private static final String WHO = "who";
 
   private AskedApprovers() {}
 
-  /** As they are written: groups, persons or templates; none where it asks nobody. */
+  /** The groups, users or templates as written; empty if the step is not a form or manual task. */
   public static List<String> by(Step step) {
     return switch (step) {
       case Step.Ask ask -> ask.who();

@@ -98,7 +98,7 @@ public final class PlacedStep {
         || (step instanceof Step.Composite group && group.onTimeout() == OnTimeout.CONTINUE);
   }
 
-  /** Whether what stands in its body is named only inside. */
+  /** Whether names declared in the step's body are invisible outside it. */
   public boolean hides() {
     return step instanceof Step.Loop || step instanceof Step.Block;
   }

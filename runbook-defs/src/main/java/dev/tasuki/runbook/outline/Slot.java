@@ -8,7 +8,7 @@ package dev.tasuki.runbook.outline;
  *     {@code choose} is its {@code otherwise}; otherwise 0
  */
 public record Slot(Kind kind, int part) {
-  /** What a list of steps is for. */
+  /** The role of a list of steps. */
   public enum Kind {
     BODY,
     UNDO,

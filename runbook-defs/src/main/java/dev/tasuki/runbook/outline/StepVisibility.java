@@ -1,12 +1,12 @@
 package dev.tasuki.runbook.outline;
 
-/** What an expression sees of a step. */
+/** Whether a step's output is visible to an expression. */
 public enum StepVisibility {
   /** It has run wherever the expression is evaluated. */
   SURE,
   /** It may not have run: an optional. */
   MAYBE,
-  /** It stands later. */
+  /** The step comes after the expression. */
   LATER,
   /** It stands inside a loop, a block, an {@code undo} or a {@code finally} that hides it. */
   HIDDEN,

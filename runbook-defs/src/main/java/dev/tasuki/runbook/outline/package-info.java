@@ -1,9 +1,9 @@
 /**
- * The steps of a definition as a tree: where each stands, what it sees of the others, and whether
- * what it reads surely ran.
+ * The steps of a definition as a tree: their positions, which other steps each can see, and whether
+ * those are certain to have run.
  *
- * <p>Enter by {@link dev.tasuki.runbook.outline.Outline}. The checker and the interpreter both ask
- * here, so that what checks is what runs. No types, no values, no positions in files.
+ * <p>Start at {@link dev.tasuki.runbook.outline.Outline}. The checker and the interpreter share it
+ * so that they agree. It does not deal with types, values or source positions.
  */
 @NullMarked
 package dev.tasuki.runbook.outline;

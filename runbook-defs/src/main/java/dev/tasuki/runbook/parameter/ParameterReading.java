@@ -24,7 +24,7 @@ public sealed interface ParameterReading {
   /** Durations and timestamps as ISO-8601 text; numbers {@code Long} or {@code Double}. */
   record Good(Object json) implements ParameterReading {}
 
-  /** What was expected; follows {@code parameter NAME is "VALUE", expected}. */
+  /** An invalid value. The text completes {@code parameter NAME is "VALUE", expected}. */
   record Bad(Text expected) implements ParameterReading {}
 
   /** The type of the value in expressions. */
@@ -243,7 +243,7 @@ public sealed interface ParameterReading {
     return Optional.empty();
   }
 
-  /** What bounds are compared with: numbers and durations themselves, else a length. */
+  /** Measures values for bounds checks: numbers and durations by value, others by length. */
   final class Sizes {
     private static final BigDecimal LONGEST_TEXT = BigDecimal.valueOf(1_000);
     private static final BigDecimal LONGEST_LIST = BigDecimal.valueOf(50);

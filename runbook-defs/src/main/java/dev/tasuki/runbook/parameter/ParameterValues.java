@@ -25,10 +25,10 @@ public final class ParameterValues {
   private ParameterValues() {}
 
   /**
-   * What came of a check.
+   * The result of validating parameters.
    *
-   * @param values complete, with defaults, as JSON values; of no use if there are complaints
-   * @param complaints empty if all is well
+   * @param values JSON values, including defaults; unusable if there are complaints
+   * @param complaints empty if the parameters are valid
    */
   public record Checked(SortedMap<String, Object> values, List<Complaint> complaints) {
     public Checked {
@@ -205,7 +205,7 @@ public final class ParameterValues {
     return bind(runbook.parameters(), json);
   }
 
-  /** As above, for what is no runbook. */
+  /** Converts JSON parameter values to the typed values that expressions use. */
   public static SortedMap<String, Object> bind(
       List<Parameter> parameters, SortedMap<String, Object> json) {
     SortedMap<String, Object> bound = new TreeMap<>();

@@ -43,7 +43,7 @@ public final class DefaultRegion {
   private final Map<String, Boolean> runnableTakesIt = new HashMap<>();
   private final Map<String, Boolean> guardTakesIt = new HashMap<>();
 
-  /** Of two files with one id, the earlier one counts. */
+  /** If two files have the same id, the first wins. */
   public DefaultRegion(List<YamlFile> files, Catalogue catalogue) {
     this.catalogue = catalogue;
     for (YamlFile file : files) {

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 public final class EachFile {
   private EachFile() {}
 
-  /** What comes of each, in their order. */
+  /** Processes the files in parallel, and returns the results in input order. */
   public static <F, R> List<R> map(List<F> files, Function<F, R> work) {
     AtomicReferenceArray<R> results = new AtomicReferenceArray<>(files.size());
     AtomicInteger next = new AtomicInteger();

@@ -69,7 +69,7 @@ public final class FileContext {
         .ifPresent(value -> problems.error(RunbookError.KEY_MISPLACED, reader.keyPlace(key), why));
   }
 
-  /** Reads each item, and notes where it stands; what cannot be read is left out. */
+  /** Parses each item and records its source position. Invalid items are skipped. */
   public <T> List<T> each(List<YamlNode> items, Function<YamlNode, Optional<T>> read) {
     List<T> parts = new ArrayList<>();
     for (YamlNode item : items) {

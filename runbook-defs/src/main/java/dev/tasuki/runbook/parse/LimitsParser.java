@@ -23,7 +23,7 @@ final class LimitsParser {
   private LimitsParser() {}
 
   /**
-   * One entry as it is written. It is wrong if it has neither a declaration nor another file.
+   * A limit as written. It must have a declaration or refer to another file.
    *
    * @param from the id of the file that declares it
    */

@@ -7,7 +7,7 @@ import dev.tasuki.values.yaml.YamlNode.Scalar;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** How things are named: {@code camelCase} what expressions read, {@code kebab-case} files. */
+/** Naming rules: {@code camelCase} for names in expressions, {@code kebab-case} for files. */
 public final class NameRules {
   private static final Pattern CAMEL = Pattern.compile("[a-z][A-Za-z0-9]{0,62}");
   private static final Pattern KEBAB = Pattern.compile("[a-z][a-z0-9]*(-[a-z0-9]+)*");

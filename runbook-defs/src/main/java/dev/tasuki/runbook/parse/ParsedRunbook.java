@@ -33,7 +33,9 @@ public record ParsedRunbook(
         definition.body().getFirst().steps());
   }
 
-  /** Where it says {@code replaces: shipped}. That is no part of the definition or its digest. */
+  /**
+   * The position of {@code replaces: shipped}, which is not part of the definition or its digest.
+   */
   public Optional<Place> replacesShipped() {
     return sources.scalar(definition, "replaces").map(Scalar::place);
   }

@@ -11,9 +11,8 @@ import java.util.IdentityHashMap;
 import java.util.Optional;
 
 /**
- * Where the parts of a definition stand. A part (the definition itself, a step, a parameter, a
- * trigger) is found by identity, what is inside it by the path of its keys; items of lists by their
- * index.
+ * Source positions of a definition's parts. A part (the definition, a step, a parameter or a
+ * trigger) is looked up by identity, and its content by a path of keys and list indexes.
  */
 public final class Sources {
   private final String file;
@@ -36,7 +35,7 @@ public final class Sources {
     return all;
   }
 
-  /** That a part stands where another one does, of which it was made. */
+  /** Gives a derived part the source position of its original. */
   public void same(Object made, Object original) {
     YamlNode node = nodes.get(original);
     if (node != null) {

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A key that stands beside the one that makes a step what it is: on which kinds, and what it means
- * in one sentence, for messages and for the hover texts of editors.
+ * The keys of a step besides the one that sets its kind. Each has the kinds that allow it, and a
+ * description for messages and editor tooltips.
  */
 public enum StepKey {
   ID("id", Where.ALL, "The step's name, unique in the file, in camelCase."),

@@ -15,7 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** What a step does, by the one key that says it; a loop is a group with a {@code foreach}. */
+/** The kind of a step, identified by one key. A loop is a group with a {@code foreach}. */
 public enum StepKind {
   ACTION("action", "Calls an action of the catalogue."),
   RUN("run", "Runs a block, copied in here, or another runbook as a child with its own gates."),

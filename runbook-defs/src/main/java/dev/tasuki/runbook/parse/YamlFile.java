@@ -34,7 +34,7 @@ public record YamlFile(SourceText source, Optional<YamlNode> root, List<Problem>
     return mapping().flatMap(FileKind::key).map(FileKind::of);
   }
 
-  /** What follows the key that says its kind: an id, or the language of texts. */
+  /** The value of the key that sets the file's kind: an id, or the language of a translation. */
   public Optional<String> head() {
     return mapping()
         .flatMap(FileKind::key)

@@ -1,9 +1,9 @@
 /**
- * From YAML nodes to the definition of a runbook, a block or a guard: keys, kinds of values, names,
- * and where each of them stands.
+ * Parses YAML nodes into runbook, block and guard definitions. It checks keys, value types and
+ * names, and records source positions.
  *
- * <p>Enter by {@link dev.tasuki.runbook.parse.FileParser}. What an action takes or an expression
- * means is no matter of this package ({@code dev.tasuki.runbook.check}).
+ * <p>Start at {@link dev.tasuki.runbook.parse.FileParser}. Action inputs and expressions are
+ * checked in {@code dev.tasuki.runbook.check}.
  */
 @NullMarked
 package dev.tasuki.runbook.parse;

@@ -16,7 +16,10 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What the tests of shipped actions, blocks and runbooks mean: {@code phrases.txt}. */
+/**
+ * Plain-language phrases for conditions on shipped actions, blocks and runbooks, from {@code
+ * phrases.txt}.
+ */
 final class ConditionPhrases {
   private static final Pattern ALTERNATIVES = Pattern.compile("\\[([^/\\]]*)/([^\\]]*)]");
   private static final Map<String, String> ENGLISH = read(1);

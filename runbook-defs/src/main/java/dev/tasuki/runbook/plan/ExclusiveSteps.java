@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 public final class ExclusiveSteps {
   private ExclusiveSteps() {}
 
-  /** That a name has one of these values, or that it has none of them. */
+  /** A condition that a variable is, or is not, among the given values. */
   private record Claim(String path, Set<Object> values, boolean among) {
     boolean contradicts(Claim other) {
       if (!path.equals(other.path)) {

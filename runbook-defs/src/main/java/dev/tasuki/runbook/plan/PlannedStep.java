@@ -43,7 +43,7 @@ public record PlannedStep(
     List<String> guards,
     @Beside Text noUndoText,
     String whenInWords) {
-  /** What a line is, and which words it has. */
+  /** The kind of a plan line. Each constant documents the line's arguments. */
   public enum Kind {
     /** Its name. */
     @JsonProperty("phase")
@@ -72,7 +72,7 @@ public record PlannedStep(
     CASE,
     @JsonProperty("otherwise")
     OTHERWISE,
-    /** Who, and what; within how long if that is bounded. */
+    /** The respondents, the prompt, and the timeout if there is one. */
     @JsonProperty("ask")
     ASK,
     /** Name and type of a field. */

@@ -275,14 +275,16 @@ public final class PlannedSteps {
             when.map(shown::when).orElse("")));
   }
 
-  /** What only an action has. */
+  /** The plan details that apply only to action steps. */
   private record Called(
       Optional<String> risk, Optional<String> undo, Optional<Text> noUndo, Optional<String> calls) {
     static final Called NOTHING =
         new Called(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
   }
 
-  /** What a {@code finish} says, with a placeholder for a finding that its diagnoses will give. */
+  /**
+   * The message of a {@code finish} step, with a placeholder for a finding that is not yet known.
+   */
   public static Template result(Step.Finish finish) {
     return switch (finish.finding().orElse(null)) {
       case FinishFinding.OfDiagnoses _ ->

@@ -32,7 +32,7 @@ final class ValueWords {
   private final Messages messages;
   private final Terms terms;
 
-  /** What a value is called, and whether that tells a reader little. */
+  /** A value's display name, and whether it is too vague to help a reader. */
   private record Noun(String text, boolean vague) {}
 
   ValueWords(ValueSources sources, Locale language) {

@@ -11,9 +11,9 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * How users who do not know the cause tell of the failures that the shipped runbooks are for.
- * {@code examples/} has a file for each folder of the library: an id in brackets, then a sentence a
- * line. They stand apart from the runbooks, which every run carries in its history.
+ * Example symptom descriptions for searching the shipped runbooks. {@code examples/} has one file
+ * per library folder: an id in brackets, then one sentence per line. They are kept out of the
+ * runbooks, which every run stores in its history.
  */
 final class Examples {
   private static final SortedMap<String, List<String>> ALL = read();

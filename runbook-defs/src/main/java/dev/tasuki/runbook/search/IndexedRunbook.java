@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 record IndexedRunbook(CheckedRunbook runbook, String text, Map<String, Term> terms) {
   private static final Pattern QUOTED = Pattern.compile("\"[^\"]*\"|'[^']*'");
 
-  /** Where a word stands, in the order in which reasons name it. */
+  /** The searchable sections of a runbook, in the order used to explain a match. */
   enum Section {
     TITLE(3),
     SYMPTOMS(2),

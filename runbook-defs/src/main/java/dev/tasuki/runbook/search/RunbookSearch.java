@@ -78,7 +78,7 @@ public final class RunbookSearch {
     }
   }
 
-  /** What a condition says of an alert of which only the name is known. */
+  /** Whether a trigger condition holds when only the alert's name is known. */
   private enum Holding {
     NO,
     DEPENDS,
@@ -91,7 +91,8 @@ public final class RunbookSearch {
   }
 
   /**
-   * What fits, best first. With a category, all runbooks of it and no others.
+   * Returns matching runbooks, best first. With a category, returns exactly that category's
+   * runbooks.
    *
    * @param category empty for any
    */
@@ -148,11 +149,11 @@ public final class RunbookSearch {
   }
 
   /**
-   * What a person finds by words.
+   * The result of a text search.
    *
-   * @param fitting those that have all of the words, or name all of them as alerts; for a sentence
+   * @param fitting runbooks that match all words, in their text or as alert names; for a sentence,
    *     also the best few
-   * @param nearest a few that have some of them
+   * @param nearest a few partial matches
    */
   public record Found(List<Ranked> fitting, List<Ranked> nearest) {}
 

@@ -13,7 +13,7 @@ final class SectionMatches {
 
   private final List<Match> matches = new ArrayList<>();
 
-  /** What a reason says of a word. */
+  /** A matched word, and how it appears in the explanation of the match. */
   private record Match(String word, Text told) {}
 
   SectionMatches(Section section) {

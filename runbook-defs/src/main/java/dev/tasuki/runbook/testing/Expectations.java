@@ -43,6 +43,6 @@ public record Expectations(
     SortedMap<String, Wanted<YamlNode>> inputs,
     Optional<Wanted<YamlNode>> starts) {
 
-  /** A value and where the test says it. */
+  /** An expected value and its position in the test file. */
   public record Wanted<T>(T value, Place place) {}
 }

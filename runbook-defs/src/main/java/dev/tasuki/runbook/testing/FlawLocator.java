@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Finds in a file what a path such as {@code items[0].ready} speaks of. */
+/** Finds the source position of a path such as {@code items[0].ready}. */
 final class FlawLocator {
   private static final Pattern PART = Pattern.compile("([^.\\[\\]]+)|\\[(\\d{1,6})\\]");
 

@@ -7,16 +7,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a person does when the run asks something.
+ * A scripted response of a user in a runbook test.
  *
- * @param place of the entry in the test's file
- * @param at path of the step that asks, or is held
- * @param by the person's name
- * @param after how long after the approval request, by the run's clock
+ * @param place the entry's position in the test file
+ * @param at path of the waiting or held step
+ * @param by the user's name
+ * @param after the delay after the request, on the run's clock
  */
 public record PersonAct(Place place, String at, String by, Duration after, Deed deed) {
 
-  /** What is done. */
+  /** The action that the user takes. */
   public sealed interface Deed {
     /** Passes a gate. */
     record Approve() implements Deed {}

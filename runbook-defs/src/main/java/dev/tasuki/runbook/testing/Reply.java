@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What a test has a target answer to one try. */
+/** A target's scripted response to one attempt. */
 public sealed interface Reply {
   /**
    * The action's output.
@@ -25,10 +25,10 @@ public sealed interface Reply {
   record Fails(RunbookError code, Text message) implements Reply {}
 
   /**
-   * The worker dies before, or right after, the effect.
+   * The worker crashes before, or right after, the effect.
    *
    * @param after whether the effect happened
-   * @param then what is answered to whoever looks, or tries again; absent: defaults alone
+   * @param then the response to the following probe or retry; defaults are used if absent
    */
   record Crashes(boolean after, Optional<Reply> then) implements Reply {}
 

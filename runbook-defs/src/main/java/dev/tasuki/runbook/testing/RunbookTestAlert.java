@@ -34,7 +34,7 @@ public record RunbookTestAlert(
     detail = Collections.unmodifiableSortedMap(new TreeMap<>(detail));
   }
 
-  /** Reads one; what is wrong goes to the problems of the reader. */
+  /** Parses a test alert, reporting errors to the reader's problems. */
   public static RunbookTestAlert read(MappingReader reader) {
     SortedMap<String, Object> detail = new TreeMap<>();
     reader

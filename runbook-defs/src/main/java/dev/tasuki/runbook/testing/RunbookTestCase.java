@@ -12,17 +12,17 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * One case, with what the file gives for all of them.
+ * A test case, merged with the file's shared settings.
  *
- * @param place of its name
- * @param begins when the run starts, by its own clock
- * @param requester who starts it; nobody else is barred from deciding
- * @param parameters checked and complete: defaults filled in; JSON values
- * @param answers step path, step id, action or guard → what is answered, one for each try, the last
- *     of them for all that follow
- * @param people what they do, in order for each place
- * @param occasion the incident that the run belongs to, and whether it is a drill
- * @param alert that the triggers are asked about; then nothing is run
+ * @param place the position of its name
+ * @param begins the start time on the run's clock
+ * @param requester the user who starts the run, and the only one barred from approving
+ * @param parameters validated JSON values, including defaults
+ * @param answers responses by step path, step id, action or guard; one per attempt, with the last
+ *     repeating
+ * @param people the responders' actions, in order for each step
+ * @param occasion the run's incident, and whether it is a drill
+ * @param alert if present, it is only matched against the triggers and nothing runs
  */
 public record RunbookTestCase(
     String name,

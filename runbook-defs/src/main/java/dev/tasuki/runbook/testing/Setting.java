@@ -11,7 +11,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** What a case is given, by {@code given} or by itself. */
+/** The setup of a test case, from {@code given} or the case itself. */
 record Setting(
     Optional<Mode> mode,
     Optional<Target> target,

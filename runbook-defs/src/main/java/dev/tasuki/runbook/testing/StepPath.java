@@ -15,7 +15,7 @@ import java.util.Optional;
  */
 public record StepPath(
     String pattern, Role role, Optional<Step> step, Optional<ActionFacts> facts, boolean child) {
-  /** What a step is for. */
+  /** The role of a step in the run. */
   public enum Role {
     BODY,
     /** All steps of one item of a loop. */

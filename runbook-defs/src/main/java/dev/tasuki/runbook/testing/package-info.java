@@ -1,9 +1,9 @@
 /**
- * Tests of runbooks: what stands in a file {@code ID.test.yaml}, read and checked against the
- * runbook that it tests. The types begin with RunbookTest, so that nobody takes them for JUnit
- * tests.
+ * Parses {@code ID.test.yaml} files and validates them against their runbooks. Type names start
+ * with RunbookTest to distinguish them from JUnit tests.
  *
- * <p>Enter by {@link dev.tasuki.runbook.testing.RunbookTestParser}. Nothing here runs anything.
+ * <p>Start at {@link dev.tasuki.runbook.testing.RunbookTestParser}. This package does not run the
+ * tests.
  */
 @NullMarked
 package dev.tasuki.runbook.testing;

@@ -3,7 +3,7 @@ package dev.tasuki.runbook.trigger;
 import java.util.Locale;
 import java.util.Map;
 
-/** What an alert stands for. Sources call more things critical than failures. */
+/** Classifies an alert, since sources also mark alerts as critical that are not failures. */
 public enum AlertMeaning {
   FAILURE,
   /** The rule could not be evaluated. The alert still has the rule's severity and summary. */

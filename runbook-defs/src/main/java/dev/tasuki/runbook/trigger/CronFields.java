@@ -20,11 +20,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values that each field of a cron line takes, in order.
+ * The sorted values of each field of a cron expression.
  *
  * @param weekdays 0 is Sunday
- * @param eitherDay whether a day that fits {@code days} or {@code weekdays} counts. As in Unix,
- *     that is so where neither field begins with a star
+ * @param eitherDay whether matching either {@code days} or {@code weekdays} is enough; as in Unix,
+ *     true if neither field starts with a star
  */
 public record CronFields(
     List<Integer> minutes,

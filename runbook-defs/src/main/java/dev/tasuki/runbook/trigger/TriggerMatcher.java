@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Finds what a runbook wants to run for an alert. */
+/** Matches an alert against a runbook's triggers. */
 public final class TriggerMatcher {
   /** Source of a trigger → other sources whose alerts come in its form, or by way of it. */
   private static final Map<String, List<String>> ALSO =
@@ -43,9 +43,10 @@ public final class TriggerMatcher {
   }
 
   /**
-   * What one trigger starts, one for each target; empty if its {@code when} is false.
+   * Evaluates a trigger, and returns one match per target; empty if its {@code when} is false.
    *
-   * @throws RunbookException also where {@code when} asks for what the alert does not have
+   * @throws RunbookException if evaluation fails, including when {@code when} reads a field that
+   *     the alert lacks
    */
   public static List<Match> ask(
       RunbookDefinition runbook, Trigger trigger, SortedMap<String, Object> alert) {
@@ -56,11 +57,11 @@ public final class TriggerMatcher {
   }
 
   /**
-   * One run that a trigger asks for.
+   * A run requested by a trigger.
    *
-   * @param targetName of the cluster or account; {@code none} for a runbook without a target
-   * @param parameters as JSON values, not checked yet; what the alert does not say is left out
-   * @param start the most that the trigger starts
+   * @param targetName the cluster or account; {@code none} for a runbook without a target
+   * @param parameters unvalidated JSON values, omitting those that the alert lacks
+   * @param start the highest start mode that the trigger allows
    */
   public record Match(String targetName, SortedMap<String, Object> parameters, TriggerStart start) {
     public Match {
@@ -69,10 +70,11 @@ public final class TriggerMatcher {
   }
 
   /**
-   * What the triggers of a runbook make of an alert.
+   * The result of matching an alert against a runbook's triggers.
    *
-   * @param matches in the order of the triggers
-   * @param failures why a trigger that fits starts nothing: what the alert lacks, in one sentence
+   * @param matches in trigger order
+   * @param failures for each matching trigger that cannot start a run, a sentence on what the alert
+   *     lacks
    */
   public record Found(List<Match> matches, List<Text> failures) {
     public Found {
@@ -82,9 +84,9 @@ public final class TriggerMatcher {
   }
 
   /**
-   * Asks each trigger of this source by itself. One whose {@code when} asks for what the alert does
-   * not have does not fit; one that fits, but whose target or required parameter is made of what
-   * the alert does not have, is a failure.
+   * Evaluates each trigger of this source independently. If {@code when} reads a field that the
+   * alert lacks, the trigger does not match. If a matching trigger's target or required parameter
+   * does, that is a failure.
    */
   public static Found match(
       RunbookDefinition runbook, String source, SortedMap<String, Object> alert) {
@@ -92,9 +94,9 @@ public final class TriggerMatcher {
   }
 
   /**
-   * As {@link #match(RunbookDefinition, String, SortedMap)}.
+   * Like {@link #match(RunbookDefinition, String, SortedMap)}.
    *
-   * @param otherwise asks the triggers that take what starts nothing else, instead of the others
+   * @param otherwise whether to evaluate the fallback triggers instead of the regular ones
    */
   public static Found match(
       RunbookDefinition runbook,

@@ -6,11 +6,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A start that an alert was allowed.
+ * A run that an alert was allowed to start.
  *
  * @param changing as in {@link StormAsk#changing}
- * @param chain by runbook and what was unhealthy, how many runs led to this one, each by what it
- *     changed; itself counts as one
+ * @param chain for each runbook and unhealthy object, the length of the chain of runs whose changes
+ *     each triggered the next, including this run
  */
 public record AdmittedStart(
     String runbook, String run, boolean changing, Instant at, SortedMap<String, Integer> chain) {

@@ -10,16 +10,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Alerts only propose this runbook on this target now.
+ * An open circuit breaker: alerts only propose this runbook on this target, and do not start it.
  *
- * @param until when it closes by itself; absent where only a person closes it
- * @param count how many runs led to it: within an hour, or in a row
- * @param runs ids of the last of them, the oldest first; at most {@value StormBoard#SHOWN}
- * @param alert whose start was held back last
- * @param command by which a person starts what was held back last
- * @param heldBack how often alerts were held back so far, repeats of the same one too
- * @param told when users were told last
- * @param cooldown between two times that users are told
+ * @param until when it closes automatically; absent if a user must close it
+ * @param count how many runs tripped it, within an hour or in a row
+ * @param runs the ids of the latest of them, oldest first; at most {@value StormBoard#SHOWN}
+ * @param alert the alert that was suppressed last
+ * @param command the command that starts that alert's run manually
+ * @param heldBack how many alerts were suppressed, including repeats
+ * @param told when users were last notified
+ * @param cooldown the minimum time between notifications
  */
 public record Breaker(
     String target,

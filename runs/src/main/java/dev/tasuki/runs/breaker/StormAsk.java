@@ -4,18 +4,17 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 
 /**
- * An alert that would start a run.
+ * A request to let an alert start a run.
  *
  * @param run the id that the run would have
- * @param alert name, such as {@code KubeNodeNotReady}
+ * @param alert the alert's name, such as {@code KubeNodeNotReady}
  * @param changing whether the run may change anything
- * @param causes ids of runs on the same target that may have made the alert: each had changed
- *     something before the alert began, and had not settled
- * @param command by which a person starts it
- * @param things by which it is known that the same thing is unhealthy again: the alert's
- *     fingerprint, and what the run is about, such as a node. Empty from a starter of the first
- *     release: then it is known by the name of the alert
- * @param reserve runs an hour that it may start beyond the limit, since it is critical
+ * @param causes ids of runs on the same target that may have caused the alert: each made a change
+ *     before the alert began, and had not settled
+ * @param command the command that starts the run manually
+ * @param things the keys that identify a recurrence: the alert's fingerprint and the run's subject,
+ *     such as a node. A starter of the first release sends none; the alert's name is used then
+ * @param reserve the extra runs per hour that a critical alert may start
  */
 public record StormAsk(
     String runbook,
@@ -32,7 +31,7 @@ public record StormAsk(
     things = List.copyOf(things);
   }
 
-  /** Where the same alert is the same thing. */
+  /** Identifies recurrences by the alert's name alone, and has no reserve. */
   public StormAsk(
       String runbook,
       String run,
@@ -44,7 +43,7 @@ public record StormAsk(
     this(runbook, run, alert, changing, causes, command, limits, List.of(), 0);
   }
 
-  /** What a chain of runs counts it by. */
+  /** The keys under which loop detection counts this alert. */
   List<String> links() {
     return (things.isEmpty() ? List.of(alert) : things)
         .stream().map(thing -> AdmittedStart.link(runbook, thing)).distinct().toList();

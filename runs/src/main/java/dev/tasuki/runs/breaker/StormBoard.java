@@ -16,11 +16,11 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * What alerts have started on one target of late, and what they may not start there now.
+ * The runs that alerts recently started on one target, and its open breakers.
  *
- * @param starts the oldest first: those of the last hour, and of the last day the last {@value
- *     #REMEMBERED} of each runbook
- * @param breakers those that are open, at most one for each runbook
+ * @param starts oldest first: all of the last hour, and each runbook's latest {@value #REMEMBERED}
+ *     of the last day
+ * @param breakers the open breakers, at most one for each runbook
  */
 public record StormBoard(String target, List<AdmittedStart> starts, List<Breaker> breakers) {
   /** So many runs are named by a breaker. */
@@ -28,7 +28,10 @@ public record StormBoard(String target, List<AdmittedStart> starts, List<Breaker
 
   private static final int REMEMBERED = 5;
 
-  /** As many starts are remembered; as many within an hour are a storm, whatever their runbooks. */
+  /**
+   * The maximum number of starts to remember. This many within an hour are a storm, whatever their
+   * runbooks.
+   */
   static final int MOST = 300;
 
   private static final int LONGEST_CHAIN = 10;
@@ -78,7 +81,10 @@ public record StormBoard(String target, List<AdmittedStart> starts, List<Breaker
     return starts.isEmpty() && breakers.isEmpty();
   }
 
-  /** When {@link #at} may next be another board without anybody's doing; never of an empty one. */
+  /**
+   * The next time at which {@link #at} drops an expired breaker or the last start; absent for an
+   * empty board.
+   */
   public Optional<Instant> next() {
     return Stream.concat(
             breakers.stream().flatMap(breaker -> breaker.until().stream()),
@@ -137,7 +143,9 @@ public record StormBoard(String target, List<AdmittedStart> starts, List<Breaker
         .toList();
   }
 
-  /** The longest of what led to each of its causes. */
+  /**
+   * Merges the chains of the runs that may have caused the alert, keeping the longest for each key.
+   */
   private SortedMap<String, Integer> chain(StormAsk ask) {
     SortedMap<String, Integer> chain = new TreeMap<>();
     starts.stream()

@@ -3,13 +3,13 @@ package dev.tasuki.runs.breaker;
 import java.time.Duration;
 
 /**
- * What alerts may start of one runbook on one target. Users are never limited by it.
+ * Limits on how often alerts may start one runbook on one target. They never apply to users.
  *
- * @param runsPerHour so many runs within an hour, at least 1; the next alert opens the breaker
- * @param cooldown how long alerts then only propose
- * @param loopAfter so many runs in a row, each of which changed something and was followed by the
- *     same thing unhealthy again, at least 1; the alert after the last of them opens the breaker
- * @param settle how long after the end of a run an alert still counts as what its changes did
+ * @param runsPerHour the maximum within an hour, at least 1; the next alert opens the breaker
+ * @param cooldown how long the breaker then stays open
+ * @param loopAfter how many consecutive runs may make a change after which the same object is
+ *     unhealthy again, at least 1; the next alert opens the breaker
+ * @param settle how long after a run's end an alert is still attributed to its changes
  */
 public record StormLimits(int runsPerHour, Duration cooldown, int loopAfter, Duration settle) {
   /** Where {@code tasuki.yml} says nothing. */

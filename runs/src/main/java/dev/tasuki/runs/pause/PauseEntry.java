@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The last words about one thing that can be paused.
+ * The latest pause and resume orders for one run, one target, or everything.
  *
- * @param pause that opened it; absent only of everything, where the record before was lost
- * @param resumes of different users, since then
+ * @param pause the pause order; absent only for the global pause that follows a lost board
+ * @param resumes the resume orders since then, each from a different user
  */
 public record PauseEntry(
     SwitchScope scope,

@@ -28,7 +28,7 @@ public record Switchboard(
     List<PauseEntry> lines,
     List<Signed<FreezeRecord>> freezes,
     List<Signed<FreezeRecord>> lifts) {
-  /** The name of what nobody signed: the record before this one was lost. */
+  /** The author shown for the automatic, unsigned pause that follows a lost board. */
   public static final String LOST_BY = "tasuki";
 
   /** Why everything is paused then. */
@@ -50,8 +50,9 @@ public record Switchboard(
   }
 
   /**
-   * The record before this one was lost: everything is paused. Its revisions begin behind any that
-   * the lost one can have had, which had fewer orders than minutes.
+   * A replacement for a lost board, with everything paused. Its revision is the number of minutes
+   * since the epoch, which exceeds any revision of the lost board as long as that averaged less
+   * than one order a minute.
    */
   public static Switchboard afterLoss(Instant now) {
     return new Switchboard(

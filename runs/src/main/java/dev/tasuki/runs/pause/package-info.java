@@ -1,8 +1,8 @@
 /**
- * What users have paused, as signed records say it: the one way in which the entity that keeps it,
- * the workers that obey it and the starter that shows it read the same records.
+ * The state of pauses and freezes, derived from signed records. The workflow that stores it, the
+ * workers that enforce it and the starter that shows it all use this code.
  *
- * <p>Enter by {@link dev.tasuki.runs.pause.Switchboard}. Nothing here knows Temporal.
+ * <p>Start with {@link dev.tasuki.runs.pause.Switchboard}. Nothing here depends on Temporal.
  */
 @NullMarked
 package dev.tasuki.runs.pause;

@@ -21,9 +21,9 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * A folder: one file for each payload, named by its digest, below a folder of the first two digits.
- * A file comes to its name whole, by an atomic rename after it was forced to disk, and only its
- * owner may read it where the file system knows owners.
+ * A payload store in a folder. Each payload is a file named by its digest, in a subfolder named by
+ * the first two digits. A file is synced to disk and then renamed atomically. Only its owner can
+ * read it, if the file system supports that.
  */
 public final class PayloadFolder implements SharedStore {
   private static final Set<StandardOpenOption> NEW =
@@ -142,10 +142,10 @@ public final class PayloadFolder implements SharedStore {
   }
 
   /**
-   * A word by which two hosts find out whether they look at the same folder. Whoever asks first
-   * makes it up; it stays for ever.
+   * A random id by which two hosts can tell whether they share this folder. The first call creates
+   * it, and it never changes.
    *
-   * @throws PayloadStoreException when the folder is not there, or cannot be written
+   * @throws PayloadStoreException if the folder is missing or not writable
    */
   public String mark() throws PayloadStoreException {
     Path mark = folder.resolve(MARK);
@@ -164,7 +164,7 @@ public final class PayloadFolder implements SharedStore {
     }
   }
 
-  /** Of two who do this one after the other, the first one's stays. */
+  /** Renames the file, or discards it if the name is already taken. */
   private static void nameOnce(Path whole, Path name) throws IOException {
     try {
       Files.move(whole, name);

@@ -22,6 +22,6 @@ public interface SharedStore extends PayloadStore {
   /** The last parts of the names directly in a folder, the newest first. */
   List<String> list(String folder) throws IOException;
 
-  /** Only for what nothing is decided by; a file that is missing already is no error. */
+  /** Deletes a file if it exists. Use it only for files that no decision depends on. */
   void delete(String name) throws IOException;
 }

@@ -72,7 +72,7 @@ public final class HistoryKey {
     return retiredFrom.map(time::isBefore).orElse(true);
   }
 
-  /** Over all parts and where each ends. */
+  /** The HMAC over all parts and their boundaries. */
   public byte[] proof(List<byte[]> parts) {
     return mac(proving, parts);
   }

@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Names one approval request of one run, as a button carries it there and back: opaque to who
- * passes it on, and no authority; everything is checked again against the run.
+ * Identifies one approval request in the value of a button. It is opaque to the front end and
+ * grants nothing: everything is checked again against the run.
  *
- * @param workflowId of the run
- * @param gate path of the step or group that asks
- * @param revision of the approval request, from 1
- * @param digest of the approval request
+ * @param workflowId the id of the run
+ * @param gate the path of the step or group that has the gate
+ * @param revision the revision of the approval request, from 1
+ * @param digest the digest of the approval request
  */
 public record ApprovalReference(String workflowId, String gate, int revision, String digest) {
   /** What a button that approves is called. */

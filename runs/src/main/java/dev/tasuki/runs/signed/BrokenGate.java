@@ -6,19 +6,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A gate that one person passed alone; another person reviews it.
+ * A gate that was passed by break-glass or as a containment, which another user must review.
  *
- * @param workflowId of the run
- * @param firstRunId run id of its first execution
- * @param runbook that it runs
- * @param gate path of the step or group
- * @param ask the approval request that was open
- * @param person who did
- * @param reason as that person gave it
- * @param review group with {@code @} that reviews it
- * @param within of a gate that nobody passed, since it contains first: when responders are paged
- *     again
- * @param behind groups that are paged then too
+ * @param workflowId the id of the run
+ * @param firstRunId the run id of its first execution
+ * @param runbook the run's runbook
+ * @param gate the path of the step or group
+ * @param ask the text of the approval request
+ * @param person who passed the gate
+ * @param reason the reason that they gave
+ * @param review the reviewing group, with {@code @}
+ * @param within for a containment, the time after which reviewers are paged again
+ * @param behind the escalation groups that are then paged too
  */
 public record BrokenGate(
     String workflowId,
@@ -36,7 +35,7 @@ public record BrokenGate(
     behind = List.copyOf(behind);
   }
 
-  /** One that a person passed alone; its review is called to mind each day. */
+  /** A gate passed by break-glass. Reviewers are reminded daily. */
   public BrokenGate(
       String workflowId,
       String firstRunId,

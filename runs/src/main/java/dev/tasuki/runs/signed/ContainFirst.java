@@ -4,14 +4,14 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Containments that begin without an approval and are reviewed afterwards; never an irreversible
- * one. Nothing is taken back because nobody reviews it.
+ * Containment actions that start without approval and are reviewed afterwards; never irreversible
+ * ones. A missing review does not cause a rollback.
  *
- * @param actions of which a gate covers no others
- * @param undoes the actions that take these back
- * @param review group with {@code @} that is paged, and of which a person reviews it
- * @param within after this long without a review responders are paged again, with those behind them
- * @param behind groups to which the reviewing one escalates
+ * @param actions the permitted actions; a gate qualifies only if it covers no others
+ * @param undoes the actions that undo them
+ * @param review the group, with {@code @}, that is paged to review
+ * @param within the time without a review after which the page is repeated and escalated
+ * @param behind the groups that the reviewing group escalates to
  */
 public record ContainFirst(
     List<String> actions,
@@ -25,7 +25,7 @@ public record ContainFirst(
     behind = List.copyOf(behind);
   }
 
-  /** As it is written, before anybody has looked who stands behind the group. */
+  /** As configured, before the escalation groups are resolved. */
   public ContainFirst(List<String> actions, List<String> undoes, String review, Duration within) {
     this(actions, undoes, review, within, List.of());
   }
@@ -35,7 +35,10 @@ public record ContainFirst(
     return new ContainFirst(actions, undoes, review, within, groups);
   }
 
-  /** Whether this action may begin so, or, beside the steps that a gate is about, end it. */
+  /**
+   * Whether the action is a permitted containment or, in an undo or {@code finally} step, undoes
+   * one.
+   */
   public boolean covers(String action, boolean aside) {
     return actions.contains(action) || (aside && undoes.contains(action));
   }

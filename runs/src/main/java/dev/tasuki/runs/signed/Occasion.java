@@ -3,15 +3,15 @@ package dev.tasuki.runs.signed;
 import java.util.Optional;
 
 /**
- * What a run belongs to. The runs that it starts belong to the same.
+ * The context of a run, such as its incident or drill. Child runs inherit it.
  *
- * @param incident its id, such as {@code INC-2026-0142}; empty for none
- * @param drill whether it is practice
- * @param restrictedTo the only group, with {@code @}, that may know of the run
- * @param severity of the incident when the run was started; absent where the id is only a label.
- *     Where it is present, the run tells the incident how it goes
- * @param triage present for a diagnosis that the triage has started
- * @param agent the AI agent that started it, such as {@code api:holmes}
+ * @param incident the incident's id, such as {@code INC-2026-0142}; empty for none
+ * @param drill whether it is a drill
+ * @param restrictedTo the only group, with {@code @}, that may see the run
+ * @param severity the incident's severity when the run started; absent if the id is only a label.
+ *     If present, the run reports its progress to the incident
+ * @param triage present for a diagnosis that the triage started
+ * @param agent the AI agent that started the run, such as {@code api:holmes}
  * @param fix present for the fix of a diagnosis
  */
 public record Occasion(

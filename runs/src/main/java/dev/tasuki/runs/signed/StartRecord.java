@@ -38,7 +38,7 @@ public record StartRecord(
     parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
   }
 
-  /** The AI agent that started it. Nothing of such a run lasts unless somebody approved it. */
+  /** The AI agent that started the run. Every lasting change of such a run needs approval. */
   public Optional<String> agent() {
     return occasion.flatMap(Occasion::agent);
   }

@@ -7,7 +7,9 @@ public enum WayOn {
   /** Again; with {@link CommandRecord#fields} with other inputs. */
   RETRY,
   SKIP,
-  /** It happened, where nobody knew; else a person has done it by hand. */
+  /**
+   * Confirms that a change with an unknown outcome took effect, or that the step was done manually.
+   */
   DONE,
   /** What was done is undone, last first; then the run ends as failed. */
   UNDO,
@@ -16,7 +18,7 @@ public enum WayOn {
    * is.
    */
   ABORT,
-  /** The step is done in spite of a freeze; by whom the freeze names. */
+  /** Runs the step despite a freeze. Only an approver of the freeze may order it. */
   PASS,
   /** Ends a held run that is no longer needed: nothing is undone, and {@code finally} runs. */
   CLOSE;

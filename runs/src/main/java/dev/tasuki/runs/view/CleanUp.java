@@ -1,9 +1,9 @@
 package dev.tasuki.runs.view;
 
 /**
- * The step of a {@code finally} that ends a change which was meant for a time.
+ * The {@code finally} step that reverts a temporary change.
  *
  * @param what its title
- * @param done false while it is still to come, and where it failed or was left out
+ * @param done false if it has not run yet, failed or was skipped
  */
 public record CleanUp(String what, boolean done) {}

@@ -11,9 +11,9 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /**
- * A start that follows from a run that is over.
+ * A follow-up run that an ended run offers.
  *
- * @param number its place among the offers of that run, from 0
+ * @param number its index among that run's offers, from 0
  * @param title what it would do, if the runbook says so
  */
 public record FixOffer(
@@ -24,7 +24,10 @@ public record FixOffer(
     parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
   }
 
-  /** The execution of what the run has only looked at, and then the runbooks that it proposes. */
+  /**
+   * A run's offers: first to execute what it only diagnosed or previewed, then the runbooks that it
+   * proposes.
+   */
   public static List<FixOffer> of(RunView run) {
     List<FixOffer> offers = new ArrayList<>();
     if (run.mode() != Mode.EXECUTE && run.state() == RunState.DONE) {

@@ -68,7 +68,10 @@ final class NextCommand {
         TerminalText.line(offer.title().orElse(offer.runbook())));
   }
 
-  /** The start of what a run has only looked at, for whoever wants its plan or other parameters. */
+  /**
+   * The full command that executes a completed diagnosis or dry run, for users who want to see the
+   * plan or change parameters.
+   */
   static Optional<String> execution(RunView view) {
     if (view.mode() == Mode.EXECUTE || view.state() != RunState.DONE) {
       return Optional.empty();
@@ -105,8 +108,8 @@ final class NextCommand {
   }
 
   /**
-   * The commands of one way on, the plain one first; an abort after changes has to say what becomes
-   * of them, and who did something by hand where that can be seen.
+   * The command lines for one option of a held step, simplest first. After changes, {@code abort}
+   * needs {@code --undo} or {@code --leave}; {@code done} needs proof of manual work.
    */
   static List<String> way(RunView view, Held held, String way) {
     String start = COMMAND + way + " " + shortId(view) + " " + held.path();

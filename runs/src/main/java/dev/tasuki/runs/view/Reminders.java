@@ -7,15 +7,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * When responders are told again that a run waits for them: after a quarter of an hour; after half
- * an hour, when those behind them are paged too; then after twice as long each time, and once a day
- * in the end. An approval request with buttons has times of its own, by policy.
+ * The reminder schedule of a run that waits for responders: after 15 minutes; after 30 minutes,
+ * when the escalation groups are paged too; then at doubling times, and finally daily. Approval
+ * requests follow the policy's schedule instead.
  */
 public final class Reminders {
   private static final Duration FIRST = Duration.ofMinutes(15);
   private static final Duration LONGEST = Duration.ofDays(1);
 
-  /** The reminder with which those behind are called. */
+  /** The number of the reminder that also pages the escalation groups. */
   public static final int ESCALATES = 2;
 
   private Reminders() {}

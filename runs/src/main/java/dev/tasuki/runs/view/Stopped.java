@@ -5,7 +5,7 @@ import dev.tasuki.runs.view.RunView.Held;
 import dev.tasuki.values.message.Text;
 import java.util.Optional;
 
-/** What lets a run go on that a pause or a freeze keeps from acting. */
+/** Finds the command that unblocks a paused or frozen run. */
 public final class Stopped {
   private static final String PASS = "pass";
 
@@ -29,8 +29,8 @@ public final class Stopped {
   }
 
   /**
-   * The way on that is named first: of what is frozen only {@code pass}, since it goes on by itself
-   * otherwise, and the others meet the freeze again or give the step up.
+   * The option to suggest first. For a frozen step it can only be {@code pass}: the step continues
+   * by itself after the freeze, and the other options hit the freeze again or abandon the step.
    */
   public static Optional<String> way(Held held) {
     return frozen(held)

@@ -19,7 +19,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** Passes calls on to moto, and tells its gaps from its answers. Thread-safe. */
+/**
+ * Forwards calls to moto, and distinguishes unimplemented operations from real responses.
+ * Thread-safe.
+ */
 final class MotoClient implements AutoCloseable {
   private static final Pattern OF_ONE_CONNECTION =
       Pattern.compile("(?i)host|connection|expect|upgrade|transfer-encoding|date|server");

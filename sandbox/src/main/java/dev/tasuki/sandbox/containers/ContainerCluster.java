@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
  * ends when it is closed or this JVM ends; several may run at once, each in a folder of its own.
  */
 public final class ContainerCluster implements RunningCluster {
-  /** Where pods reach what {@link #publish} has published. */
+  /** The host address at which pods reach servers exposed by {@link #publish}. */
   public static final String HOST = "10.200.0.1";
 
   private static final Duration PATIENCE = Duration.ofMinutes(6);

@@ -10,11 +10,10 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 
 /**
- * How somebody reaches the API server.
+ * The address and credentials for an API server.
  *
- * @param certificateAuthority PEM of the one that signed the server's certificate; empty where it
- *     speaks plain HTTP
- * @param token bearer token that says who it is
+ * @param certificateAuthority the CA certificate in PEM; empty for plain HTTP
+ * @param token the bearer token
  */
 public record ApiAccess(String url, String certificateAuthority, String token) {
   /** A kubeconfig (JSON, which is YAML) with one context of the given name, the current one. */

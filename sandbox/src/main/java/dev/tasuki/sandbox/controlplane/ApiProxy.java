@@ -28,8 +28,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
- * Stands in front of an API server: passes requests on as whoever asks, records what they change,
- * and can hold or spoil any of them. Plain HTTP, on the loopback interface only. Thread-safe.
+ * A proxy for an API server. It forwards requests with the caller's credentials, records their
+ * changes, and can hold requests or inject faults. Plain HTTP, on loopback only. Thread-safe.
  */
 public final class ApiProxy implements AutoCloseable {
   private static final List<String> PASSED_ON =
@@ -92,12 +92,14 @@ public final class ApiProxy implements AutoCloseable {
     return barriers.hold(matcher, moment);
   }
 
-  /** Spoils the next requests that match; tells whether all of them have come. */
+  /**
+   * Injects a fault into the next matching requests. The supplier reports whether all have arrived.
+   */
   public BooleanSupplier spoil(Predicate<KubernetesRequest> matcher, int times, Fault fault) {
     return faults.add(matcher, times, fault);
   }
 
-  /** Nothing more goes wrong. */
+  /** Clears all injected faults. */
   public void mend() {
     faults.clear();
   }

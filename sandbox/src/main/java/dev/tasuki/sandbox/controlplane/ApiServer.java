@@ -116,7 +116,7 @@ public final class ApiServer {
         : Optional.of(read(request, answer, false));
   }
 
-  /** Deletes an object at once; one that is gone is well. */
+  /** Deletes an object without a grace period. A missing object is not an error. */
   void delete(String path) {
     HttpResponse<String> answer = send(request(path + "?gracePeriodSeconds=0").DELETE().build());
     if (answer.statusCode() / 100 != 2 && answer.statusCode() != NOT_FOUND) {

@@ -11,7 +11,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** Writes objects of any kind as an administrator. Nothing of it counts as a change of a run. */
+/**
+ * Writes objects of any kind as an administrator. These writes are not recorded as changes by a
+ * run.
+ */
 public final class ClusterEditor {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 

@@ -75,8 +75,8 @@ public final class ControlPlane implements AutoCloseable {
   }
 
   /**
-   * Like {@link #start}, and containers take commands: a command runs on this very machine as
-   * whoever starts this. For tests only: kwok asks nobody on this machine for credentials.
+   * Like {@link #start}, but with exec enabled: commands run on this host as the current user. For
+   * tests only, since kwok does not authenticate local callers.
    */
   public static ControlPlane startWithOpenContainers(KubernetesPrograms programs, Path folder) {
     return new ControlPlane(programs, folder.toAbsolutePath(), true);
@@ -87,7 +87,7 @@ public final class ControlPlane implements AutoCloseable {
     return components.containerLog();
   }
 
-  /** Of who may do everything. */
+  /** The administrator's credentials. */
   public ApiAccess admin() {
     return admin;
   }
@@ -103,9 +103,9 @@ public final class ControlPlane implements AutoCloseable {
   }
 
   /**
-   * Of a service account that may do exactly this, in the whole cluster.
+   * Creates a service account with exactly these cluster-wide permissions.
    *
-   * @param name of the account, its role and its binding; one that nobody has yet
+   * @param name an unused name for the account, its role and its binding
    */
   public ApiAccess identity(String name, List<Permission.Rbac> permissions) {
     return new ServiceAccounts(api, admin).make(name, permissions);

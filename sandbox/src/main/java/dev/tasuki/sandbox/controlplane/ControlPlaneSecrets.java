@@ -25,7 +25,7 @@ final class ControlPlaneSecrets {
   private final Path folder;
   private final Map<User, String> tokens = new EnumMap<>(User.class);
 
-  /** Who may do everything. */
+  /** The users with full cluster access. */
   enum User {
     ADMIN("admin"),
     /** Somebody with kubectl, whom the audit log tells from everything else. */

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** How a request to an API server goes wrong. */
+/** A fault to inject into an API server request. */
 public sealed interface Fault {
   /** Whether the API server got the request all the same, and did what it asks. */
   boolean arrives();

@@ -4,11 +4,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * As whom a worker speaks to a cluster.
+ * A worker's two cluster identities.
  *
- * @param reads has all rights to read that its permissions name, and no other but to ask what it
- *     may
- * @param changes has all the others, and may read nothing
+ * @param reads has only the required read permissions, and may review its own access
+ * @param changes has all other required permissions, and no read access
  */
 public record Logins(ApiAccess reads, ApiAccess changes) {
   /** A kubeconfig with the context {@code NAME}, the current one, and {@code NAME-changes}. */

@@ -74,8 +74,8 @@ public final class RealCluster implements KubernetesCluster {
   }
 
   /**
-   * Spoils the next requests of the kubeconfig's owner that match; tells whether all of them have
-   * come.
+   * Injects a fault into the kubeconfig user's next matching requests. The supplier reports whether
+   * all have arrived.
    */
   public BooleanSupplier spoil(Predicate<KubernetesRequest> matcher, int times, Fault fault) {
     return proxy.spoil(matcher, times, fault);

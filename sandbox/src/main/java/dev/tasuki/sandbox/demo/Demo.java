@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** One recovery on a running sandbox. */
+/** Runs the node recovery demo on a running sandbox. */
 final class Demo {
   private static final Duration GLANCE = Duration.ofMillis(300);
 

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  */
 record Evidence(String node, String instance, SortedSet<String> pods, boolean diagnosed) {
 
-  /** One thing that had to hold. */
+  /** The result of one of the demo's assertions. */
   record Check(String key, boolean holds, String found) {}
 
   /** What is there before anything is changed. */

@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/** What a person types while the demo goes on. */
+/** Reads keyboard input while the demo runs. */
 final class Keyboard {
   private final BlockingQueue<String> lines = new LinkedBlockingQueue<>();
 

@@ -19,7 +19,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** The file of {@code up --settings}. It may be a team's whole tasuki.yml. */
+/** The file passed to {@code up --settings}, which may be a team's complete tasuki.yml. */
 final class OwnSettings {
   /** The others name the sandbox's own parts, users and targets, which must stay fakes. */
   private static final List<String> TAKEN =

@@ -26,7 +26,7 @@ import java.util.function.Function;
 record UpControl(String url, String starter, long process) {
   private static final String FILE = "secrets/control";
 
-  /** What to tell the user, and whether the failure is there. */
+  /** Whether the scenario's failure was injected, and the message for the user. */
   record ScenarioReply(boolean done, String text) {}
 
   /** Serves the name of a scenario until it is closed. */

@@ -1,8 +1,7 @@
 /**
- * The demo: one recovery from alert to evidence on a sandbox, shown live, with a worker that is
- * killed on the way.
+ * The demo: a live recovery from alert to evidence in a sandbox, during which a worker is killed.
  *
- * <p>Enter by {@link dev.tasuki.sandbox.demo.DemoApplication}. What it counts it counts at the
+ * <p>Start at {@link dev.tasuki.sandbox.demo.DemoApplication}. All counts are measured at the
  * fakes.
  */
 @NullMarked

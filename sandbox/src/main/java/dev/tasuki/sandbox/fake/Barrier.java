@@ -16,7 +16,7 @@ public final class Barrier implements AutoCloseable {
 
   Barrier() {}
 
-  /** What becomes of the held requests. */
+  /** Whether held requests are released or dropped. */
   enum Passage {
     GO_ON,
     DROP

@@ -5,9 +5,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 
 /**
- * Where requests of one fake can be held.
+ * The barriers that hold requests to one fake.
  *
- * @param <R> what the fake knows of a request
+ * @param <R> the fake's request type
  */
 public final class Barriers<R> {
   private record Standing<R>(Predicate<R> matcher, Moment moment, Barrier barrier) {}

@@ -1,6 +1,6 @@
 package dev.tasuki.sandbox.fake;
 
-/** When a held request stands still. */
+/** The point at which a request is held. */
 public enum Moment {
   /** The fake has the request, and nothing has changed yet. */
   BEFORE_EFFECT,

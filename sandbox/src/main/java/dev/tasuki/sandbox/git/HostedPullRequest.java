@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** A pull request or merge request. Its {@link HostedProject} guards it. */
+/** A pull request or merge request, guarded by the lock of its {@link HostedProject}. */
 public final class HostedPullRequest {
   /** Closed means closed without a merge. */
   public enum State {

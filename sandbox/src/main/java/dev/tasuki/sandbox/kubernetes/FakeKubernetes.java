@@ -78,7 +78,7 @@ public final class FakeKubernetes implements KubernetesCluster {
     reviews.allow(right);
   }
 
-  /** Whoever asks from now on is told that nobody has this right, such as {@code patch nodes}. */
+  /** Makes access reviews deny a permission, such as {@code patch nodes}, from now on. */
   public void forbid(String right) {
     reviews.forbid(right);
   }

@@ -7,7 +7,10 @@ import dev.tasuki.values.json.Json;
 import java.util.List;
 import java.util.SortedMap;
 
-/** One request to the objects, one answer. Not thread-safe: the fake calls under its lock. */
+/**
+ * Handles object requests to the fake API server. Not thread-safe: the fake calls it under its
+ * lock.
+ */
 final class KubernetesApi {
   private final ObjectStore store;
   private final EvictionEndpoint evictions;

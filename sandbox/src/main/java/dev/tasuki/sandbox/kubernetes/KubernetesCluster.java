@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * The cluster of a sandbox: it can be furnished, its nodes can be made unhealthy, every change that
- * somebody asks of its API is recorded, and any request can be held.
+ * A sandbox cluster. Callers can add objects, make nodes unhealthy and hold requests. Every change
+ * requested through its API is recorded.
  */
 public interface KubernetesCluster extends AutoCloseable {
   /** Everything that was asked of the API to change, by whom the kubeconfig is. */
@@ -65,10 +65,10 @@ public interface KubernetesCluster extends AutoCloseable {
   }
 
   /**
-   * What a person needs.
+   * What a user needs to access the cluster.
    *
-   * @param kubeconfig its text
-   * @param kubectl a program that fits the cluster
+   * @param kubeconfig the file's content
+   * @param kubectl a binary compatible with the cluster
    */
   record ForPeople(String kubeconfig, Path kubectl) {}
 

@@ -21,7 +21,7 @@ public record KubernetesRequest(
     String verb, String resource, String namespace, String name, String body, boolean rehearsal) {
   private static final Pattern DRY_RUN = Pattern.compile("\"dryRun\"\\s*:\\s*\\[\\s*\"All\"");
 
-  /** What a request to any API of Kubernetes asks; {@code resource} is empty for what is none. */
+  /** Parses a Kubernetes API request; {@code resource} is empty for non-resource paths. */
   public static KubernetesRequest of(LoopbackHttp.Request request) {
     Deque<String> parts =
         new ArrayDeque<>(
@@ -68,7 +68,7 @@ public record KubernetesRequest(
     return namespace.isEmpty() ? name : namespace + "/" + name;
   }
 
-  /** Whether it asks for a change; a review asks about rights, and stays nowhere. */
+  /** Whether the request changes state. Dry runs and access reviews persist nothing. */
   public boolean changing() {
     return !rehearsal
         && !verb.equals("get")

@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Answers who somebody is and what he may do. Everybody may do everything here but make more of
- * himself; this too, once a test allows it.
+ * Answers identity and access reviews. By default everything is allowed except privilege
+ * escalation, which a test can enable.
  */
 final class SelfReviews {
   private static final String WHO = "/apis/authentication.k8s.io/v1/selfsubjectreviews";

@@ -1,10 +1,10 @@
 /**
- * A Kubernetes API over HTTP, as far as looking at and draining nodes goes: resources in memory,
- * patches, preconditions, evictions against disruption budgets, and a small controller that ends,
- * replaces and schedules pods.
+ * A fake Kubernetes API, sufficient to inspect and drain nodes. It has in-memory resources,
+ * patches, preconditions, evictions that respect disruption budgets, and a small controller that
+ * terminates, replaces and schedules pods.
  *
- * <p>Enter by {@link dev.tasuki.sandbox.kubernetes.FakeKubernetes}. It is no conformance work: what
- * the shipped actions do not ask is answered by a Status with code 404 or 405.
+ * <p>Start at {@link dev.tasuki.sandbox.kubernetes.FakeKubernetes}. It is not conformant: requests
+ * that the shipped actions do not use get a 404 or 405 Status.
  */
 @NullMarked
 package dev.tasuki.sandbox.kubernetes;

@@ -28,11 +28,11 @@ public enum Application {
   }
 
   /**
-   * Where it runs.
+   * The launch settings of an application.
    *
-   * @param configuration {@code tasuki.yml}
-   * @param managementPort that says when it is ready
-   * @param environment of this process: where the folders of the user are
+   * @param configuration path of {@code tasuki.yml}
+   * @param managementPort the port that reports readiness
+   * @param environment this process's environment, used to locate the user's folders
    */
   public record Place(
       Installation installation,

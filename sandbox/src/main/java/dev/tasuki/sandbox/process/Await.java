@@ -7,7 +7,7 @@ import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** Waits for what only another process knows, by asking again. */
+/** Polls for a condition in another process. */
 public final class Await {
   private static final long SHORTEST_PAUSE = Duration.ofMillis(50).toNanos();
   private static final long LONGEST_PAUSE = Duration.ofMillis(800).toNanos();

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
 
-/** moto, which stands in for AWS; what it knows it forgets when it ends. */
+/** Runs moto, a fake of AWS. Its state is lost when it stops. */
 public final class MotoServer {
   private static final Duration PATIENCE = Duration.ofMinutes(3);
 

@@ -95,7 +95,7 @@ public final class KwokTemplates {
         .replace("\"resources\":{}", "\"resources\": {{ toJson ($c.resources | default dict) }}");
   }
 
-  /** A stage is played at once, so all of it happens in the same moment. */
+  /** Sets all timestamps to now, since kwok applies a stage in a single step. */
   private static ObjectNode now(ObjectNode status) {
     return RecordedStatus.times(status, _ -> "{{ $now }}");
   }

@@ -97,7 +97,10 @@ public final class RecordedStatus {
     return status;
   }
 
-  /** As a JSON merge patch, which also removes what the object's status has and this one lacks. */
+  /**
+   * Returns the recorded status as a JSON merge patch that also removes the object's other status
+   * fields.
+   */
   public ObjectNode patchOf(JsonNode object) {
     ObjectNode patch = of(object);
     object.path("status").forEachEntry((field, _) -> patch.putIfAbsent(field, patch.nullNode()));

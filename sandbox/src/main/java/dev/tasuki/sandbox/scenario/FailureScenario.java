@@ -38,7 +38,7 @@ public record FailureScenario(
   public record CustomKind(
       String apiVersion, String kind, Optional<String> scope, boolean status) {}
 
-  /** One step; the parts that it has are done in this order. */
+  /** A setup step. The parts that are present run in declaration order. */
   public record Arrangement(
       Optional<Pushed> commit,
       Optional<ObjectNode> apply,

@@ -2,7 +2,7 @@ package dev.tasuki.sandbox.scenario;
 
 import dev.tasuki.protocol.api.RunPage;
 
-/** Who watches a scenario being run. */
+/** Observes a running scenario, and decides when its gates are approved. */
 public interface ScenarioAudience {
   /** Something has happened; the key is one of the demo's messages. */
   void tell(String key, Object... arguments);

@@ -152,7 +152,7 @@ public final class ScenarioSandbox implements AutoCloseable {
     }
   }
 
-  /** Runs what {@link #prepare} gave. */
+  /** Runs a scenario returned by {@link #prepare}. */
   public FinishedScenario play(FailureScenario scenario, ScenarioAudience audience) {
     return new ScenarioRun(sandbox, servers, scenario, audience, Optional.empty()).play();
   }

@@ -100,7 +100,7 @@ final class ScenarioServers implements AutoCloseable {
     monitoring = true;
   }
 
-  /** What {@code tasuki.yml} says of them. */
+  /** The {@code tasuki.yml} fragment for these servers. */
   String configuration() {
     String probes =
         """

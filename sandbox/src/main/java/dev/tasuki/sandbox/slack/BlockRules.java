@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What Slack would answer {@code invalid_blocks} to; each complaint names the place. */
+/** Finds the errors that Slack would reject with {@code invalid_blocks}, each with its location. */
 final class BlockRules {
   private static final int BLOCKS_OF_MESSAGE = 50;
   private static final int BLOCKS_OF_VIEW = 100;

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Something that one user alone was told. */
+/** A message visible to only one user. */
 public record EphemeralMessage(
     String ts, String user, String text, List<Map<String, Object>> blocks) {
   ChannelMessage asMessage() {

@@ -92,7 +92,7 @@ public final class FakeSlack implements AutoCloseable {
     return url() + "api/";
   }
 
-  /** Where commands and clicks are sent; may be told again when the starter moves. */
+  /** Sets the starter URL that receives commands and clicks. Call it again if the URL changes. */
   public void connect(URI starterUrl) {
     starter.set(Optional.of(starterUrl));
   }
@@ -240,7 +240,7 @@ public final class FakeSlack implements AutoCloseable {
     return as(user).signing(signing).click(message(user, messageTs), actionId);
   }
 
-  /** Clicks as somebody of another workspace, who shares the channel. */
+  /** Clicks as a user from another workspace in a shared channel. */
   public Answer clickFrom(String team, String user, String messageTs, String actionId)
       throws InterruptedException {
     return as(user).ofTeam(team).click(message(user, messageTs), actionId);

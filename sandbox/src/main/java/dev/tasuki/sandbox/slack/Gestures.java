@@ -22,7 +22,7 @@ public final class Gestures {
   private final Workspace workspace;
   private final Sender sender;
 
-  /** Who a payload says that it is from, and how it is signed. */
+  /** The claimed sender of a payload, and how it is signed. */
   record Sender(SlackUser user, String team, String app, Signing signing, String channel) {}
 
   Gestures(FakeSlack slack, Workspace workspace, Sender sender) {
@@ -38,7 +38,7 @@ public final class Gestures {
         new Sender(sender.user(), sender.team(), sender.app(), signing, sender.channel()));
   }
 
-  /** As somebody of another workspace, who shares the channel. */
+  /** Acts as a user from another workspace in a shared channel. */
   public Gestures ofTeam(String team) {
     return new Gestures(
         slack,
@@ -144,7 +144,7 @@ public final class Gestures {
             responseUrl()));
   }
 
-  /** Puts values into a field; the app hears of it if the field asks for that. */
+  /** Fills in a field, and notifies the app if the field has {@code dispatch_action} set. */
   public Gestures fill(String field, String... values) throws InterruptedException {
     JsonNode input = input(field);
     workspace.changeView(window().id(), open -> open.filled(Map.of(field, List.of(values))));
@@ -154,7 +154,10 @@ public final class Gestures {
     return this;
   }
 
-  /** What a menu that loads offers. As in Slack, the app is not told the other fields. */
+  /**
+   * Loads the options of an external select menu. As in Slack, the other fields are not sent to the
+   * app.
+   */
   public List<String> choices(String field, String typed) throws InterruptedException {
     Answer answer =
         interact(

@@ -12,7 +12,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** The page and what it calls. Its calls need a header that no other site's page can send. */
+/**
+ * Serves the fake Slack page and its API. API calls require a custom header that cross-site pages
+ * cannot send.
+ */
 final class PageRoutes {
   private static final Duration POLL = Duration.ofSeconds(20);
   private static final String OURS = "X-Tasuki-Page";

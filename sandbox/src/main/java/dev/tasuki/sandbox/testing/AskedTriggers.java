@@ -11,15 +11,15 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What the triggers of a runbook make of a case's alert. */
+/** Matches a test case's alert against a runbook's triggers. */
 public final class AskedTriggers {
   private AskedTriggers() {}
 
   /**
-   * What would be started.
+   * The runs that would start.
    *
-   * @param starts one for each trigger that fits: where, how far, and with which parameters
-   * @param failures why triggers that fit start nothing
+   * @param starts the target, mode and parameters for each matching trigger
+   * @param failures why matching triggers could not start a run
    */
   public record Found(List<SortedMap<String, Object>> starts, List<Text> failures) {
     public Found {

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Reads off a run what tests can expect of it. */
+/** Extracts from a run the values that tests can assert on. */
 final class Observation {
   private final StepPaths paths;
 

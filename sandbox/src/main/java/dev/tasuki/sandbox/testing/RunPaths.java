@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Where the steps of a run, or of a run that it started, stand in the paths of the whole. */
+/** Maps the step paths of a run and its children to paths relative to the root run. */
 final class RunPaths {
   private final String root;
 

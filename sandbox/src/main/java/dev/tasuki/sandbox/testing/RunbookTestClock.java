@@ -11,8 +11,7 @@ import io.temporal.api.testservice.v1.UnlockTimeSkippingRequest;
 import java.time.Duration;
 
 /**
- * The server's clock. It runs ahead to the next timer whenever nothing is under way and nobody has
- * stopped it.
+ * The test server's clock. Unless stopped, it skips to the next timer whenever the server is idle.
  */
 final class RunbookTestClock {
   private final TestServiceGrpc.TestServiceBlockingStub server;

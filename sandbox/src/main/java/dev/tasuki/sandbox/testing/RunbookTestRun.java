@@ -40,7 +40,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/** One case on a server. */
+/** Runs one test case on a Temporal test server. */
 final class RunbookTestRun {
   /** Of real time; a case takes a fraction of a second. */
   private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -61,7 +61,7 @@ final class RunbookTestRun {
   }
 
   /**
-   * What a run left behind.
+   * The recorded results of a run.
    *
    * @param histories of the run and its children
    */

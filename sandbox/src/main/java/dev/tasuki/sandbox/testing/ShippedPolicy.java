@@ -8,8 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Who may pass a gate where {@code tasuki.yml} says nothing of policy: the target's owner, two of
- * them from {@code dangerous} up, within an hour, for an hour; and whom the runbook asks beside.
+ * The default gate policy when {@code tasuki.yml} has none: one approval from the target's owner,
+ * or two from {@code dangerous} up, plus the runbook's own approvers. Requests and approvals each
+ * expire after an hour.
  */
 final class ShippedPolicy {
   private static final Duration HOUR = Duration.ofHours(1);

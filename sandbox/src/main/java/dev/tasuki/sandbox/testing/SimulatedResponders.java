@@ -21,8 +21,8 @@ import java.util.TreeSet;
 import java.util.concurrent.Phaser;
 
 /**
- * The responders of a case. Whatever the run asks stops the clock, till the person who answers has
- * done so; what nobody answers fails the case.
+ * Simulates the responders of a test case. Each request stops the clock until it is answered; a
+ * request without a scripted response fails the case.
  */
 final class SimulatedResponders {
   private final SimulatedAnswers answers;
@@ -98,9 +98,9 @@ final class SimulatedResponders {
   }
 
   /**
-   * Something that waits for responders.
+   * A request that waits for responders.
    *
-   * @param people how many of them
+   * @param people the number of responders required
    */
   private record Asked(String path, int people) {}
 

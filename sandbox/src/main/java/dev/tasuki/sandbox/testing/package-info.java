@@ -1,11 +1,10 @@
 /**
- * Runs the tests of runbooks: the real workflow on Temporal's server in this JVM, with time
- * skipped, handlers that simulate what a test has the targets answer, and responders who do what
- * the test has them do.
+ * Runs runbook tests: the real workflow on an in-process Temporal server with time skipping,
+ * simulated handlers and scripted responders.
  *
- * <p>Enter by {@link dev.tasuki.sandbox.testing.RunbookTestRunner}; the command is {@link
- * dev.tasuki.sandbox.testing.RunbookTestApplication}. What stands in a test's file is read in
- * {@code dev.tasuki.runbook.testing}.
+ * <p>Start at {@link dev.tasuki.sandbox.testing.RunbookTestRunner}; the command is {@link
+ * dev.tasuki.sandbox.testing.RunbookTestApplication}. Test files are parsed in {@code
+ * dev.tasuki.runbook.testing}.
  */
 @NullMarked
 package dev.tasuki.sandbox.testing;

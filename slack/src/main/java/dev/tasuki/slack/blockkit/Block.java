@@ -9,8 +9,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The part of Block Kit that Tasuki speaks, within Slack's limits: what is too long is cut where
- * nothing hangs on it, and refused where it does. Slack answers {@code invalid_blocks} otherwise.
+ * The subset of Block Kit that Tasuki uses. It enforces Slack's limits, since Slack would answer
+ * {@code invalid_blocks}: a value that is too long is truncated if that is harmless, and rejected
+ * otherwise.
  */
 public sealed interface Block {
   /** Slack's name of this kind of block. */
@@ -191,7 +192,10 @@ public sealed interface Block {
       return of(List.of(markdown));
     }
 
-    /** Each part by itself, so that one with markup of its own does not take it from the others. */
+    /**
+     * Converts each part separately, so that one that falls back to plain text does not cost the
+     * others their formatting.
+     */
     public static Context of(List<String> markdown) {
       return new Context(markdown.stream().map(m -> Text.markdown(m, Section.LONGEST)).toList());
     }
@@ -278,8 +282,8 @@ public sealed interface Block {
     }
 
     /**
-     * Data in it has been made safe before; so what is too long here is a mistake of ours. Where
-     * data in it would be formatted, plain text that says the same.
+     * Markdown text, or the equivalent plain text if Slack would format the data in it. The data is
+     * already escaped and truncated, so exceeding the limit is a bug.
      */
     public static Text markdown(String text, int max) {
       within("characters of a text", text.length(), max);

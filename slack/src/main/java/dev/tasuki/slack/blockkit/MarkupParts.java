@@ -9,8 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Turns our own markup into parts that say what they are, so that Slack looks for no markup in
- * them. For text whose data has stars, underscores, tildes or backticks.
+ * Converts Tasuki's markup to rich text elements, in which Slack parses no markup. Used when the
+ * data in a text has asterisks, underscores, tildes or backticks.
  */
 final class MarkupParts {
   private static final Pattern MARKUP =

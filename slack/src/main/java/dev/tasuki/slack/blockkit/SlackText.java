@@ -7,11 +7,11 @@ import java.time.format.DateTimeParseException;
 import java.util.regex.Pattern;
 
 /**
- * Makes text safe to show in Slack: nothing in it can mention, link, format, or hide what follows.
+ * Escapes text for Slack, so that it cannot mention, link, format, or hide what follows.
  *
- * <p>Slack has no escape for the characters that make text bold, italic, struck or code. Those of
- * data stand here as characters that Unicode leaves to programs; {@link Block} decides how they get
- * to Slack, and {@link #shown} gives them back.
+ * <p>Slack has no escape for the characters of bold, italic, strikethrough and code. In data, they
+ * are replaced by Unicode noncharacters; {@link Block} decides how to send them, and {@link #shown}
+ * restores them.
  */
 public final class SlackText {
   private static final String MORE = "…";

@@ -238,7 +238,7 @@ public final class ApprovalRequestMessage {
                 view.target().environment()),
             messages.text("button.approve"),
             messages.text("confirm.back"));
-    // What is typed asks enough.
+    // No confirmation dialog is needed if the approver has to type the target's name.
     boolean asksAgain = question.confirm().isEmpty() && !FixOffer.isApprovedAtOnce(view, question);
     return new Block.Actions(
         blockId(question),

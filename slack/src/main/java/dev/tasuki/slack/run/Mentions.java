@@ -20,11 +20,11 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Calls users in Slack by name: those who may act, without those who are away and with those who
- * stand in for them. Slack shows a message in which somebody is called as one for that person.
+ * Builds the Slack mentions that notify the users who may act. Absent members are replaced by their
+ * substitutes.
  */
 public final class Mentions {
-  /** Of a larger group, some are called and the group is named. */
+  /** The maximum number of users to mention. For a larger group, the group's name is added. */
   private static final int MOST = 10;
 
   private final Supplier<People> people;
@@ -71,8 +71,8 @@ public final class Mentions {
   }
 
   /**
-   * Those who may say how a run goes on: the owners of its target and who started it, as far as
-   * they may; where that is nobody, whoever may.
+   * Mentions those of the target's owners and the requester who may send commands to the run. If
+   * there are none, mentions everybody who may.
    */
   String ordering(RunView view) {
     List<String> owners = owners(view);
@@ -88,7 +88,7 @@ public final class Mentions {
     return text(owners, called);
   }
 
-  /** The groups, with {@code @}, behind the owners of a run's target. */
+  /** The groups, with {@code @}, that the owners of a run's target escalate to. */
   List<String> behind(RunView view) {
     return owners(view).stream()
         .flatMap(owner -> Optional.ofNullable(people.get().groups().get(owner)).stream())
@@ -125,7 +125,7 @@ public final class Mentions {
         view.mode().word());
   }
 
-  /** Whom Slack does not know is called by the name of the group, which wakes nobody. */
+  /** If nobody can be mentioned, writes the group names as plain text, which notifies nobody. */
   private String text(List<String> groups, List<Member> called) {
     List<String> words = new ArrayList<>();
     called.stream()

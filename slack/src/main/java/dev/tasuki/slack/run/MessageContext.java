@@ -6,11 +6,11 @@ import dev.tasuki.runs.view.RunView;
 import java.util.function.Function;
 
 /**
- * What a run's messages need beside the run.
+ * The dependencies for building a run's messages.
  *
- * @param mentions who is called by name
- * @param pages a run → address of its page
- * @param pager wakes the groups behind those who have not acted
+ * @param mentions chooses the users to mention
+ * @param pages gives the URL of a run's page
+ * @param pager pages the escalation groups when nobody has acted
  */
 public record MessageContext(
     Mentions mentions, Function<RunView, String> pages, Function<PageRequest, Paged> pager) {}

@@ -8,10 +8,7 @@ import dev.tasuki.slack.blockkit.SlackText;
 import dev.tasuki.values.message.Messages;
 import java.util.List;
 
-/**
- * What calls an approval request to mind that nobody has answered: a message of its own in its
- * thread.
- */
+/** The reminder of an unanswered approval request, posted as a new message in its thread. */
 public final class ReminderMessage {
   private static final int LONGEST = 300;
 

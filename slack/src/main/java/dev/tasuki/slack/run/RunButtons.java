@@ -18,7 +18,7 @@ public final class RunButtons {
 
   private RunButtons() {}
 
-  /** The button of a way on from a held step, such as {@code retry}. */
+  /** The button name of an option for a held step, such as {@code retry}. */
   public static String way(String word) {
     return "tasuki.way." + word;
   }

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
 
-/** Calls responders to a run that stands still: what happened, and what lets it go on. */
+/** The message that notifies responders of a blocked run: what happened, and how to continue. */
 public final class WaitMessage {
   private static final int LONGEST = 300;
 
@@ -33,11 +33,10 @@ public final class WaitMessage {
   }
 
   /**
-   * The message.
+   * Builds the message.
    *
-   * @param reminder 0 for the first
-   * @param paged what became of the call to the groups behind those who have not acted; empty where
-   *     they were not called
+   * @param reminder 0 for the first message
+   * @param paged the result of paging the escalation groups; empty if they were not paged
    */
   public SlackMessage of(RunView view, Wait wait, int reminder, String paged) {
     List<String> lines = new ArrayList<>();

@@ -42,7 +42,10 @@ public final class Waits {
         new WaitKey(wait.key(), number), wait, texts.of(announcement.view(), wait, number, paged));
   }
 
-  /** Sent again it is the same page there; that nobody could be woken is told to all who read. */
+  /**
+   * Pages the escalation groups; the pager deduplicates repeats. Returns a line for the message,
+   * which also says if paging failed.
+   */
   private String page(Announcement announcement, Wait wait) {
     RunView view = announcement.view();
     List<String> behind = around.mentions().behind(view);

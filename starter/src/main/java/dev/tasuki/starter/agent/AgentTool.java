@@ -4,7 +4,7 @@ import dev.tasuki.protocol.command.UserCommand;
 import java.util.List;
 import java.util.Locale;
 
-/** The tools that {@code tools.json} describes, and the commands that each stands for. */
+/** The tools defined in {@code tools.json}, and the user commands that each maps to. */
 enum AgentTool {
   LIST_FAILURES,
   SEARCH_RUNBOOKS,

@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * What an agent is told of findings and of what is broken now. It may all quote logs and alerts, so
- * it stands under {@code untrusted}. What is not known is left out.
+ * Tool results for findings and open failures. They may quote logs and alerts, so they are placed
+ * under {@code untrusted}. Unknown values are omitted.
  */
 final class FindingAnswers {
   private static final int LINE = 400;
@@ -96,10 +96,10 @@ final class FindingAnswers {
   }
 
   /**
-   * What is broken now.
+   * The open failures.
    *
    * @param complete false if there may be more
-   * @param hint why alerts may be missing, or what to do if nothing is listed
+   * @param hint why alerts may be missing, or what to do if the list is empty
    */
   record Failures(List<Failure> failures, boolean complete, Optional<String> hint) {
     static Failures of(OpenFailures.Found found) {

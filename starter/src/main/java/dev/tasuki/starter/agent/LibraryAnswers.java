@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What an agent is told of runbooks. Their authors wrote all of it. */
+/** Tool results that describe runbooks. All their text comes from the runbooks' authors. */
 final class LibraryAnswers {
   private LibraryAnswers() {}
 
@@ -74,9 +74,9 @@ final class LibraryAnswers {
   }
 
   /**
-   * One change of a plan.
+   * A change in a plan.
    *
-   * @param details when it is made, what is asked before it, and what takes it back
+   * @param details its condition, approvals and undo
    */
   record Change(String title, String action, String risk, String undo, List<String> details) {
     static Change of(PlanAnswer.Change it) {

@@ -21,8 +21,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * What an agent is told of runs and incidents. Every text that may quote a log, an alert or a note
- * stands under {@code untrusted}, on one line and of bounded length.
+ * Tool results for runs and incidents. Text that may quote a log, alert or note is placed under
+ * {@code untrusted}, as one line of bounded length.
  */
 final class ObservedAnswers {
   private static final int LONGEST = 4_000;

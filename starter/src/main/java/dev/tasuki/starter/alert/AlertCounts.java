@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * What became of alerts, by integration. Every outcome is there from the beginning: the first
- * refusal would otherwise be no increase to whoever alerts on it.
+ * Counts alert outcomes by integration. All series start at zero; otherwise an alerting rule would
+ * not see the first refusal as an increase.
  */
 public final class AlertCounts {
   /** The sender is to send the post again: Temporal or its workers were not there. */

@@ -24,11 +24,11 @@ record AlertCoverage(AlertSources sources, Locale language) {
       List.of("runbook", "diagnosis", "incident", "nothing", "monitoring", "unreadable");
 
   /**
-   * What comes of one rule.
+   * The coverage of one alerting rule.
    *
    * @param answer one of {@link #ANSWERS}
-   * @param missing labels with which more would start
-   * @param assumed metrics whose labels are not known
+   * @param missing labels that would let more runbooks start
+   * @param assumed metrics whose labels are unknown
    */
   record Covered(
       String rule,

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 final class AlertOutcomes {
   private static final Logger LOG = LoggerFactory.getLogger(AlertOutcomes.class);
 
-  /** Of one post; a storm of them would drown each other. */
+  /** The limit per request, so that an alert storm does not flood the channel. */
   private static final int MOST_NOTICES = 20;
 
   private final String integration;

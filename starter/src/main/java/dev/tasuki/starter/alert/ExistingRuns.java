@@ -48,7 +48,7 @@ final class ExistingRuns {
     this.clock = clock;
   }
 
-  /** What becomes of a run that an alert wants. */
+  /** Whether an alert joins an existing run or starts a new one. */
   sealed interface Choice {
     record Join(WantedRun wanted, String run) implements Choice {}
 

@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * What a trigger with {@code start: propose} says to users: the run only diagnoses, and its message
- * carries the command that would carry it out.
+ * The message of a trigger with {@code start: propose}. The run only diagnoses, and the message
+ * includes the command to execute the runbook.
  */
 final class Proposal {
   /** What is longer is cut: labels are data of others. */

@@ -21,8 +21,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What came and what became of it, and which alerts are over. The lists outlive a starter, and tell
- * also of times when Temporal was away. Nothing is decided by them. Thread-safe.
+ * Records recent alerts, their outcomes and which have resolved. The lists survive restarts and
+ * cover Temporal outages. They do not decide which runs start. Thread-safe.
  */
 public final class RecentAlerts implements AutoCloseable {
   static final int MOST = 2_000;

@@ -142,7 +142,10 @@ final class WantedRuns {
     return new Found(wanted, unstarted);
   }
 
-  /** What comes of one trigger that fits; nothing if its target has another variant. */
+  /**
+   * Turns a trigger match into a run request or a refusal; empty if the target uses another variant
+   * of the runbook.
+   */
   Found of(Integration integration, Alert alert, StartableRunbook runbook, TriggerMatch match) {
     String outcome = "target-unknown";
     try {

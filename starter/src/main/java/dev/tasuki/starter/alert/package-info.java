@@ -1,6 +1,6 @@
 /**
- * Turns alerts into runs, and keeps what became of them. Enter by {@link
- * dev.tasuki.starter.alert.AlertEndpoint}. What a source sends is not known here.
+ * Turns alerts into runs and records the outcomes. Start at {@link
+ * dev.tasuki.starter.alert.AlertEndpoint}. Source-specific formats are handled elsewhere.
  */
 @NullMarked
 package dev.tasuki.starter.alert;

@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 
-/** Lets nobody post alerts who shows no token of the integration, before any of them is read. */
+/** Rejects alert requests without a valid integration token, before the body is read. */
 @ServerFilter("/alerts/*")
 final class AlertAuthentication {
   private static final String PATH = "/alerts/";

@@ -25,7 +25,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 
-/** Where senders of alerts post, and where users see what became of them. */
+/** HTTP routes to receive alerts and list their outcomes. */
 @Controller
 @ExecuteOn(TaskExecutors.BLOCKING)
 final class AlertRoutes {

@@ -106,7 +106,7 @@ public final class ApiAuthentication {
     }
   }
 
-  /** Whether nobody else on the way could read the request. */
+  /** Whether the request was protected in transit, by TLS or by staying on loopback. */
   public static boolean keptPrivate(boolean encrypted, InetAddress peer) {
     return encrypted || peer.isLoopbackAddress();
   }

@@ -15,7 +15,7 @@ import io.micronaut.scheduling.TaskExecutors;
 import io.micronaut.scheduling.annotation.ExecuteOn;
 import java.util.List;
 
-/** What alerts may not start now, over HTTP. */
+/** HTTP routes to list and close the circuit breakers that stop alerts from starting runs. */
 @Controller("/api/v1/breakers")
 @ExecuteOn(TaskExecutors.BLOCKING)
 final class BreakerRoutes {

@@ -17,7 +17,7 @@ import io.micronaut.scheduling.annotation.ExecuteOn;
 import java.util.List;
 import java.util.Locale;
 
-/** What is broken now, and the start of its fix, over HTTP. */
+/** HTTP routes to list open failures and start their fixes. */
 @Controller("/api/v1")
 @ExecuteOn(TaskExecutors.BLOCKING)
 final class FailureRoutes {

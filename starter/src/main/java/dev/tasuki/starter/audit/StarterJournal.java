@@ -11,7 +11,10 @@ import dev.tasuki.starter.library.Runbooks;
 import java.time.InstantSource;
 import java.util.Map;
 
-/** What a starter writes to the journal besides refusals. */
+/**
+ * Writes the starter's journal entries other than refusals, such as signed commands and bundle
+ * changes.
+ */
 public final class StarterJournal {
   private StarterJournal() {}
 

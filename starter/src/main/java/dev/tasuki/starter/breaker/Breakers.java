@@ -45,7 +45,10 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** What alerts may start: asked where all starters ask, shown to users, and closed by them. */
+/**
+ * Circuit breakers on runs started by alerts. All starters share their state, and users can list
+ * and close them.
+ */
 public final class Breakers {
   /** Starts in one question, which stays below 64 KiB with the longest of names. */
   private static final int AT_ONCE = 20;
@@ -75,8 +78,10 @@ public final class Breakers {
   private record Seen(Breaker breaker, Set<String> admitted, long nanos) {}
 
   /**
-   * @param announce whether users are told in chat
-   * @param nanos a clock that only goes on
+   * Creates the breakers.
+   *
+   * @param announce whether to notify users in chat
+   * @param nanos a monotonic clock
    */
   public Breakers(
       TemporalBreakers temporal,
@@ -210,7 +215,7 @@ public final class Breakers {
     String what = Bounded.line(request.runbook() + " on " + request.target(), 200);
     try {
       Decisions.checkClick(request.clickId());
-      // One that is no longer configured was somebody's once; the strictest environment counts.
+      // If the target is no longer configured, authorize against the strictest environment.
       Target target = targets.named(request.target()).orElseGet(Target::none);
       allowances.check(person, Verb.EXECUTE, request.runbook(), target.environment());
       String reason = Decisions.reason(request.reason());

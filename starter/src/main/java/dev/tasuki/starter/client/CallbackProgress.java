@@ -4,10 +4,10 @@ import dev.tasuki.starter.run.RunTimeline;
 import java.util.Optional;
 
 /**
- * How far a client has been told of a run.
+ * The progress of a run's callbacks to a client.
  *
- * @param told how many states
- * @param over whether nothing more is to be told
+ * @param told the number of states delivered
+ * @param over whether delivery is complete
  */
 public record CallbackProgress(
     String run,

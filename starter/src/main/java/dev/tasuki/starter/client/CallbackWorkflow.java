@@ -16,7 +16,7 @@ public interface CallbackWorkflow {
   @WorkflowMethod(name = TYPE)
   void run(CallbackProgress progress);
 
-  /** What the starter does for it. */
+  /** The workflow's activities, which run on the starter. */
   @ActivityInterface
   interface Steps {
     /** Fails until the history has grown and the next state in it, if any, is delivered. */

@@ -29,7 +29,7 @@ import java.util.SortedMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Starts by the API, with what holds in addition when another system asks. */
+/** Starts runs through the API, with the additional checks and callbacks for machine clients. */
 @Singleton
 public final class ClientStarts {
   private final Supplier<ApiSettings> api;

@@ -33,8 +33,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Shows the values of a run to those who may view it. The proof of each value says whose it is.
- * There is no route that encodes: its callers could prove anything.
+ * Decodes a run's payloads for users who may view the run. Each payload's proof identifies its run.
+ * There is no encode route, since callers could use it to forge proofs.
  */
 @Controller("/api/v1/codec")
 @ExecuteOn(TaskExecutors.BLOCKING)

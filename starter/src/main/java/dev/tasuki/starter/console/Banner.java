@@ -7,10 +7,10 @@ import dev.tasuki.values.problem.ErrorText;
 import java.util.List;
 
 /**
- * What a page says first about the reader's last order.
+ * The banner that shows the result of the user's last command.
  *
- * @param details such as what has changed since an approval request was shown
- * @param code of a refusal; empty for good news
+ * @param details such as what changed since an approval request was shown
+ * @param code the error code; empty on success
  */
 public record Banner(String text, List<String> details, String code) {
   public static Banner of(RunbookException refusal, PageWords words) {

@@ -24,7 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What a browser says of itself in a request: cookies, language, time zone and origin. */
+/** Reads a browser request's cookies, language, time zone and origin. */
 record Browser(HttpRequest<?> request, ConsoleSettings console) {
   static final String SESSION = "session";
   static final String SIGN_IN = "sign-in";

@@ -1,11 +1,11 @@
 package dev.tasuki.starter.console;
 
-/** What a route of the console answers. */
+/** The response of a console route. */
 public sealed interface PageReply {
   /** A template, which gets this as its parameter {@code page}. */
   record Screen(String template, Object page) implements PageReply {}
 
-  /** An order was taken: the browser goes to this path, which says what became of it. */
+  /** A redirect after an accepted command, with a notice of its result. */
   record Moved(String path, String notice) implements PageReply {}
 
   /** A file to save. */

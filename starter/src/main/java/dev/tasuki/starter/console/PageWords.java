@@ -143,7 +143,7 @@ public final class PageWords {
     return age.isPositive() ? text("ago", span(age)) : text("ago.now");
   }
 
-  /** Its two largest units. */
+  /** Formats a duration using its two largest units. */
   public String span(Duration span) {
     if (span.toSeconds() < 1) {
       return text("span.instant");

@@ -4,7 +4,10 @@ import dev.tasuki.problem.RunbookException;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** One part of a page: what was read, or why it is not known. The other parts are shown anyway. */
+/**
+ * The data for one part of a page, or why it could not be read. A failure does not hide the other
+ * parts.
+ */
 public record Reading<T>(Optional<T> value, Optional<Banner> failure) {
   public static <T> Reading<T> of(PageWords words, Supplier<T> read) {
     try {

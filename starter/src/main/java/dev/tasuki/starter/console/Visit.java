@@ -7,10 +7,10 @@ import dev.tasuki.starter.run.listing.RunFilter;
 import java.util.Optional;
 
 /**
- * One request of a signed-in member.
+ * A request from a signed-in member.
  *
- * @param address path and query of the page, to which its forms post
- * @param form what was posted; empty in a GET
+ * @param address the page's path and query, to which its forms post
+ * @param form the posted values; empty for a GET
  */
 public record Visit(
     Person person,

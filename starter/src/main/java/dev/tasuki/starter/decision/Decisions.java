@@ -42,8 +42,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * What users decide, on its way into a run. The run itself judges; what is settled here is only
- * what the run cannot know: whole digests, bounds, and that somebody was refused.
+ * Forwards users' decisions to a run, which validates them. This class handles only what the run
+ * cannot: expanding digest prefixes, checking bounds and auditing refusals.
  */
 public final class Decisions {
   private static final String SHA256 = "sha256:";

@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Adds to Temporal's namespace what runs need: {@code CONFIGURATION}. Ends with 0 when all is
- * there, and 1 when somebody has something to do.
+ * Prepares the Temporal namespace for runs. Argument: {@code CONFIGURATION}. Exits with 0 if it is
+ * ready, or 1 if manual action is needed.
  */
 public final class NamespaceSetupApplication {
   private static final int WRONG = 2;

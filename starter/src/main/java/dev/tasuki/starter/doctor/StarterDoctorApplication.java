@@ -29,7 +29,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Looks at what a starter needs, and writes what it finds: {@code CONFIGURATION REPORT}. */
+/**
+ * Checks the starter's prerequisites and writes a report. Arguments: {@code CONFIGURATION REPORT}.
+ */
 public final class StarterDoctorApplication {
   private static final int WRONG = 2;
 

@@ -1,10 +1,9 @@
 /**
- * What {@code tasuki doctor} looks at with what a starter has: its signing key, runbooks and
- * policy, who may knock, and who users are in Slack. And what {@code tasuki setup} adds to
- * Temporal's namespace.
+ * The starter's checks for {@code tasuki doctor} (signing key, runbooks, policy, authentication and
+ * Slack users), and the Temporal namespace setup for {@code tasuki setup}.
  *
- * <p>Enter by {@link dev.tasuki.starter.doctor.StarterDoctorApplication} and {@link
- * dev.tasuki.starter.doctor.NamespaceSetupApplication}, which the command line starts as processes.
+ * <p>Start at {@link dev.tasuki.starter.doctor.StarterDoctorApplication} and {@link
+ * dev.tasuki.starter.doctor.NamespaceSetupApplication}, which the CLI runs as child processes.
  */
 @NullMarked
 package dev.tasuki.starter.doctor;

@@ -53,10 +53,10 @@ public interface DrillWorkflow {
   record Played(List<DrillProgress> drills) {}
 
   /**
-   * What the starter is told of a drill for each step. Only the record is signed, so the rest is
-   * believed only as far as it fits that.
+   * The input of a drill activity. Only the record is signed, so the other fields are trusted only
+   * if consistent with it.
    *
-   * @param inject index of the one that is meant; after the timeline, how many were run
+   * @param inject the index of the current inject; after the timeline, the number that ran
    * @param incident empty before the first alert
    */
   record Step(Signed<DrillRecord> drill, int inject, String incident) {}

@@ -215,7 +215,7 @@ public final class Drills {
     for (Inject inject : scenario.injects()) {
       if (inject instanceof Inject.Fault fault) {
         fault.starts().forEach(start -> runs.check(person, start));
-        // Who may not abort the run could not put it back.
+        // Reverting the fault requires permission to abort its run.
         allowances.check(
             person,
             Verb.COMMAND,

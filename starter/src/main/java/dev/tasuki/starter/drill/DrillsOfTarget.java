@@ -91,7 +91,7 @@ public final class DrillsOfTarget implements DrillWorkflow {
     return Instant.ofEpochMilli(Workflow.currentTimeMillis());
   }
 
-  /** One drill, from its signal until everything is put back. */
+  /** The state of one drill, from its start signal until everything is restored. */
   private final class Playing {
     private final Signed<DrillRecord> drill;
     private final DrillScenario scenario;

@@ -29,8 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lists what is broken now: what alerts and triages have found within a day, unless the alert is
- * over or a fix has worked.
+ * Lists the failures that alerts and triage found in the last day, except those whose alert has
+ * resolved or whose fix succeeded.
  */
 @Singleton
 public final class OpenFailures {

@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The answer to whoever asks how the starter is.
+ * The starter's health response.
  *
- * @param missing what is not there yet
- * @param bundle the reviewed bundle in force
- * @param bundleRefused why the bundle that lies there now is not the one in force
- * @param configuration which tasuki.yml is in force
- * @param warnings what only some runs will miss, such as a runbook that is left out
+ * @param missing the dependencies that are not ready
+ * @param bundle the active reviewed bundle
+ * @param bundleRefused why the bundle on disk was rejected
+ * @param configuration the active tasuki.yml
+ * @param warnings problems that affect only some runs, such as a skipped runbook
  */
 public record Health(
     String status,

@@ -53,7 +53,7 @@ public final class OverviewGauges implements AutoCloseable {
 
   private record Seen(Overview overview, Instant at) {}
 
-  /** Gauges that nobody looks for yet. */
+  /** Registers the gauges without starting to refresh them. */
   public OverviewGauges(Supplier<Overview> source, InstantSource clock, MeterRegistry meters) {
     this.source = source;
     this.clock = clock;

@@ -139,7 +139,7 @@ public final class Readiness implements AutoCloseable {
     return missing;
   }
 
-  /** What the last checks found; this asks nobody. */
+  /** The problems found by the last checks. Makes no remote calls. */
   Stream<Diagnosis> problems() {
     return Stream.of(store.wrong(), attributes.wrong(), watched()).flatMap(List::stream);
   }

@@ -76,7 +76,7 @@ public final class BrowserLogins {
   }
 
   /**
-   * Where the browser goes to sign in.
+   * Starts a sign-in, and returns the provider URL to redirect to.
    *
    * @throws RunbookException {@code ISSUER_UNREACHABLE}
    */

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/** The configured members and clients, found by what they show. */
+/** Looks up configured members and clients by their credentials. */
 public final class Identities {
   private final TasukiConfiguration configuration;
   private final Clock clock;

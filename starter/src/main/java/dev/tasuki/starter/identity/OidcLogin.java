@@ -10,12 +10,12 @@ import java.util.SortedMap;
 import java.util.stream.Stream;
 
 /**
- * Who a provider said that somebody is, and when. A session holds this and no name, so that each
- * request is judged by the configuration of that moment.
+ * An identity asserted by an OIDC provider, and when. Sessions store this instead of a member name,
+ * so each request uses the current configuration.
  *
- * @param issuer its URL
- * @param mail only one that the provider has verified
- * @param claims the one that members are found by, if that is not {@code sub}
+ * @param issuer the issuer's URL
+ * @param mail present only if the provider verified it
+ * @param claims the claim that identifies members, if it is not {@code sub}
  */
 record OidcLogin(
     String issuer,

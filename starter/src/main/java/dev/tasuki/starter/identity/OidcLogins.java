@@ -43,7 +43,7 @@ public final class OidcLogins {
     this.clock = clock;
   }
 
-  /** Where users can log in. */
+  /** The issuers through which users can log in. */
   public List<LoginIssuer> issuers(Secrets secrets) {
     return configuration.api().issuers().values().stream()
         .filter(ApiSettings.Issuer::knowsPeople)

@@ -50,7 +50,7 @@ record VerifiedToken(ApiSettings.Issuer issuer, JWTClaimsSet claims) {
     return said instanceof List<?> list ? list.contains(value) : value.equals(said);
   }
 
-  /** For a token that stands for nobody: why each way of its issuer to find a member failed. */
+  /** For a token that matches no member, explains why each of the issuer's lookups failed. */
   List<Text> whyNoMember() {
     List<Text> reasons = new ArrayList<>();
     if (issuer.byMail()) {

@@ -1,8 +1,7 @@
 /**
- * Who is calling: users by API token or Slack user, and the comparison of secrets.
+ * Authenticates callers by API token or Slack user, and compares secrets.
  *
- * <p>Enter by {@link dev.tasuki.starter.identity.Identities}. What a person may do is decided
- * elsewhere.
+ * <p>Start at {@link dev.tasuki.starter.identity.Identities}. Authorization is handled elsewhere.
  */
 @NullMarked
 package dev.tasuki.starter.identity;

@@ -9,13 +9,13 @@ import io.temporal.workflow.WorkflowInterface;
 import io.temporal.workflow.WorkflowMethod;
 import java.time.Duration;
 
-/** Keeps what a run wants diagnosed until a starter has started it. */
+/** Holds a run's request for diagnoses until a starter has started them. */
 @WorkflowInterface
 public interface DiagnosesWorkflow {
   @WorkflowMethod(name = WantedDiagnoses.TYPE)
   void run(WantedDiagnoses wanted);
 
-  /** What the starter does for it. */
+  /** The workflow's activities, which run on the starter. */
   @ActivityInterface
   interface Steps {
     /** May be repeated. */

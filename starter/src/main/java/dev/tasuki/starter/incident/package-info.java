@@ -1,6 +1,6 @@
 /**
- * What users do with incidents, and who may. Enter by {@link
- * dev.tasuki.starter.incident.Incidents}. What a command leads to is decided by the incident.
+ * Authorizes and forwards users' incident commands. Start at {@link
+ * dev.tasuki.starter.incident.Incidents}. The incident workflow decides their effect.
  */
 @NullMarked
 package dev.tasuki.starter.incident;

@@ -21,9 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks whether another bundle lies at the place of the one in force. It is read once, verified and
- * checked as a whole, and only then given on; otherwise the old one stays in force. Not
- * thread-safe.
+ * Watches the bundle file for changes. A new bundle is read once, verified and fully checked before
+ * it is activated; on failure the old one stays active. Not thread-safe.
  */
 final class BundleWatch {
   private static final Logger LOG = LoggerFactory.getLogger(BundleWatch.class);
@@ -36,14 +35,14 @@ final class BundleWatch {
   private Signed<Bundle> inForce;
   private volatile Optional<String> refused = Optional.empty();
 
-  /** What shows that a file may be another one, without reading it. */
+  /** File attributes used to detect a change without reading the file. */
   private record Stamp(String text) {
     static Stamp of(Path file) {
       try {
         BasicFileAttributes is = Files.readAttributes(file, BasicFileAttributes.class);
         return new Stamp(is.lastModifiedTime() + " " + is.size() + " " + is.fileKey());
       } catch (IOException e) {
-        // Reading it says so, with its reason.
+        // The error is reported, with its cause, when the file is read.
         return new Stamp("");
       }
     }

@@ -188,7 +188,7 @@ public final class LibraryRunbooks implements Runbooks, AutoCloseable {
   }
 
   private RunbookSnapshot current() {
-    // Who starts a runbook right after saving it must not get the version before.
+    // Reload first, so that a runbook started right after saving uses the new version.
     folders.ifPresent(_ -> again.run());
     return replaced.orElseGet(first::join);
   }

@@ -33,11 +33,10 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * The runbooks as they were loaded at one time. It never changes, so that who holds it, or one of
- * its runbooks, sees nothing of a bundle that comes later.
+ * An immutable snapshot of the loaded runbooks, unaffected by later bundles.
  *
- * @param bundle that they come from; absent where they come from folders
- * @param leftOut files with errors, each with what is wrong
+ * @param bundle their source; absent if they were loaded from folders
+ * @param leftOut the files skipped because of errors, with the reasons
  */
 public record RunbookSnapshot(
     SortedMap<String, StartableRunbook> runbooks,
@@ -99,7 +98,7 @@ public record RunbookSnapshot(
     return runbook.source().orElseThrow().source().file();
   }
 
-  /** Translated and pinned once: each alert asks every runbook. */
+  /** Caches the translated and pinned forms, since each alert is matched against every runbook. */
   private record OfLibrary(
       CheckedRunbook checked,
       Supplier<RunbookDefinition> translated,

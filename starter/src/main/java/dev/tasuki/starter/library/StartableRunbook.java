@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** A checked runbook, with what it takes to start it. */
+/** A validated runbook with everything needed to start it. */
 public interface StartableRunbook {
   RunbookDefinition definition();
 
@@ -78,8 +78,8 @@ public interface StartableRunbook {
   }
 
   /**
-   * Given values without those that an optional parameter cannot take: nobody is there who could
-   * type them again, and it has a default.
+   * Drops invalid values of optional parameters so that their defaults apply, since no user is
+   * present to correct them.
    */
   default Fitted fit(SortedMap<String, Object> given) {
     return new Fitted(given, List.of());
@@ -104,9 +104,9 @@ public interface StartableRunbook {
   }
 
   /**
-   * What triggers make of an alert.
+   * The result of matching an alert against the triggers.
    *
-   * @param failures why triggers that fit start nothing
+   * @param failures why matching triggers could not start a run
    */
   record Triggered(List<TriggerMatch> matches, List<Text> failures) {
     public Triggered {
@@ -115,6 +115,6 @@ public interface StartableRunbook {
     }
   }
 
-  /** One trigger that fits: the target's name is empty for a runbook without a target. */
+  /** A matching trigger. The target is empty for a runbook without one. */
   record TriggerMatch(String target, SortedMap<String, Object> parameters, TriggerStart start) {}
 }

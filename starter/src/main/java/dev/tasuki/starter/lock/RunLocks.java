@@ -37,7 +37,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Who has which lock, who waits for it, and how one is taken from a run that waits for responders.
+ * Lists the holders and waiters of locks, and takes a lock from a run that is waiting for
+ * responders.
  */
 public final class RunLocks {
   private static final Logger LOG = LoggerFactory.getLogger(RunLocks.class);
@@ -108,7 +109,7 @@ public final class RunLocks {
     return state.equals(LockState.free(key)) ? Optional.empty() : Optional.of(summary(state));
   }
 
-  /** How all of them stand, as far as visibility knows it; no worker is asked. */
+  /** Summarizes all locks from Temporal visibility, without querying a worker. */
   public Overview.Locks overview() {
     long held = 0;
     long waiting = 0;

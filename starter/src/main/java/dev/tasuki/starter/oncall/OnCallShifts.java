@@ -147,7 +147,7 @@ public final class OnCallShifts {
     if (own >= MOST_ORDERS) {
       throw invalid(Text.of("on-call.most", person.name(), MOST_ORDERS));
     }
-    // A takeover never reaches back: that would make old approvals count.
+    // Never backdate a takeover: that would make earlier approvals valid.
     Instant from = request.from().filter(now::isBefore).orElse(now);
     if (from.isAfter(now.plus(LATEST_BEGINNING))) {
       throw invalid(Text.of("on-call.far", from, LATEST_BEGINNING.toDays()));

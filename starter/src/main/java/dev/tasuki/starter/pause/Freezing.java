@@ -30,7 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Declares, lifts and shows freezes: {@link StopRights} says who may. */
+/** Declares, lifts and lists freezes, as authorized by {@link StopRights}. */
 public final class Freezing {
   private static final int NAME_CHARACTERS = 60;
 

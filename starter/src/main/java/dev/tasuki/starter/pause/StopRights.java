@@ -19,9 +19,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Who may stop changes and let them go on: a member who may execute something in every environment
- * that the order covers. An environment in which no member may execute asks for no right, or nobody
- * could give the order.
+ * Authorizes stopping and resuming changes. The member needs some execute permission in every
+ * affected environment. Environments where no member has one are ignored; otherwise nobody would
+ * qualify.
  */
 final class StopRights {
   private static final String PRODUCTION = Target.none().environment();

@@ -26,7 +26,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What a starter does after the record of pauses and freezes was lost: it tells users and runs. */
+/** Notifies users and runs when the record of pauses and freezes has been lost. */
 @Context
 public final class SwitchesWatch {
   private static final Logger LOG = LoggerFactory.getLogger(SwitchesWatch.class);

@@ -30,7 +30,7 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Pauses and resumes: whoever may start something may stop it too. */
+/** Handles pause and resume requests. Anyone who may start something may also pause it. */
 public final class Switching {
   private static final Logger LOG = LoggerFactory.getLogger(Switching.class);
   private final TemporalSwitches switches;

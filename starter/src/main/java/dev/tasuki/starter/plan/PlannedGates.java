@@ -26,7 +26,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Says of the gates of a runbook who may pass them, by the policy that the worker asks too. */
+/** Determines who may approve each gate of a runbook, using the same policy as the worker. */
 public final class PlannedGates {
   private final TasukiConfiguration configuration;
   private final GatePolicies policies;
@@ -44,9 +44,9 @@ public final class PlannedGates {
   }
 
   /**
-   * The gates in the order of the file.
+   * Returns the gates in file order.
    *
-   * @param requester who asks for the run, and therefore approves none of them
+   * @param requester the user who starts the run, and so cannot approve
    */
   public List<Question> of(
       PinnedRunbook runbook, Target place, String requester, ShownTemplates shown) {

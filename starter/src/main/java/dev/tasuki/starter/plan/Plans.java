@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Says what a start would change and ask, as far as that is known without looking. */
+/** Builds a run's plan of changes and approvals, without reading the target. */
 public final class Plans {
   private Plans() {}
 

@@ -22,7 +22,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
-/** Begins the checks of a night, and shows what the last one found. */
+/** Starts the nightly readiness checks, and reports the latest results. */
 @Singleton
 public final class NightlyChecks {
   private static final Duration CATCH_UP = Duration.ofHours(4);

@@ -35,9 +35,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/**
- * The pairs of runbook and target that are checked, and what tasuki.yml alone says against each.
- */
+/** The runbook and target pairs to check, with the obstacles evident from tasuki.yml alone. */
 @Singleton
 final class ReadinessPairs {
   private final TasukiConfiguration configuration;

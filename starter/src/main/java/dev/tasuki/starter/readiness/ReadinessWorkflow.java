@@ -32,9 +32,9 @@ public interface ReadinessWorkflow {
   record Night(Instant morning, Instant until, String after, ReadinessReport report) {}
 
   /**
-   * A pair of a night.
+   * One runbook and target pair in a nightly check.
    *
-   * @param rights what a worker said of them; absent where none did
+   * @param rights the missing permissions reported by a worker; absent if none responded
    */
   record Turn(Instant night, String key, Optional<RightsRequest.Lacking> rights) {}
 
@@ -45,10 +45,10 @@ public interface ReadinessWorkflow {
    */
   record Next(String key, Optional<RightsRequest.Sent> rights) {}
 
-  /** What a pair came to. */
+  /** The result of checking one pair. */
   record Checked(boolean wasRun, List<Obstacle> found) {}
 
-  /** What the starter does for it. */
+  /** The workflow's activities, which run on the starter. */
   @ActivityInterface
   interface Steps {
     @ActivityMethod(name = "tasuki.readiness.Next")

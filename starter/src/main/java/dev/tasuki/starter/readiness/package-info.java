@@ -1,5 +1,5 @@
 /**
- * Tries the runbooks each night, and tells users what would not work. Enter at {@link
+ * Checks runbooks nightly, and notifies users of those that would fail. Start at {@link
  * dev.tasuki.starter.readiness.NightlyChecks}.
  */
 @NullMarked

@@ -184,7 +184,7 @@ public final class RingRunbook implements StartableRunbook {
     return new RunbookException(RunbookError.PARAMETER_INVALID, message);
   }
 
-  /** What runs on each target. */
+  /** The runbook that runs on each target. */
   public StartableRunbook each() {
     return each;
   }

@@ -43,11 +43,11 @@ final class RingSteps {
   record Child(Target target, SortedMap<String, Object> parameters) {}
 
   /**
-   * What one approval request is about.
+   * The targets covered by one approval request.
    *
-   * @param watched how many targets are watched after it: its own, and those of earlier parts of
-   *     the same configured wave
-   * @param note what the approval request says after the names
+   * @param watched the number of targets monitored afterwards, including earlier parts of the same
+   *     configured wave
+   * @param note text shown after the target names in the request
    */
   record Wave(
       List<Child> children, int atMost, Optional<Duration> soak, int watched, String note) {}

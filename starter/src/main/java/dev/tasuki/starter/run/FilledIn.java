@@ -12,7 +12,7 @@ import dev.tasuki.values.message.Text;
 import java.util.SortedMap;
 import java.util.function.Supplier;
 
-/** What a person fills in for a held step, as it is signed. */
+/** Prepares the values that a user enters for a held step for signing. */
 public final class FilledIn {
   private static final ChangedInputs INPUTS = new ChangedInputs(StandardCatalogue.get());
   private static final int LONGEST = 16_384;

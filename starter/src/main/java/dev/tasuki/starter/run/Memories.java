@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * What all starters remember, in Temporal: which alerts had their run, and what users were told.
- * Thread-safe.
+ * State that all starters share through Temporal: which alerts already had a run, and which notices
+ * were sent. Thread-safe.
  */
 public final class Memories {
   /** Users are told again after a quiet day: Alertmanager repeats an alert every few hours. */
@@ -47,8 +47,10 @@ public final class Memories {
       };
 
   /**
-   * @param announce whether users are told in chat
-   * @param nanos a clock that only goes on
+   * Creates a client for the shared state.
+   *
+   * @param announce whether to notify users in chat
+   * @param nanos a monotonic clock
    */
   public Memories(
       WorkflowClient client, TemporalRuns temporal, boolean announce, LongSupplier nanos) {
@@ -94,9 +96,9 @@ public final class Memories {
   }
 
   /**
-   * Tells users of something that does not work, unless they were told of it.
+   * Notifies users of a problem, unless they were already notified.
    *
-   * @param kind equal for what users are told once
+   * @param kind the deduplication key
    */
   public void tell(Notice notice, List<String> kind) {
     if (announce) {

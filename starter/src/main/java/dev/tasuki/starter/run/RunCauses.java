@@ -129,7 +129,7 @@ public final class RunCauses {
         // Admitted, and not started yet.
         return Changes.NONE;
       }
-      // One run that nobody can read must not hold back every alert of its target.
+      // One unreadable run must not block all alerts for its target.
       LOG.warn("it is not known whether {} made an alert: {}", run, e.getMessage());
       unread.put(run, Changes.NONE);
       return Changes.NONE;

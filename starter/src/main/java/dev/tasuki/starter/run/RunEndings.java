@@ -10,14 +10,14 @@ import java.util.Objects;
 
 /** Says, without a worker, whether a run has ended with nothing to do. */
 public record RunEndings(TemporalRuns temporal, Clock clock) {
-  /** What Temporal knows of a run's end. */
+  /** How a run ended, according to Temporal. */
   public sealed interface Ending {
     /** There was no such run, or Temporal has forgotten it. */
     record Unknown() implements Ending {}
 
     record NoAction(Instant at) implements Ending {}
 
-    /** It is open, or has ended in another way. */
+    /** The run is still open, or ended with another outcome. */
     record Other() implements Ending {}
   }
 

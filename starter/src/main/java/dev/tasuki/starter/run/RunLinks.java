@@ -6,7 +6,7 @@ import dev.tasuki.configuration.console.ConsoleLinks;
 import dev.tasuki.protocol.api.Links;
 import java.util.Optional;
 
-/** Where to look at a run. */
+/** Builds the web and API links of a run. */
 public final class RunLinks {
   private final WebUi webUi;
   private final Optional<ConsoleLinks> instead;

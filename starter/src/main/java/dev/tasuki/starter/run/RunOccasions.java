@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Which incident a run belongs to, and who commands that. */
+/** Resolves a run's incident and its incident commander. */
 @Singleton
 public final class RunOccasions {
   private static final Logger LOG = LoggerFactory.getLogger(RunOccasions.class);
@@ -96,8 +96,8 @@ public final class RunOccasions {
   }
 
   /**
-   * The person as they decide in a run: in {@code @commander} while they command its incident.
-   * Where no worker says who does, they are not.
+   * Adds the user to {@code @commander} if they command the run's incident. If no worker can
+   * confirm that, the group is not added.
    */
   public Person deciding(Person person, Optional<String> incident) {
     if (commanderIsGroup.getAsBoolean()

@@ -15,7 +15,10 @@ import io.temporal.common.SearchAttributes;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What a run carries outside its input: how it is found, and what the Temporal Web UI shows. */
+/**
+ * Builds a run's workflow options, including its search attributes and its summary in the Temporal
+ * Web UI.
+ */
 final class RunOptions {
   private static final int SUMMARY = 200;
 

@@ -47,10 +47,10 @@ public final class RunTimeline {
    */
   public record Position(String execution, long event) {}
 
-  /** A state, and the event that says it. */
+  /** A state transition and the position of its history event. */
   public record Entered(String state, Instant at, boolean ended, Position position) {}
 
-  /** What came after a position, and the position after that. */
+  /** The transitions after a history position, and the position to resume from. */
   public record Since(List<Entered> states, Position next) {}
 
   public Position beginning(String run) {

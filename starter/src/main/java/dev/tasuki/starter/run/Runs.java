@@ -346,7 +346,7 @@ public final class Runs {
     return new RunPage(shown.withNotes(notes), links.of(id, view.firstRunId()), yours);
   }
 
-  /** What Temporal knows of an id. */
+  /** Whether a run id is unknown, open or closed in Temporal. */
   public enum Presence {
     NONE,
     OPEN,

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What the Temporal client throws, as errors of ours. */
+/** Maps Temporal client exceptions to Tasuki errors. */
 public final class TemporalFailures {
   private static final Pattern REFUSAL = Pattern.compile("(TSK[0-9]{3}): (.*)", Pattern.DOTALL);
 

@@ -122,13 +122,13 @@ public final class TemporalRuns {
   }
 
   /**
-   * What Temporal itself knows of the run that has this id now, worker or not.
+   * Metadata of the current run with an id, available without a worker.
    *
-   * @param firstRunId of its first execution: what a person decides counts for that one alone
-   * @param environment {@code production} where nothing says another
-   * @param mode absent where nothing says one
-   * @param open whether it goes on
-   * @param restrictedTo the only group that may know of it; empty for everybody
+   * @param firstRunId the id of its first execution, to which users' decisions are bound
+   * @param environment defaults to {@code production}
+   * @param mode absent if not recorded
+   * @param open whether it is still running
+   * @param restrictedTo the only group that may see it; empty if unrestricted
    */
   public record Known(
       String firstRunId,
@@ -158,7 +158,7 @@ public final class TemporalRuns {
     WorkflowExecutionInfo info = found.getRawDescription().getWorkflowExecutionInfo();
     ListedRun listed = new ListedRun(found);
     return new Known(
-        // A server that does not say has no execution behind this one that it could tell apart.
+        // If the server reports no first run id, treat this execution as the first.
         info.getFirstRunId().isEmpty() ? info.getExecution().getRunId() : info.getFirstRunId(),
         info.getType().getName(),
         listed.target(),
@@ -294,7 +294,7 @@ public final class TemporalRuns {
     }
   }
 
-  /** A lock, as it stands; one that nobody has or wants is free. */
+  /** Queries the state of a lock. A lock without a workflow is free. */
   public LockState lock(String key) {
     String id = LockWorkflow.idOf(key);
     try {

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 public final class ScheduleKeeper {
   private static final Logger LOG = LoggerFactory.getLogger(ScheduleKeeper.class);
 
-  /** After this, what somebody has edited in Temporal is put back. */
+  /** The interval at which manual edits to schedules in Temporal are reverted. */
   private static final Duration RECHECK = Duration.ofMinutes(5);
 
   private final Runbooks runbooks;

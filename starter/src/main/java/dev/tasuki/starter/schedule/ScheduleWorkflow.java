@@ -8,7 +8,10 @@ import io.temporal.workflow.WorkflowInterface;
 import io.temporal.workflow.WorkflowMethod;
 import java.time.Duration;
 
-/** What a schedule starts. It is open as long as its run, so that Temporal sees an overlap. */
+/**
+ * The workflow that a schedule starts. It stays open until its run ends, so that Temporal can
+ * detect overlaps.
+ */
 @WorkflowInterface
 public interface ScheduleWorkflow {
   String TYPE = "tasuki-schedule";
@@ -17,7 +20,7 @@ public interface ScheduleWorkflow {
   @WorkflowMethod(name = TYPE)
   String run();
 
-  /** What the starter does for it. */
+  /** The workflow's activities, which run on the starter. */
   @ActivityInterface
   interface Steps {
     @ActivityMethod(name = "tasuki.schedule.start")

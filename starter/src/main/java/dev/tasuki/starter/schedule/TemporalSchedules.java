@@ -33,7 +33,9 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Function;
 
-/** Tasuki's schedules in Temporal. Those whose ids begin otherwise are never touched. */
+/**
+ * Manages Tasuki's schedules in Temporal. Schedules without Tasuki's id prefix are never touched.
+ */
 @Singleton
 final class TemporalSchedules {
   private static final String IDENTITY = "tasuki-starter";

@@ -60,7 +60,7 @@ record ReplyDelivery(
             reply -> reply instanceof Said said && calls.tell(request, said), threads);
     Optional<Boolean> closes = within(told, BEFORE_ANSWERING);
     if (closes.isEmpty()) {
-      // Not before Slack has this answer, which would replace the reply.
+      // Delay the update until Slack has this response, which would otherwise overwrite it.
       CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, threads)
           .execute(() -> replace(request.window(), work.join()));
       return update(Modal.withBanner(request, texts.get().text("working")));

@@ -39,7 +39,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Where requests of Slack come in: verified first, then understood, then answered. */
+/** Verifies, parses and answers requests from Slack, in that order. */
 public final class SlackEndpoint implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SlackEndpoint.class);
   private static final String SSL_CHECK = "ssl_check=1";
@@ -55,11 +55,11 @@ public final class SlackEndpoint implements AutoCloseable {
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
   /**
-   * What the endpoint needs to know.
+   * The endpoint's dependencies.
    *
-   * @param configuration one that has Slack
-   * @param people configured person of a Slack user id
-   * @param audit hears of each Slack user who is not let in
+   * @param configuration must have Slack configured
+   * @param people maps a Slack user id to a member
+   * @param audit called for each rejected Slack user
    */
   public record Settings(
       TasukiConfiguration configuration,
@@ -72,7 +72,7 @@ public final class SlackEndpoint implements AutoCloseable {
     }
   }
 
-  /** What Slack is answered. */
+  /** The HTTP response to Slack. */
   public record Answer(int status, Optional<String> contentType, String body) {}
 
   public SlackEndpoint(
@@ -188,7 +188,7 @@ public final class SlackEndpoint implements AutoCloseable {
     }
   }
 
-  /** Where Slack does not say who is in its user groups, they give nobody any right. */
+  /** Handles a request. If Slack's user groups cannot be listed, they grant no permissions. */
   private SlackReply carryOut(PersonRequest visit) {
     try {
       return dialogs.answer(people.withUserGroups(visit));

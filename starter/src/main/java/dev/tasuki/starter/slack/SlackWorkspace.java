@@ -8,7 +8,7 @@ import java.util.Optional;
  * a Grid a user has one home workspace, and can be a member of others.
  */
 public record SlackWorkspace(String id) {
-  /** By what {@code users.info} says. */
+  /** Whether a user returned by {@code users.info} belongs to this workspace. */
   public boolean has(User user) {
     return id.equals(user.getTeamId()) || hasThroughGrid(user);
   }

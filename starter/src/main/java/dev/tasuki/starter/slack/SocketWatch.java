@@ -3,9 +3,11 @@ package dev.tasuki.starter.slack;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import java.util.Optional;
 
-/** What health says about Socket Mode. */
+/** Reports the Socket Mode connection status to the health endpoint. */
 @FunctionalInterface
 public interface SocketWatch {
-  /** Absent if it is connected, or not used. It asks nobody. */
+  /**
+   * The connection problem; absent if Socket Mode is connected or unused. Makes no remote calls.
+   */
   Optional<Diagnosis> problem();
 }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 @JacksonAnnotationsInside
 @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = LeavesOutEmpty.Filter.class)
 public @interface LeavesOutEmpty {
-  /** Is equal to what is left out, as Jackson asks for it. */
+  /** A Jackson value filter: a value is omitted if {@code equals} returns true for it. */
   final class Filter {
     @Override
     public boolean equals(@Nullable Object value) {

@@ -88,7 +88,8 @@ public final class Text {
   /**
    * A summary, description or reason of an action contract. Contracts hold these as strings,
    * because teams write their own and runs pin them. A shipped one has a key, which its exact
-   * wording finds.
+   * wording finds. One that has a value in it, or that an earlier release worded differently, is
+   * matched.
    */
   public static Text ofContract(String english) {
     return Bundles.keyInCatalogue(english).map(Text::of).orElseGet(() -> unkeyed(english));

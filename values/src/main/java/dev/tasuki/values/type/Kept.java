@@ -13,8 +13,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Values of expressions as JSON that keeps their kind, for what has no declared type: durations,
- * timestamps and optionals stand in a map of one key that begins with a dollar sign.
+ * Encodes expression values as JSON that preserves their types, for values without a declared type.
+ * A duration, timestamp or optional becomes a map with one key, such as {@code $duration}.
  */
 public final class Kept {
   private static final String MARK = "$";

@@ -1,6 +1,6 @@
 package dev.tasuki.values.type;
 
-/** Text for a message about it: what looks like a common space, and is none, is written out. */
+/** Escapes invisible characters and unusual spaces, so that an error message can show them. */
 public final class VisibleText {
   private VisibleText() {}
 

@@ -8,15 +8,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Signs that look like those of YAML and of expressions and are others: what Japanese input methods
- * type, and what text programs make of quotes and spaces.
+ * Finds characters that only look like YAML or expression syntax: full-width forms from Japanese
+ * input methods, and the quotes and spaces of word processors.
  */
 public final class LookAlikes {
   private static final String SPACES = "[\\u00A0\\u2000-\\u200B\\u202F\\u205F\\u3000\\p{Cf}]";
   private static final String BEGIN = "^ *(?:- +)*";
   private static final String KEY = "[A-Za-z0-9_.-]+";
 
-  /** Where a line says how it is built; the sign that does not is the group. */
+  /**
+   * Patterns for look-alikes in the structural positions of a line. Group 1 is the wrong character.
+   */
   private static final List<Pattern> STRUCTURE =
       List.of(
           Pattern.compile(BEGIN + "(" + SPACES + ")"),
@@ -104,7 +106,7 @@ public final class LookAlikes {
     return first(STRUCTURE, withoutQuoted(line));
   }
 
-  /** Where a line that was meant to begin with a key does not, for its indentation is none. */
+  /** Finds a look-alike space before a key, which YAML does not treat as indentation. */
   static Optional<Sign> beforeKey(String line) {
     return first(List.of(INDENTED_KEY), line);
   }

@@ -21,9 +21,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Takes a mapping apart. Whoever asks for a key makes it known; {@link #done} reports the keys that
- * nobody asked for. What is missing or of another kind is a problem and comes back empty. Not
- * thread-safe.
+ * Reads a YAML mapping key by key; {@link #done} reports the keys that were never requested as
+ * unknown. A missing required value, or one of the wrong type, is reported as a problem and
+ * returned as empty. Not thread-safe.
  */
 public final class MappingReader {
   private final Mapping mapping;

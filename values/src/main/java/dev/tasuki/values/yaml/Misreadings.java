@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Names the character at fault where YAML has read another thing than its author wrote: a sign that
- * only looks like one of YAML, a quote within quotes, a comma that ends a text.
+ * Adds a hint that names the character that made YAML parse differently than the author meant: a
+ * look-alike, a nested quote, or a comma that ends a string.
  */
 public final class Misreadings {
   /** Errors about a name, a word or a value, which may be a part of something else. */

@@ -216,7 +216,10 @@ final class NodeComposer {
     }
   }
 
-  /** A key that is indented with another space than the common one goes on with the text above. */
+  /**
+   * Warns of a key indented with a non-ASCII space, which YAML reads as a continuation of the text
+   * above.
+   */
   private void checkLines(ScalarEvent event) {
     int first = event.getStartMark().map(Mark::getLine).orElse(0) + 1;
     int last = event.getEndMark().map(Mark::getLine).orElse(0) + 1;
@@ -309,8 +312,8 @@ final class NodeComposer {
   }
 
   /**
-   * A key that is nothing but a key: what looks like its colon is none, or it was the rest of the
-   * text before it.
+   * Reports a key without a value: either its colon is a look-alike, or it is the cut-off rest of
+   * the preceding text.
    */
   private void keyAlone(Scalar key, Optional<Scalar> textBefore) {
     LookAlikes.inStructure("{" + key.text())

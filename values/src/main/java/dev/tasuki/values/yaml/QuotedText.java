@@ -77,7 +77,10 @@ final class QuotedText {
         || (space && (before.endsWith(":") || before.strip().endsWith("-")));
   }
 
-  /** Whether what was quoted is not over, by what stands in it and behind it. */
+  /**
+   * Guesses, from the quoted text and what follows it, whether the author meant the string to
+   * continue.
+   */
   private static boolean goesOn(String line, int begin, int end, boolean inBraces) {
     String text = line.substring(begin + 1, end);
     String after = line.substring(end + 1);

@@ -49,7 +49,10 @@ public final class ScalarLayout {
         .orElseGet(() -> find(whole, text, begin, length));
   }
 
-  /** Between the first change and the last, it is the place of the first. */
+  /**
+   * Maps an offset in the rewritten text to the original. An offset between the first and the last
+   * change maps to the first change.
+   */
   private static int inOriginal(String original, String text, int at) {
     if (original.endsWith(text.substring(Math.clamp(at, 0, text.length())))) {
       return original.length() - (text.length() - at);

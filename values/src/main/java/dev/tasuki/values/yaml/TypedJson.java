@@ -16,8 +16,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * JSON values where it is known what is wanted. Text keeps its letters: {@code 1.30}, {@code 0012}
- * and {@code 83e20} are numbers to YAML, and would be written as others.
+ * Converts YAML to JSON for an expected type. Strings keep their spelling: YAML would read {@code
+ * 1.30}, {@code 0012} and {@code 83e20} as numbers, which print differently.
  */
 public final class TypedJson {
   private static final ValueType ANYTHING = new ValueType.Dyn();
@@ -75,8 +75,8 @@ public final class TypedJson {
   }
 
   /**
-   * The node as it is compared with a value: where that is text, the letters count, whether they
-   * are quoted or not.
+   * Converts a node for comparison with a value. Where the value is a string, the scalar is taken
+   * as written, quoted or not.
    */
   public static Object like(YamlNode node, Optional<Object> value) {
     return switch (node) {
@@ -115,7 +115,7 @@ public final class TypedJson {
     };
   }
 
-  /** Whether what YAML makes of the scalar is written with other letters. */
+  /** Whether the parsed value prints differently from the source text, as {@code 1.30} does. */
   public static boolean losesLetters(Scalar scalar) {
     return !String.valueOf(scalar.value()).equals(scalar.text());
   }

@@ -101,8 +101,8 @@ public sealed interface YamlNode {
   }
 
   /**
-   * The JSON value: text, numbers, booleans, lists, sorted maps. Nothing is left out of maps and
-   * lists.
+   * Converts a node to JSON: strings, numbers, booleans, lists and sorted maps. Null values are
+   * dropped from maps and lists.
    */
   static Object toJson(YamlNode node) {
     return switch (node) {

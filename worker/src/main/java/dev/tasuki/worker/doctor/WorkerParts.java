@@ -56,7 +56,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
-/** The clients of a worker, made as the worker makes them, and what is looked at with each. */
+/** Creates the same clients as a worker does, and the health checks that use them. */
 final class WorkerParts implements AutoCloseable {
   private static final Duration SLACK_CALL = Duration.ofSeconds(10);
 
@@ -190,7 +190,10 @@ final class WorkerParts implements AutoCloseable {
         .orElse("https://sts." + account.regions().getFirst() + ".amazonaws.com");
   }
 
-  /** The pager is called so seldom that a closed way would show only at night. */
+  /**
+   * Checks the connection to the pager, which is used so rarely that a blocked route would
+   * otherwise show only in an emergency.
+   */
   private List<Checkup> seldomCalled(Ways ways) {
     List<Checkup> all = new ArrayList<>();
     if (configuration.people().groups().values().stream()

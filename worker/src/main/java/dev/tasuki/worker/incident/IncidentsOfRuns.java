@@ -90,7 +90,9 @@ public final class IncidentsOfRuns implements IncidentAccess {
     var _ = asked(() -> incidents.diagnose(wanted, Json.digest(click(run, key))));
   }
 
-  /** A workflow id returns once Temporal has forgotten its run. */
+  /**
+   * Uses the first run id, because a workflow id can be reused after Temporal has deleted its run.
+   */
   private static String click(RunReference run, String key) {
     return run.firstRunId() + " " + key;
   }

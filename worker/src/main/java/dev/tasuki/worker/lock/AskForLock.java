@@ -36,7 +36,7 @@ public final class AskForLock implements EngineActivity<LockRequest, LockAnswer>
     return LockRequest.class;
   }
 
-  /** Repeated after a lost answer it is the same request. */
+  /** Idempotent: the lock recognizes a request that is retried after a lost response. */
   @Override
   public LockAnswer run(LockRequest request) {
     WorkflowStub lock =

@@ -12,7 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** Looks at who has a lock, and at some of those who wait for it: at others each time. */
+/**
+ * Checks whether a lock's holder still runs, and a different subset of the waiting runs each time.
+ */
 public final class WatchOfLock implements HolderWatch {
   /** So many describes go into one look. */
   private static final int AT_ONCE = 20;

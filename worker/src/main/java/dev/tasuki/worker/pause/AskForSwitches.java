@@ -11,7 +11,7 @@ import dev.tasuki.workflows.pause.SwitchesWorkflow;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowNotFoundException;
 
-/** Carries a run's wish to be told to the switches. */
+/** The activity that subscribes a run to be signalled when a pause or freeze is lifted. */
 public final class AskForSwitches implements EngineActivity<SwitchWait, SwitchWaits> {
   private final WorkflowClient client;
 
@@ -29,7 +29,7 @@ public final class AskForSwitches implements EngineActivity<SwitchWait, SwitchWa
     return SwitchWait.class;
   }
 
-  /** Repeated after a lost answer it is the same wish. */
+  /** Idempotent, so it can be retried after a lost response. */
   @Override
   public SwitchWaits run(SwitchWait wait) {
     try {

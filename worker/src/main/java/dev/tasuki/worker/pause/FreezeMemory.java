@@ -17,9 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a worker believes of declared freezes. One that it has seen signed holds as it was signed,
- * until it ends or a later signed order replaces it. One with a bad signature holds too, since its
- * key may just have been removed; but it cannot say who may let a step pass.
+ * The declared freezes that a worker enforces. A freeze once seen with a valid signature applies as
+ * signed, until it ends or a later signed order replaces it. One with an invalid signature applies
+ * too, since its key may just have been removed, but its approvers are ignored.
  */
 final class FreezeMemory {
   private static final Logger LOG = LoggerFactory.getLogger(FreezeMemory.class);

@@ -20,10 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a worker believes of the board. A pause counts whoever wrote it, since to stop is safe. That
- * something goes on which this worker has seen paused counts only if as many users as it takes have
- * signed that: whoever holds no more than the namespace can put another board in the place of the
- * right one.
+ * The pauses that a worker enforces. Any pause is honoured, whoever wrote it, because stopping is
+ * safe. A pause that this worker has seen ends only when enough users have signed a resume, because
+ * anybody with access to the Temporal namespace could replace the board.
  */
 public final class PauseMemory {
   private static final Logger LOG = LoggerFactory.getLogger(PauseMemory.class);
@@ -90,7 +89,10 @@ public final class PauseMemory {
     }
   }
 
-  /** When that began Temporal's clock says, and when it was resumed the starter's. */
+  /**
+   * Whether this is the automatic pause after a lost board. Its time comes from Temporal's clock
+   * and a resume's from the starter's, so the two are not compared.
+   */
   private static boolean lost(Pause pause) {
     return pause.scope() == SwitchScope.EVERYTHING && pause.by().equals(Switchboard.LOST_BY);
   }

@@ -26,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What this worker knows of the switches, looked at every 2 s; a handler that asks when that is
- * older than 5 s, or when it would be refused, has it looked at anew.
+ * The worker's cache of pauses and freezes, refreshed every 2 s. A handler's check refreshes it
+ * first if it is older than 5 s, or if it would block the handler.
  */
 public final class SwitchWatch implements Switches, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SwitchWatch.class);
@@ -189,7 +189,7 @@ public final class SwitchWatch implements Switches, AutoCloseable {
       }
       case TARGET -> {
         String target = call.target().name();
-        // Where it stands is said by this worker's configuration, not by the call.
+        // The target's account comes from this worker's configuration, not from the call.
         yield target.equals(pause.name())
             || places
                 .apply(target)

@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.slf4j.bridge.SLF4JBridgeHandler;
 
-/** The way of spans to the team's collector, with the proxy and the trust of {@code outbound}. */
+/**
+ * Exports spans to the team's collector, using the proxy and certificate authorities of {@code
+ * outbound}.
+ */
 final class OtlpExport {
   private static final int MOST_WAITING = 10_000;
 

@@ -37,8 +37,8 @@ final class TraceIds {
   }
 
   /**
-   * By the id of the child that the step's last attempt would start, which is all that a child
-   * knows.
+   * A step's span id. It is derived from the id of the child run that the last attempt would start,
+   * so a child can find its parent span from its own id.
    */
   static String ofStep(String run, StepView step) {
     String again = step.kind().equals("run") && step.attempts() > 1 ? "." + step.attempts() : "";

@@ -7,10 +7,10 @@ import dev.tasuki.values.message.Text;
 import java.util.List;
 
 /**
- * What the breakers of a target carry on when their history becomes long.
+ * The state that a target's breaker workflow carries across continue-as-new.
  *
- * @param untold breakers that users are still to be told of
- * @param closed what was said to the last clicks
+ * @param untold breakers that are not yet announced
+ * @param closed the replies to the latest close orders
  */
 public record BreakerState(StormBoard board, List<Breaker> untold, List<Closed> closed) {
   public BreakerState {

@@ -24,14 +24,17 @@ public interface BreakerWorkflow {
   String CLOSE = "close";
   String BOARD = "board";
 
-  /** As many alerts are ruled on at once. */
+  /** The maximum number of alerts in one request. */
   int MOST_ASKS = 200;
 
   static String idOf(String target) {
     return WorkflowIds.fit(TYPE + ":" + target);
   }
 
-  /** Of a shortened id it is no target's name, but {@link #idOf} gives the same id for it. */
+  /**
+   * The target name in a workflow id. For a shortened id it is not the real name, but {@link #idOf}
+   * maps it back to the same id.
+   */
   static String targetOf(String workflowId) {
     return workflowId.substring(Math.min(workflowId.length(), TYPE.length() + 1));
   }
@@ -40,8 +43,8 @@ public interface BreakerWorkflow {
   void run(BreakerState state);
 
   /**
-   * Rules on alerts. It is not signed: whoever could forge it can start nothing by it, and hold
-   * back only what users can still start.
+   * Decides which alerts may start runs. The request is unsigned: a forged one starts nothing, and
+   * can only suppress runs that users can still start manually.
    */
   @UpdateMethod(name = ASK, description = "Alerts want to start runs. Sent by the starter.")
   StormRulings ask(StormAsks asks);

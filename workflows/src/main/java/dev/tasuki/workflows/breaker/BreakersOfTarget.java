@@ -36,14 +36,19 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Rules on alerts in the order in which they come, and tells users of what it holds back. */
+/**
+ * Admits or suppresses alerts in order of arrival, and notifies users of those that it suppresses.
+ */
 public final class BreakersOfTarget implements BreakerWorkflow {
-  /** Temporal suggests it in its own time; servers that do not are not waited for. */
+  /**
+   * The number of events after which the workflow continues as new, even if the server has not
+   * suggested it.
+   */
   private static final long LONGEST_HISTORY = 4_000;
 
   private static final int CLICKS = 50;
 
-  /** One that has nothing to remember, and may be asked at once again. */
+  /** How long a workflow with an empty board stays open, in case another request follows. */
   private static final Duration IDLE = Duration.ofMinutes(1);
 
   private static final ActivityOptions TELLING =
@@ -76,7 +81,7 @@ public final class BreakersOfTarget implements BreakerWorkflow {
         WorkflowImplementationOptions.getDefaultInstance());
   }
 
-  /** A cancel is not heard: what alerts have started would be forgotten. */
+  /** Ignores cancellation, which would lose the record of the runs that alerts have started. */
   @Override
   public void run(BreakerState sameState) {
     Workflow.newDetachedCancellationScope(this::serve).run();
@@ -96,7 +101,7 @@ public final class BreakersOfTarget implements BreakerWorkflow {
     }
   }
 
-  /** False if nobody wanted anything until the board became another one by itself. */
+  /** Waits for work. Returns false if the board's next expiry, or the idle timeout, came first. */
   private boolean rest() {
     Instant wake = board.next().orElseGet(() -> now().plus(IDLE));
     Duration left = Duration.between(now(), wake);

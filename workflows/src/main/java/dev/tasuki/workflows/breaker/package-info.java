@@ -1,9 +1,9 @@
 /**
- * What keeps alerts from starting too much: one workflow for each target, that rules on every start
- * that an alert wants, one after the other.
+ * Circuit breakers that keep alerts from starting too many runs. One workflow for each target
+ * decides on each start in turn.
  *
- * <p>Enter by {@link dev.tasuki.workflows.breaker.BreakerWorkflow}. How it rules stands in {@link
- * dev.tasuki.runs.breaker.StormBoard}; what a run may have caused is the asker's matter.
+ * <p>Start with {@link dev.tasuki.workflows.breaker.BreakerWorkflow}. The rules are in {@link
+ * dev.tasuki.runs.breaker.StormBoard}; the caller determines which runs may have caused an alert.
  */
 @NullMarked
 package dev.tasuki.workflows.breaker;

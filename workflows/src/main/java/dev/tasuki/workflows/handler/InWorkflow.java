@@ -8,7 +8,7 @@ import io.temporal.workflow.SignalExternalWorkflowException;
 import io.temporal.workflow.Workflow;
 import java.time.Instant;
 
-/** The time, the refusals and the signals of workflow code. */
+/** Lets workflow code read the time, reject updates and send signals. */
 public final class InWorkflow {
   private InWorkflow() {}
 
@@ -31,7 +31,7 @@ public final class InWorkflow {
     }
   }
 
-  /** Signals a run; one that is over has nothing to hear. */
+  /** Signals a run. If the run has ended, the failure is only logged. */
   public static void tell(String run, String signal, Object... arguments) {
     try {
       Workflow.newUntypedExternalWorkflowStub(run).signal(signal, arguments);

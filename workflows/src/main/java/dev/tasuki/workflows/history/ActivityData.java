@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * One attempt of an activity, as its worker sees it; the SDK makes one converter for each. It gives
- * out only an input that the workflow wrote for this activity, and names that call in the answer.
+ * The data converter on the activity side; the SDK creates one for each attempt. It accepts only
+ * input that the workflow wrote for this activity, and labels the result with the id of that call.
  */
 final class ActivityData extends ProvenData {
   static final String CALL = "call ";

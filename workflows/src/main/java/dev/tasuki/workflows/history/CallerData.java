@@ -15,9 +15,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * One call of an activity, as its workflow sees it; the SDK makes one converter for each. The call
- * gets a name, and only an answer or a failure with that name counts. Anything else is a lost
- * answer.
+ * The data converter on the workflow side; the SDK creates one for each activity call. It gives the
+ * call an id, and accepts only a result or failure with that id. Anything else is treated as a lost
+ * response.
  */
 final class CallerData extends ProvenData {
   /** How far the clocks of starter and Temporal may be apart. */
@@ -49,7 +49,8 @@ final class CallerData extends ProvenData {
   }
 
   /**
-   * A history that says it is older than its signed start was let off its proofs by a false time.
+   * Whether the history claims to predate its signed start. Such a false time could have exempted
+   * it from proofs.
    */
   private boolean backdated(ActionCall action) {
     Instant began = Instant.ofEpochMilli(Workflow.getInfo().getRunStartedTimestampMillis());
@@ -80,7 +81,10 @@ final class CallerData extends ProvenData {
     }
   }
 
-  /** Time-outs and cancellations are the server's word; they say nothing of what was done. */
+  /**
+   * Timeouts and cancellations need no proof: the server creates them, and they make no claim about
+   * what the activity did.
+   */
   @Override
   public RuntimeException failureToException(Failure failure) {
     Failure reported = failure;

@@ -164,7 +164,8 @@ final class PayloadProofs {
   }
 
   /**
-   * Whether a value counts at a time; before proofs are required, one that is only readable does.
+   * Whether a value is accepted at the given time. Before proofs become required, any readable
+   * value is.
    */
   boolean counts(Payload value, Instant time, Predicate<ProofLabel> fits) {
     return keys.requiredAt(time)

@@ -3,14 +3,14 @@ package dev.tasuki.workflows.history;
 import java.time.Instant;
 
 /**
- * What a value was written for. It stands beside the value in clear text, and the proof is over
- * both.
+ * The context that a value was written for. It is stored unencrypted beside the value, and the
+ * proof (an HMAC) covers both.
  *
- * @param key name of the history key
- * @param workflow id of the workflow that it belongs to; empty for none
+ * @param key the name of the history key
+ * @param workflow the id of its workflow; empty for none
  * @param use such as {@code signal leave} or {@code answer kubernetes.cordon}; empty for the
  *     workflow's own values
- * @param call names one call of an activity, or one signal; else empty
+ * @param call the id of one activity call or signal; otherwise empty
  */
 record ProofLabel(String key, String workflow, String use, String call, Instant at) {
   boolean isFor(String workflowId, String wantedUse) {

@@ -16,9 +16,9 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * A data converter that proves what it writes. This one belongs to no workflow, and reads what any
- * history holds. The SDK asks it for the converter of a workflow or a call, which takes only what
- * was written for that.
+ * A data converter that adds a proof (an HMAC) to each value. This base converter is tied to no
+ * workflow, and reads any history. The SDK derives from it a converter for each workflow or call,
+ * which accepts only values written for that context.
  */
 class ProvenData implements DataConverter {
   final PayloadProofs proofs;
@@ -41,7 +41,9 @@ class ProvenData implements DataConverter {
     };
   }
 
-  /** For what nothing acts on. */
+  /**
+   * The weaker check, for values that drive no decision: only encrypted ones need a valid proof.
+   */
   final void requireReadable(Payload value) {
     if (PayloadEncryption.isEncrypted(value)
         && proofs.label(value).filter(label -> workflow.isEmpty() || isOwn(label)).isEmpty()) {
@@ -54,7 +56,7 @@ class ProvenData implements DataConverter {
   }
 
   /**
-   * Throws unless an argument or a result counts. One that is missing comes as an empty payload.
+   * Throws unless an argument or result is acceptable. A missing one arrives as an empty payload.
    */
   void require(Payload value, Class<?> type) {
     requireReadable(value);

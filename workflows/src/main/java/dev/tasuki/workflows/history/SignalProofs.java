@@ -29,8 +29,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A converter is not told the name of a signal, and some signals have no value. So each carries a
- * header with its name, an id and its arguments. A workflow hears what that header says, once.
+ * Authenticates signals. A data converter does not see a signal's name, and some signals have no
+ * payload, so each signal carries an authenticated header with its name, an id and its arguments.
+ * The workflow receives the header's content, at most once.
  */
 final class SignalProofs extends WorkerInterceptorBase {
   private static final String HEADER = "tasuki-signal";

@@ -8,7 +8,10 @@ import java.time.Duration;
 
 /** The values of one workflow: its input, signals, updates, side effects, answers and result. */
 final class WorkflowData extends ProvenData {
-  /** What was written longer before an execution began was meant for an earlier one. */
+  /**
+   * A value written more than this long before an execution started was meant for an earlier
+   * execution.
+   */
   private static final Duration LONGEST_WAY = Duration.ofMinutes(15);
 
   WorkflowData(PayloadProofs proofs, String workflow) {

@@ -1,9 +1,10 @@
 /**
- * Proves, and encrypts, everything that goes through Temporal; no workflow and no activity has to
- * know of it. Begin with {@link dev.tasuki.workflows.history.HistoryProtection}.
+ * Authenticates and encrypts everything that passes through Temporal, transparently to workflows
+ * and activities. Start with {@link dev.tasuki.workflows.history.HistoryProtection}.
  *
- * <p>A replay checks again what a workflow has read. So those checks depend on the history and on
- * {@code keys.history} alone. The time and chance in what is written are not compared by a replay.
+ * <p>A replay verifies the workflow's inputs again, so the checks may depend only on the history
+ * and {@code keys.history}. Written values may contain timestamps and random data, since a replay
+ * does not compare them.
  */
 @NullMarked
 package dev.tasuki.workflows.history;

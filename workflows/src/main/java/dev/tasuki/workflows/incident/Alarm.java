@@ -9,7 +9,8 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The one timer of an incident. One that rings too early is left alone, since that costs nothing.
+ * The single timer of an incident. A timer that will fire too early is not rescheduled, since
+ * waking early is harmless.
  */
 final class Alarm {
   private final Runnable ring;

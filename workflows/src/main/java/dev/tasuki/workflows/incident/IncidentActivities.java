@@ -20,10 +20,10 @@ public interface IncidentActivities {
   }
 
   /**
-   * Runs that count as open.
+   * The runs that the incident considers open.
    *
-   * @param watched those of them that are asked how they stand, also while they go on
-   * @param restrictedTo of the incident; a run that is restricted to others counts as gone
+   * @param watched those whose state is queried even while they run
+   * @param restrictedTo the incident's group; a run restricted to another group counts as gone
    */
   record Wanted(List<String> runs, List<String> watched, String restrictedTo) {
     public Wanted {
@@ -33,9 +33,9 @@ public interface IncidentActivities {
   }
 
   /**
-   * What was seen. A run that is in neither list goes on.
+   * The result of checking the runs. A run in neither list is still running.
    *
-   * @param gone runs that Temporal does not have, or that ended without a last word
+   * @param gone runs that Temporal does not have, or that ended without a final state
    */
   record Seen(List<IncidentRun> runs, List<String> gone) {
     public Seen {

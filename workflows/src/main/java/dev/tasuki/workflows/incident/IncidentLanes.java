@@ -36,28 +36,30 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * All that an incident does outside itself. Each way to responders has a lane of its own, so that a
- * dead Slack holds up no page.
+ * Runs all of an incident's activities. Each paging method has its own lane, so a Slack outage
+ * delays no other page.
  */
 final class IncidentLanes {
   private static final int CARD_ENTRIES = 20;
   private static final Duration SHORT_PAUSE = Duration.ofMinutes(1);
   private static final Duration LONG_PAUSE = Duration.ofMinutes(10);
 
-  /** Runs that say nothing by themselves are looked at this soon, and ever less often. */
+  /**
+   * The initial interval for polling runs that do not report to the incident. It then backs off.
+   */
   private static final Duration SOON = Duration.ofSeconds(5);
 
   private static final Duration WATCHED_AT_LEAST = Duration.ofMinutes(5);
 
-  /** The others only for one that was terminated. */
+  /** The polling interval for runs that do report, which is only needed to detect termination. */
   private static final Duration SELDOM = Duration.ofHours(1);
 
   static final ActivityOptions QUICK = once(Duration.ofSeconds(45)).build();
   private static final ActivityOptions SLOW =
       once(Duration.ofMinutes(6))
           .setHeartbeatTimeout(Duration.ofSeconds(30))
-          // A mail or a call cannot be looked up: only the next attempt's heartbeat says that it
-          // went out.
+          // A mail or phone call cannot be looked up. Only the heartbeat details tell the next
+          // attempt that it was sent.
           .setRetryOptions(
               RetryOptions.newBuilder()
                   .setMaximumAttempts(8)

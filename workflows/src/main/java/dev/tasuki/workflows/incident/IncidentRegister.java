@@ -27,14 +27,14 @@ public interface IncidentRegister {
   String CHANGED = "changed";
   String LIST = "list";
 
-  /** Key of its memo: the incidents that runs of alerts may join, for who asks no worker. */
+  /** The memo key of the incidents that alert runs may join. It can be read without a worker. */
   String JOINABLE = "joinable";
 
   /**
-   * What it carries on.
+   * The state carried across continue-as-new.
    *
    * @param incidents oldest first
-   * @param number the last that was given in that year
+   * @param number the last number assigned in that year
    */
   record Listing(List<ListedIncident> incidents, int year, int number) {
     public static final Listing NONE = new Listing(List.of(), 0, 0);

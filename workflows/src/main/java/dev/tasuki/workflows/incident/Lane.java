@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * One kind of work beside an incident, one piece at a time. What fails for a passing reason is
- * tried again by the lane and not by Temporal, so that no activity keeps a long history from being
- * begun anew, and a notice that is outdated meanwhile is not sent.
+ * Runs one kind of an incident's background work, one task at a time. The lane retries transient
+ * failures itself, instead of Temporal, so that no pending activity blocks continue-as-new and
+ * outdated notices are not sent.
  */
 final class Lane {
   private static final Duration FIRST_PAUSE = Duration.ofSeconds(5);

@@ -72,14 +72,17 @@ public final class LedIncident implements IncidentWorkflow {
         || Workflow.getInfo().getHistoryLength() > longestHistory;
   }
 
-  /** A worker has no key, so a run signs nothing; the machine keeps it from what users decide. */
+  /**
+   * Verifies the signature, unless the sender is a run: workers have no signing key. The state
+   * machine denies runs the commands that are reserved for users.
+   */
   static <T extends Record> T believed(Signed<T> signed, Person sender, Verifier verifier) {
     return IncidentRecord.runOf(sender.name()).isPresent()
         ? signed.body()
         : verifier.verify(signed);
   }
 
-  /** A cancel is not heard: an incident ends by closing. */
+  /** Ignores cancellation: an incident ends only by being closed. */
   @Override
   public void lead(Input sameInput) {
     if (input.carried().isEmpty()
@@ -105,7 +108,8 @@ public final class LedIncident implements IncidentWorkflow {
       recountDays();
       machine.passTo(now());
       boolean full = isLong(longestHistory);
-      // It goes on anew at the first quiet moment; where none comes, only pages are begun.
+      // Continue as new once idle. If that never happens and the history keeps growing, start only
+      // pages.
       boolean overfull = Workflow.getInfo().getHistoryLength() > OVERFULL * longestHistory;
       if (overfull) {
         lanes.serveCalls();

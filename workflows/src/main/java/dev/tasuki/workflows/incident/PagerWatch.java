@@ -16,11 +16,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Asks the pager who has acknowledged, for as long as a call that has paged is unanswered. */
+/** Polls the pager for acknowledgements while a page sent through it is unacknowledged. */
 final class PagerWatch {
   private static final Duration OFTEN = Duration.ofSeconds(20);
 
-  /** A call that has been open for this long is asked about less often. */
+  /** A page that has been open for this long is polled less often. */
   private static final Duration OLD = Duration.ofHours(1);
 
   private static final Duration SELDOM = Duration.ofMinutes(2);

@@ -67,7 +67,7 @@ public final class RegisterOfIncidents implements IncidentRegister {
         WorkflowImplementationOptions.getDefaultInstance());
   }
 
-  /** A cancel is not heard: the open incidents would be in no list. */
+  /** Ignores cancellation, which would leave the open incidents unlisted. */
   @Override
   public void keep(Listing sameListing) {
     Workflow.newDetachedCancellationScope(

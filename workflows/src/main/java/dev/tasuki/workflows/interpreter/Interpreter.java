@@ -44,11 +44,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The machine that walks a run: an event comes in, orders go out, and everything it knows in
- * between is its {@link RunMemory}. It never waits, and asks no clock.
+ * The state machine that executes a run. It takes an event, returns orders for the workflow, and
+ * keeps all its state in {@link RunMemory}. It never blocks or reads a clock.
  *
- * <p>Each {@code check} changes nothing, and throws a {@link RunbookException} that says what is
- * wrong.
+ * <p>The {@code check} methods have no side effects, and throw a {@link RunbookException} that says
+ * what is wrong.
  */
 public final class Interpreter {
   private final Run run;
@@ -64,10 +64,12 @@ public final class Interpreter {
   private final Cancellation cancellation;
   private final RunEnd end;
 
-  /** Nothing new begins, so that another execution can go on from here. */
+  /** Whether the run is draining for continue-as-new, and so starts nothing. */
   private boolean resting;
 
-  /** Fired while it rests. What they begin is left to the next execution, where they fire anew. */
+  /**
+   * Timers that fired while draining. They fire again in the next execution, which handles them.
+   */
   private final List<Event.TimerFired> fired = new ArrayList<>();
 
   /** A run that goes on from what it remembers, which is nothing before it has started. */
@@ -94,9 +96,9 @@ public final class Interpreter {
   }
 
   /**
-   * From now on no step begins, and none is undone; those under way come to their end. Only who
-   * ends the run is heard at once, and one that is cancelled in Temporal rests no more: it cannot
-   * go on in another execution.
+   * Drains the run for continue-as-new: running steps finish, and no step or undo starts. Only an
+   * event that ends the run advances it at once. A Temporal cancellation stops the draining, since
+   * a cancelled workflow cannot continue as new.
    */
   public void rest() {
     resting = true;
@@ -137,8 +139,8 @@ public final class Interpreter {
   }
 
   /**
-   * The view of a run that will never go on. It would count a change as begun when it hears of the
-   * attempt's end, so whatever it has under way may have happened.
+   * The view of a run that will never continue. A change is normally marked as begun only when its
+   * attempt ends, so this marks every change in flight as possibly made.
    */
   public RunView viewWhenStopped() {
     for (StepMemory step : run.memory.steps.values()) {
@@ -295,7 +297,7 @@ public final class Interpreter {
     }
   }
 
-  /** What was to be done is done; a run that cannot say what it gives has failed all the same. */
+  /** Ends the run after its last step. It still fails if its outputs cannot be evaluated. */
   private void atEnd() {
     if (run.dryRun.begun()) {
       run.end(RunState.DONE, run.dryRun.summary(), false);

@@ -15,7 +15,7 @@ import dev.tasuki.workflows.interpreter.undo.Unwinder;
 import java.util.List;
 import java.util.Optional;
 
-/** Ends a run: brings its steps to rest, has the stack unwound, and gives the last order. */
+/** Ends a run: stops its steps, unwinds the undo stack, and issues the final order. */
 final class RunEnd {
   private static final int LONGEST_ADVICE = 3_000;
 

@@ -22,12 +22,15 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * First come, first served. The lock is taken from nobody who is there: who has it gives it back,
- * or is found to be closed or deleted; then what it had sent settles first. Time alone frees
- * nothing.
+ * A first-come, first-served lock that never expires. It is freed only when its holder releases it,
+ * or is found to be closed or deleted. In the latter case, it waits until the holder's requests can
+ * no longer take effect.
  */
 public final class FairLock implements LockWorkflow {
-  /** Temporal suggests it in its own time; servers that do not are not waited for. */
+  /**
+   * The number of events after which the workflow continues as new, even if the server has not
+   * suggested it.
+   */
   private static final long LONGEST_HISTORY = 8_000;
 
   private static final int SHOWN = 50;
@@ -57,7 +60,7 @@ public final class FairLock implements LockWorkflow {
     this.sharers = new ArrayList<>(state.sharers());
     this.queue = new ArrayList<>(state.queue());
     this.settled = state.settled();
-    // One that goes on from what it remembers has to begin by itself.
+    // After continue-as-new, process the carried state without waiting for a signal.
     this.goesOn = !state.equals(LockState.free(state.key()));
     this.due = goesOn;
     this.watching = new LockWatches(key, gone::addAll, () -> due = true);
@@ -72,7 +75,7 @@ public final class FairLock implements LockWorkflow {
         WorkflowImplementationOptions.getDefaultInstance());
   }
 
-  /** A cancel is not heard: a lock that ended would be had by two. */
+  /** Ignores cancellation: if the workflow ended, two runs could hold the lock. */
   @Override
   public void run(LockState start) {
     Workflow.newDetachedCancellationScope(this::serve).run();
@@ -167,7 +170,10 @@ public final class FairLock implements LockWorkflow {
     return claim.is(request.run()) && !claim.asked().isAfter(request.asked());
   }
 
-  /** A claim that was renewed since it was looked for is of a run that lives. */
+  /**
+   * Removes the claims of runs that are gone. A claim renewed since the check belongs to a live
+   * run, and stays.
+   */
   private void bury() {
     for (LockClaim one : gone) {
       queue.removeIf(q -> q.is(one.run()) && q.asked().equals(one.asked()));
@@ -205,7 +211,7 @@ public final class FairLock implements LockWorkflow {
     }
   }
 
-  /** Whether the run's end is awaited by the one that has the lock. */
+  /** Whether the holder is waiting for this run to end, so that they share the lock. */
   private boolean shares(LockClaim claim) {
     return holder.filter(h -> claim.under().contains(h.run())).isPresent();
   }

@@ -8,19 +8,19 @@ import io.temporal.failure.ApplicationFailure;
 import java.util.List;
 
 /**
- * Looks whether the runs of a lock are still there. A run is known by the first run id of its
- * chain: its workflow id may have come back.
+ * Checks whether the runs that hold or wait for a lock are still open. A run is identified by the
+ * first run id of its chain, since workflow ids are reused.
  */
 @ActivityInterface
 public interface HolderWatch {
   /**
-   * One look. It fails where all are there and somebody waits: Temporal repeats it until it does
-   * not, which costs no worker anything between two polls and leaves no event behind.
+   * Checks once. It fails on purpose while all runs are open and one is waiting, so that Temporal's
+   * retries do the polling, without occupying a worker or adding history events.
    */
   @ActivityMethod(name = ActivityNames.LOCK_WATCH)
   Answer watch(String key);
 
-  /** The failure of a preview that found everybody there. */
+  /** The benign failure that triggers the next poll when all runs are still open. */
   static ApplicationFailure allThere() {
     ApplicationFailure failure =
         ApplicationFailure.newBuilder()

@@ -8,10 +8,10 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * A run that has a lock, shares it, or waits for it.
+ * A run that holds, shares or waits for a lock.
  *
  * @param asked as in {@link LockRequest#asked}
- * @param since when it came to stand where it stands: in the queue, or as holder
+ * @param since when it joined the queue or acquired the lock
  * @param settle as in {@link LockRequest#settle}
  * @param under as in {@link LockRequest#under}
  */

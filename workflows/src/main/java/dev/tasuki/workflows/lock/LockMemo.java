@@ -4,10 +4,10 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * How a lock stands, as its memo says it, so that a list of locks tells it without any worker. One
- * for which no run ever had to wait has none: it is held since it began.
+ * A lock's status in its workflow memo, so that locks can be listed without a worker. A lock that
+ * was never contended has no memo, and has been held since its workflow started.
  *
- * @param since when the run that has it got it; absent while nobody has it
+ * @param since when the holder acquired it; absent while there is no holder
  * @param waiting how many runs wait for it
  */
 public record LockMemo(Optional<Instant> since, int waiting) {

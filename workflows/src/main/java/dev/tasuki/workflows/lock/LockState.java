@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A lock as users see it, and all that it remembers when it is continued as new.
+ * The state of a lock, shown to users and carried across continue-as-new.
  *
- * @param sharers runs that the holder waits for, directly or around: they have the lock with it
- * @param queue in the order in which they asked
- * @param settled before this it is given to nobody: what a run that is gone has sent may still come
- *     through
+ * @param sharers the runs that the holder waits for, directly or indirectly, which share the lock
+ * @param queue the waiting runs, in request order
+ * @param settled the lock is not granted before this time, because the requests of a run that is
+ *     gone may still take effect
  */
 public record LockState(
     String key,

@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** What a lock has under way to learn who is gone: at most one watch, and one timer. */
+/** Detects a lock's closed or deleted runs, with at most one pending activity and one timer. */
 final class LockWatches {
   /** Between two polls while somebody waits: first and longest. */
   private static final Duration LOOK = Duration.ofSeconds(3);

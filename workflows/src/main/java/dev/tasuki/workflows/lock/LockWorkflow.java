@@ -27,7 +27,10 @@ public interface LockWorkflow {
     return WorkflowIds.fit(wholeIdOf(key));
   }
 
-  /** Of a shortened id it is not the key, but {@link #idOf} gives the same id for it. */
+  /**
+   * The lock key in a workflow id. For a shortened id it is not the real key, but {@link #idOf}
+   * maps it back to the same id.
+   */
   static String keyOf(String workflowId) {
     return workflowId.substring(Math.min(workflowId.length(), TYPE.length() + 1));
   }

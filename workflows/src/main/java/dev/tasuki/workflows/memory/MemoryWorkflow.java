@@ -5,7 +5,7 @@ import io.temporal.workflow.SignalMethod;
 import io.temporal.workflow.WorkflowInterface;
 import io.temporal.workflow.WorkflowMethod;
 
-/** One thing that is remembered. The starter starts it, by signal with start. */
+/** A deduplication marker for one notice or alert. The starter starts it by signal-with-start. */
 @WorkflowInterface
 public interface MemoryWorkflow {
   String TYPE = "tasuki-memory";

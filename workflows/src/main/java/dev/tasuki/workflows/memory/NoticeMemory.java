@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Tells users once, and ends when nothing was heard of it for long. */
+/** Sends the notice once, and ends after a quiet period without a repeat. */
 public final class NoticeMemory implements MemoryWorkflow {
   private static final ActivityOptions TELLING =
       ActivityOptions.newBuilder()

@@ -1,9 +1,9 @@
 /**
- * Remembers things for as long as they are heard of again: that users were told why something does
- * not work, and that an alert had its run, which Temporal itself may have forgotten.
+ * Deduplication markers that last as long as an event keeps recurring. They record that users were
+ * notified of a problem, or that an alert already had a run, which Temporal may have deleted.
  *
- * <p>Enter by {@link dev.tasuki.workflows.memory.MemoryWorkflow}. What is worth remembering is the
- * starter's matter.
+ * <p>Start with {@link dev.tasuki.workflows.memory.MemoryWorkflow}. The starter decides what to
+ * record.
  */
 @NullMarked
 package dev.tasuki.workflows.memory;

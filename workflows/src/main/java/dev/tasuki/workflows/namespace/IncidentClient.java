@@ -108,7 +108,7 @@ public final class IncidentClient {
         .getResult();
   }
 
-  /** Leaves it for a starter; false where that was done under this key before. */
+  /** Queues the diagnoses for a starter. Returns false if this key was already used. */
   public boolean diagnose(WantedDiagnoses wanted, String key) {
     WorkflowOptions options =
         WorkflowOptions.newBuilder()

@@ -23,7 +23,10 @@ public final class TemporalCheckup implements Checkup {
   private static final String ADDRESS = "temporal.address";
   static final String NAMESPACE = "temporal.namespace";
 
-  /** Who looks whether an alert is a run's own doing looks back so far. */
+  /**
+   * The minimum retention: loop detection looks this far back for runs that may have caused an
+   * alert.
+   */
   private static final Duration LEAST = Duration.ofDays(1);
 
   private final Namespace namespace;

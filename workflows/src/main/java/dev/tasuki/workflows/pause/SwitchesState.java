@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the switches carry on when their history becomes long.
+ * The state of pauses and freezes that is carried across continue-as-new.
  *
- * @param lost whether this is a new record in the place of one that was lost
- * @param board absent at the beginning, and where an earlier release replaced a lost record
- * @param waiting runs that want to be told, in the order in which they asked
- * @param liftedAt revision of the board at which something was resumed last
- * @param told what was said to the last clicks
+ * @param lost whether it replaces a lost state
+ * @param board absent at first, and if an earlier release replaced a lost state
+ * @param waiting the subscribed runs, in request order
+ * @param liftedAt the board's revision at the last resume
+ * @param told the replies to the latest orders
  */
 public record SwitchesState(
     boolean lost,

@@ -69,7 +69,7 @@ public interface SwitchesWorkflow {
       description = "The database was restored; may pause everything. Sent by a worker.")
   Answer restored(Restore restore);
 
-  /** A run that a switch has stopped wants to be told when one is on again. */
+  /** Subscribes a blocked run, which is signalled when a pause or freeze is lifted. */
   @SignalMethod(
       name = AWAIT,
       description = "A run that was stopped wants to be told. Sent by a worker.")

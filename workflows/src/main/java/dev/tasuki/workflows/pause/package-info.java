@@ -1,10 +1,9 @@
 /**
- * Keeps what users have paused: one workflow for the whole namespace, which never ends, and tells
- * runs when they may try again.
+ * Stores pauses and freezes in one permanent workflow for the namespace, which signals runs when
+ * they may retry.
  *
- * <p>Enter by {@link dev.tasuki.workflows.pause.SwitchesWorkflow}. What a record of a switch means
- * stands in {@link dev.tasuki.runs.pause.Switchboard}; obeying it is the handlers' and the runs'
- * matter.
+ * <p>Start with {@link dev.tasuki.workflows.pause.SwitchesWorkflow}. The rules are in {@link
+ * dev.tasuki.runs.pause.Switchboard}; action handlers and runs enforce them.
  */
 @NullMarked
 package dev.tasuki.workflows.pause;

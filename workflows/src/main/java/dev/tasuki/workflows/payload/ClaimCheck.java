@@ -14,12 +14,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Sends a large value to the payload store and a {@link StoredPayload} to Temporal, in the one
- * place that all values pass: starts, answers, children's inputs, updates, a record carried on.
- * What is read for a reference is what was stored, by its digest, so that a replay sees the same.
+ * The payload codec that puts a large value in the payload store and sends Temporal a {@link
+ * StoredPayload} instead. All values pass through it: starts, results, child inputs, updates and
+ * continue-as-new state. References are digests, so a replay reads the same value.
  *
- * <p>Only JSON is replaced. Search attributes and the SDK's own payloads never come here, or are
- * none.
+ * <p>Only JSON payloads are replaced. Search attributes and the SDK's own payloads either bypass
+ * the codec or are not JSON.
  */
 final class ClaimCheck implements PayloadCodec {
   /** What a value may weigh in a history where there is a store. */
@@ -164,7 +164,10 @@ final class ClaimCheck implements PayloadCodec {
         .orElseGet(() -> new RunbookException(RunbookError.PAYLOAD_UNREACHABLE, what));
   }
 
-  /** To clients and activities an exception, to workflow code an error. */
+  /**
+   * Throws an {@code Error} on a workflow thread, to fail the task. Elsewhere, returns the
+   * exception for the caller to throw.
+   */
   static RunbookException outage(RunbookException e) {
     if (WorkflowUnsafe.isWorkflowThread()) {
       throw new PayloadFailure(e);

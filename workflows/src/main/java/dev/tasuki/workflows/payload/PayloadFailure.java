@@ -3,10 +3,10 @@ package dev.tasuki.workflows.payload;
 import dev.tasuki.problem.RunbookException;
 
 /**
- * A value that a workflow task needs cannot be had, or not be stored. An error, since the SDK takes
- * an exception for an answer: of an activity's result for its failure, in an update's validator for
- * a refusal. An error fails the task wherever it strikes, Temporal repeats the task, and the run
- * goes on once the store is back.
+ * Thrown when a workflow task cannot read or store a payload. It is an {@code Error} because the
+ * SDK would treat an exception as an activity's failure, or as a validator's rejection of an
+ * update. An error always fails the task, so Temporal retries it and the run continues once the
+ * store is back.
  */
 final class PayloadFailure extends Error {
   private static final long serialVersionUID = 1L;

@@ -74,7 +74,10 @@ public final class TasukiData {
     return new ClaimCheck(store, RECENT_BYTES, encryption);
   }
 
-  /** What a query answers stands in no history, and would fill a store with each look at it. */
+  /**
+   * Keeps run views out of the payload store. Query results are in no history, and storing each one
+   * would fill the store.
+   */
   private static final class ViewsWhole extends JacksonJsonPayloadConverter {
     private ViewsWhole(ObjectMapper mapper) {
       super(mapper);

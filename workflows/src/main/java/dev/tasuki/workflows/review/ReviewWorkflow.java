@@ -13,7 +13,7 @@ import io.temporal.workflow.UpdateValidatorMethod;
 import io.temporal.workflow.WorkflowInterface;
 import io.temporal.workflow.WorkflowMethod;
 
-/** The review of one run. It is started by its first broken gate, by signal with start. */
+/** The review of one run. The first bypassed gate starts it, by signal-with-start. */
 @WorkflowInterface
 public interface ReviewWorkflow {
   String TYPE = "tasuki-review";

@@ -1,9 +1,9 @@
 /**
- * The review of what one person did alone: a workflow for each run with a broken gate, open until
- * another person has reviewed it.
+ * Reviews of bypassed gates, as after break-glass: one workflow for each such run, open until
+ * another user has reviewed it.
  *
- * <p>Enter by {@link dev.tasuki.workflows.review.ReviewWorkflow}. It outlives its run, and changes
- * nothing.
+ * <p>Start with {@link dev.tasuki.workflows.review.ReviewWorkflow}. It outlives its run, and
+ * changes nothing.
  */
 @NullMarked
 package dev.tasuki.workflows.review;

@@ -12,11 +12,11 @@ import io.temporal.workflow.Workflow;
 import java.time.Duration;
 
 /**
- * The one place of activity options.
+ * Defines the activity options of runs.
  *
- * <p>What changes something is one attempt for Temporal; the interpreter repeats it, so that every
- * attempt and its outcome stand in the history. What only looks is repeated by Temporal, as long as
- * its failure is marked retryable, within the step's time.
+ * <p>Temporal never retries a change. The interpreter does, so that every attempt and its outcome
+ * are in the history. Temporal retries a read while its failure is retryable, within the step's
+ * timeout.
  */
 final class ActivityPolicies {
   /** After this the inputs of a change that no worker took are resolved again. */
@@ -72,7 +72,10 @@ final class ActivityPolicies {
         : call.summary();
   }
 
-  /** Handlers work where the credentials of their place are; everything else where the run is. */
+  /**
+   * An action goes to the pool that has its target's credentials; every other call goes to the
+   * default queue.
+   */
   private static String queue(RunOrder.Call call) {
     return call.input() instanceof ActionCall action
         ? action.target().pool().map(TaskQueues::ofPool).orElse(TaskQueues.DEFAULT)

@@ -32,15 +32,15 @@ import java.util.SortedMap;
 import java.util.function.Supplier;
 
 /**
- * Keeps the run's messages to users up to date beside the run: one sending at a time, at most one
- * in three seconds unless users are needed, always the latest view. What goes wrong here never
- * hurts the run.
+ * Updates a run's chat messages in the background, always with the latest view. It sends one update
+ * at a time, and at most one every three seconds unless users must act. A failure here never fails
+ * the run.
  */
 final class Announcements {
   /** Histories of earlier builds start no workflow for it. */
   private static final String LAST_NEWS = "tasuki-last-news";
 
-  /** After which users are told again what they could not be told, at first and at most. */
+  /** The initial and the maximum delay before a failed announcement is retried. */
   private static final Duration AGAIN = Duration.ofSeconds(30);
 
   private static final Duration LONGEST_AGAIN = Duration.ofMinutes(10);
@@ -70,7 +70,9 @@ final class Announcements {
   /** Since when something is unsent, also where it only waits for its turn. */
   private Optional<Instant> behind = Optional.empty();
 
-  /** No announcement has failed since all was sent, so that no message is there unknown. */
+  /**
+   * Whether every posted message is known. A failed announcement may have posted one that is not.
+   */
   private boolean complete = true;
 
   private Optional<Instant> turn = Optional.empty();
@@ -258,7 +260,10 @@ final class Announcements {
     }
   }
 
-  /** Chat comes back without a word to the run, which may have nothing new to tell for hours. */
+  /**
+   * Schedules a retry. The run is not notified when Slack recovers, and may have no new update for
+   * hours.
+   */
   private void missed(Instant began) {
     if (ending || !WaitingMemo.kept()) {
       return;

@@ -11,18 +11,21 @@ import io.temporal.workflow.Workflow;
 import io.temporal.workflow.WorkflowInfo;
 import java.util.SortedMap;
 
-/** When a run goes on in a new execution, since its history has grown long, and with what. */
+/** Decides when a run with a long history continues as new, and which state it carries over. */
 final class Continuations {
   /**
-   * Events after which it goes on even if that has to wait for another run; Temporal ends a run by
-   * force at 51,200.
+   * The number of events after which a run continues as new even if it must first wait for a child.
+   * Temporal terminates a workflow at 51,200.
    */
   private static final long FULL = 20_000;
 
   /** The same for a history of few and large events; Temporal ends a run by force at 50 MiB. */
   private static final long FULL_BYTES = 20L << 20;
 
-  /** Characters of a state record that travel without a payload store, which not everybody has. */
+  /**
+   * The largest state, in characters, that can be carried over without a payload store, which is
+   * optional.
+   */
   private static final int LIGHT = 1_000_000;
 
   /** Events until a record that was too heavy is weighed again. */
@@ -36,7 +39,10 @@ final class Continuations {
     cancelled |= event instanceof Event.CancelRequested;
   }
 
-  /** Whether the run is to begin nothing more here; one that rests already is gone through with. */
+  /**
+   * Whether the run should drain for continue-as-new. Once draining has begun, only cancellation
+   * stops it.
+   */
   boolean due(Interpreter interpreter) {
     if (cancelled || interpreter.resting()) {
       return !cancelled;

@@ -117,7 +117,7 @@ final class Failures {
         said(reported).map(FailureDetails::messageText).orElse(null));
   }
 
-  /** Only of what rests on them. */
+  /** Decodes the details only for the errors that need them: reset, pause and freeze. */
   private static Optional<FailureDetails> details(ApplicationFailure reported) {
     RunbookError code = code(reported.getType());
     boolean wanted =
@@ -129,7 +129,7 @@ final class Failures {
         : Optional.empty();
   }
 
-  /** A handler that lives to tell of its lost request tells too what it had noted before. */
+  /** The progress that a handler included when it reported its own request as lost. */
   private static Optional<SortedMap<String, Object>> noted(ApplicationFailure reported) {
     return said(reported).map(FailureDetails::noted).filter(noted -> !noted.isEmpty());
   }

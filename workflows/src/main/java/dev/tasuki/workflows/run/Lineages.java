@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Where runs come from. */
+/** Computes the lineage of runs, by which handlers detect resets. */
 final class Lineages {
   private Lineages() {}
 
@@ -35,7 +35,7 @@ final class Lineages {
         .filter(id -> !id.equals(info.getFirstExecutionRunId()));
   }
 
-  /** A reset before it was continued stays one under the name that it had. */
+  /** The lineage after continue-as-new. An earlier reset keeps its id. */
   private static Lineage continued(Lineage before, WorkflowInfo info) {
     return before.setBackAs().isPresent()
         ? before

@@ -12,7 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** What attempts under way say of themselves, laid over what the interpreter shows. */
+/** The progress messages of running attempts, overlaid on the interpreter's view. */
 final class LiveLines {
   private static final int LONGEST = 300;
   private static final int MOST = 100;

@@ -29,12 +29,12 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * Where a run hears users and other workflows. An object of its own: a workflow that is a listener
- * itself would lose handlers.
+ * The update, signal and query handlers of a run. They are a separate object, because a workflow
+ * that is its own listener would lose handlers.
  *
- * <p>Validators alone check what users send, directly before its handler: a replay runs every
- * handler again, and what counted once counts for ever, whatever is checked by then. Signals have
- * no validator, so that their checks are repeated.
+ * <p>Only validators check updates, directly before the handler: a replay runs every handler again,
+ * and an accepted update must stay accepted even if the checks change. Signals have no validator,
+ * so a replay repeats their checks.
  */
 final class RunHandlers implements RunOperations {
   private final Supplier<Interpreter> run;
@@ -46,11 +46,11 @@ final class RunHandlers implements RunOperations {
   private final Consumer<List<RunOrder>> heard;
 
   /**
-   * The handlers of a run.
+   * Creates the handlers.
    *
-   * @param run throws the reason where the run could not begin
-   * @param inbox takes what is handled in the run's own time
-   * @param heard takes what follows of what a person said
+   * @param run supplies the interpreter, or throws why the run could not start
+   * @param inbox queues events for the run's main loop
+   * @param heard receives the orders that result from a user's input
    */
   RunHandlers(
       Supplier<Interpreter> run,

@@ -55,7 +55,7 @@ public interface RunOperations {
       description = "Answers an open gate while no worker answers. Sent by the starter.")
   void decideLater(Signed<DecisionRecord> decision);
 
-  /** Orders a way on for a held step, or aborts the run. */
+  /** Applies a command such as retry or skip to a held step, or aborts the run. */
   @UpdateMethod(
       name = COMMAND,
       description = "Moves a held run on, or aborts it. Sent by the starter, for a person.")

@@ -14,15 +14,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * By what a run is found. Its start says so for its whole life, and for that of its children: a
- * replay sees the search attributes of a history under the names that they have by then.
+ * The search tags of a run. The start input fixes how the run and its children are indexed, because
+ * a replay sees a history's search attributes under their current names.
  *
- * @param searchable whether the namespace had {@link RunAttribute#TAGS} at the start; where it had
- *     not, the memo alone says the run's state, since a worker that sets an unknown attribute gets
- *     no further
- * @param again whether the run says its first state although its start said it: a worker of the
- *     first release does that, and may be the one that begins this run
- * @param fixed the tags that stay as they are
+ * @param searchable whether the namespace had {@link RunAttribute#TAGS} at the start. If not, only
+ *     the memo has the run's state, since setting an unknown attribute blocks the workflow
+ * @param again whether the run sets its initial state although the start already did; a worker of
+ *     the first release does so, and may be the one that starts this run
+ * @param fixed the tags that never change
  */
 public record RunTags(boolean searchable, boolean again, List<String> fixed) {
   public static final SearchAttributeKey<List<String>> KEY =

@@ -5,8 +5,8 @@ import dev.tasuki.runs.view.RunView;
 import java.util.function.Supplier;
 
 /**
- * Hears what operators count. It is told nothing in a replay, and may hear something twice where a
- * workflow task was repeated.
+ * Receives run events for metrics. It is not called during a replay, but may get an event twice if
+ * a workflow task is retried.
  */
 public interface RunWatcher {
   /** One that counts nothing. */

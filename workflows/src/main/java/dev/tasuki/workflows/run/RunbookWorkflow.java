@@ -349,7 +349,10 @@ public final class RunbookWorkflow implements DynamicWorkflow {
     }
   }
 
-  /** One that has not begun has nothing to leave. */
+  /**
+   * Signals a child to end without rollback. A child that has not started has changed nothing, and
+   * is cancelled.
+   */
   private void leave(RunOrder.LeaveChild child) {
     try {
       Workflow.newUntypedExternalWorkflowStub(child.workflowId())
@@ -366,7 +369,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
     journal.failed(call, failure);
   }
 
-  /** What users said shows, also where nothing follows of it. */
+  /** Queues the orders from a user's input. The view is refreshed even if there are none. */
   private void heard(List<RunOrder> what) {
     orders.addAll(what);
     heard = true;

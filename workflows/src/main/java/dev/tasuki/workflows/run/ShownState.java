@@ -13,7 +13,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** Keeps up to date what Temporal says of a run's state to who does not ask the run itself. */
+/**
+ * Publishes a run's state in its search attributes or memo, for clients that do not query the run.
+ */
 final class ShownState {
   private final Optional<RunTags> tags;
   private final IncidentUpdates incident;

@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where a run asks for signatures. The worker's keys change while runs are open, so nothing that a
- * replay repeats asks them.
+ * Verifies signatures for a run. The worker's keys can change while a run is open, so replayed code
+ * must never use them.
  */
 final class Signatures {
   private static final Logger LOG = LoggerFactory.getLogger(Signatures.class);
@@ -28,8 +28,8 @@ final class Signatures {
   }
 
   /**
-   * Ends the run, before anything is called, if nobody signed its start; the answer stands in the
-   * history. What a parent starts has no signature of its own: the handlers follow it to its root.
+   * Fails the run before any activity unless its start has a valid signature. The result is
+   * recorded in the history. A child's start is unsigned; handlers verify it through its root run.
    */
   void requireStart(Signed<StartRecord> start) {
     if (Workflow.getInfo().getParentWorkflowId().isPresent()) {

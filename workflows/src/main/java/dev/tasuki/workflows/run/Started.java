@@ -26,7 +26,7 @@ sealed interface Started {
       RunInput input, Interpreter interpreter, Announcements announcements, RunReference reference)
       implements Started {}
 
-  /** One whose input is no start of it. */
+  /** A workflow whose input is not a valid start for it. */
   record Refused(RunbookError code, Text why) implements Started {}
 
   /** Reads what a workflow was started with, and whether it fits it. */

@@ -5,9 +5,9 @@ import io.temporal.workflow.Workflow;
 import java.time.Duration;
 
 /**
- * Keeps what one workflow task sends below the 2 MiB that Temporal takes of one: calls and children
- * are counted, of which each weighs 64 KiB at most ({@code ClaimCheck}), and what is too many waits
- * for the next task. A count is the same in each replay, whatever JSON may weigh by then.
+ * Keeps the commands of one workflow task below Temporal's limit of 2 MiB. It counts activity calls
+ * and child starts, each at most 64 KiB ({@code ClaimCheck}), and defers the excess to the next
+ * task. Unlike JSON sizes, a count is the same in every replay.
  */
 final class WorkflowTaskBudget {
   /** With all around them 1.7 MiB at most. */

@@ -1,8 +1,8 @@
 /**
- * The interpreter's outside: the dynamic workflow, what it takes, what can be asked of it, and its
- * search attributes.
+ * Connects the interpreter to Temporal: the dynamic workflow, its input, its updates, signals and
+ * queries, and its search attributes.
  *
- * <p>Enter by {@link dev.tasuki.workflows.run.RunInput} and {@link
+ * <p>Start with {@link dev.tasuki.workflows.run.RunInput} and {@link
  * dev.tasuki.workflows.run.RunOperations}.
  */
 @NullMarked

@@ -24,7 +24,7 @@ public final class TargetCountOfRun implements TargetCountWorkflow {
     counted = before;
   }
 
-  /** A cancel is not heard: the count would begin anew. */
+  /** Ignores cancellation, which would reset the count. */
   @Override
   public void run(CountedTargets before) {
     Workflow.newDetachedCancellationScope(this::serve).run();

@@ -175,7 +175,10 @@ public final class AwsStep {
     }
   }
 
-  /** Ends what the step began. It is not fenced, since a cancelled step passes no fence. */
+  /**
+   * Stops an operation that the step started. It skips the fence, which would reject a cancelled
+   * step.
+   */
   public void stop(AwsCall call) {
     aws.stop(attempt, call);
   }
@@ -244,9 +247,9 @@ public final class AwsStep {
   }
 
   /**
-   * As {@link #poll}, and fails with {@code STEP_LATE}.
+   * Like {@link #poll}, but throws {@code STEP_LATE} on timeout.
    *
-   * @param what name or id of what is waited for
+   * @param what name or id of the awaited resource
    */
   public <T> T await(String what, Duration within, Supplier<Optional<T>> look) {
     say(Text.of("aws.waiting", what));

@@ -4,7 +4,7 @@ import dev.tasuki.activities.aws.call.AwsCalls;
 import dev.tasuki.activity.Attempt;
 import java.time.InstantSource;
 
-/** What every typed handler is made with. */
+/** The dependencies shared by all typed AWS handlers. */
 public record AwsSteps(AwsCalls aws, InstantSource clock) {
   public AwsStep of(Attempt attempt) {
     return new AwsStep(aws, attempt, clock);

@@ -37,12 +37,12 @@ public interface AwsAccess {
   }
 
   /**
-   * Where one request goes, and who signs it.
+   * The destination and credentials of one request.
    *
-   * @param account as tasuki.yml names it
+   * @param account its name in tasuki.yml
    * @param region never empty
-   * @param endpoint in place of AWS's own
-   * @param credentials good for at least another minute
+   * @param endpoint overrides the default AWS endpoint
+   * @param credentials valid for at least another minute
    */
   record AwsGrant(
       String account, String region, Optional<URI> endpoint, AwsCredentials credentials) {}

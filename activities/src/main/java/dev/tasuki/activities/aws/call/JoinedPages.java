@@ -14,7 +14,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Follows a list page by page, and makes one answer of them. */
+/** Reads the pages of a paginated operation and merges them into one response. */
 public final class JoinedPages {
   /** In the answer of an operation with pages: whether AWS may have more. */
   public static final String TRUNCATED = "truncated";

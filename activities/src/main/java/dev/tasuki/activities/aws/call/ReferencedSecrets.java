@@ -9,7 +9,8 @@ import dev.tasuki.values.message.Text;
 import java.util.Map;
 
 /**
- * Finds what {@code secret:PROVIDER/NAME} stands for. The caller has checked that it may be sent.
+ * Resolves {@code secret:PROVIDER/NAME} references. The caller has already checked that the secret
+ * may be sent.
  */
 public record ReferencedSecrets(Secrets secrets, AwsCalls aws) {
   /**

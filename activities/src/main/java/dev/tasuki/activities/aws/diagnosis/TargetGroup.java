@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A target group, and what the health of its targets says.
+ * A target group with the health of its targets.
  *
  * @param tags absent if they could not be read
  */

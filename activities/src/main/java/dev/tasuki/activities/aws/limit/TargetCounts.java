@@ -2,7 +2,7 @@ package dev.tasuki.activities.aws.limit;
 
 import dev.tasuki.protocol.activity.TargetClaim;
 
-/** Where the targets of runs are counted, for all workers together. */
+/** Counts the targets of runs against their limits, across all workers. */
 @FunctionalInterface
 public interface TargetCounts {
   /**

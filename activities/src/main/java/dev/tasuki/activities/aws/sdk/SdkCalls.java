@@ -35,7 +35,7 @@ import software.amazon.awssdk.awscore.exception.AwsServiceException;
 
 /** Each request is granted, waits for its turn, is fenced if it changes something, and is sent. */
 public final class SdkCalls implements AwsCalls, AutoCloseable {
-  /** Where no account is configured. */
+  /** Rejects every call; used when no account is configured. */
   public static final AwsCalls NONE =
       new SdkCalls(
           (attempt, _, _, _) -> {

@@ -14,8 +14,8 @@ import software.amazon.awssdk.http.HttpExecuteResponse;
 import software.amazon.awssdk.http.SdkHttpClient;
 
 /**
- * One request on the network. The fence and the time limit stand here, below the SDK: loading a
- * service's classes, marshalling and signing can take seconds, and settling does not count them.
+ * One HTTP request. The fence and the timeout are applied here, below the SDK, because class
+ * loading, marshalling and signing can take seconds that the settling time does not allow for.
  */
 final class Transmission {
   static final ScopedValue<Transmission> CURRENT = ScopedValue.newInstance();

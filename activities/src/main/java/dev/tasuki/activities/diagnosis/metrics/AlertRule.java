@@ -27,12 +27,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Evaluates the expression of the alert that started a run. The expression is the one that
- * Prometheus has for the alert's name: what the alert itself says is never evaluated.
+ * Evaluates the expression of the alert that started a run. The expression is looked up in
+ * Prometheus by alert name; text from the alert payload is never evaluated.
  *
- * @param alert its name
- * @param fired when it began, as far as that is known
- * @param of kind and name of what is repaired; empty for the whole namespace
+ * @param alert the alert's name
+ * @param fired when it began firing, as far as known
+ * @param of kind and name of the object being fixed; empty for the whole namespace
  */
 public record AlertRule(
     PrometheusApi api, String alert, Instant fired, String namespace, String of) {

@@ -9,7 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Where a diagnosis gets its series. */
+/** Supplies time series for a diagnosis. */
 @FunctionalInterface
 public interface MetricSource {
   /**
@@ -18,7 +18,7 @@ public interface MetricSource {
    */
   Found read(Read.Metrics read, MetricTable table, Instant now);
 
-  /** Series, and what is missing of them. */
+  /** The series that were read, and the reads that failed. */
   record Found(List<Series> series, List<Unread> unchecked) {
     public static final Found NOTHING = new Found(List.of(), List.of());
 

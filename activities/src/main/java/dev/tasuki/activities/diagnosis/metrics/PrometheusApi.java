@@ -26,7 +26,7 @@ public record PrometheusApi(
     labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels));
   }
 
-  /** Of a system of {@code tasuki.yml}, or one that a user has named. */
+  /** Creates a client for a system from {@code tasuki.yml}, or one specified by the user. */
   public static PrometheusApi of(MonitoringApis apis, SystemClient client) {
     return new PrometheusApi(
         (path, fields) -> {
@@ -66,9 +66,9 @@ public record PrometheusApi(
 
   private List<SystemAnswer> result(String path, Map<String, String> fields) {
     Map<String, String> all = new TreeMap<>(fields);
-    // The server stops working on what nobody waits for any longer.
+    // Make the server abandon the query when this client times out.
     all.put("timeout", BoundedCalls.ALL.toSeconds() + "s");
-    // Thanos would otherwise answer without the stores that are away.
+    // Otherwise Thanos returns partial results when a store is unavailable.
     all.put("partial_response", "false");
     return requests.apply(path, all).list("/data/result");
   }

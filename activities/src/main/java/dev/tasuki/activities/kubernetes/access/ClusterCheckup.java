@@ -30,8 +30,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Whether a cluster lets itself be read and changed as runbooks need it, and whether who does so is
- * no stronger than that. It asks the API server what is allowed, and changes nothing.
+ * Checks that a cluster's identities have the permissions that runbooks need, and are not
+ * overprivileged. It only queries the API server, and changes nothing.
  */
 public final class ClusterCheckup implements Checkup {
   private static final int NAMED = 3;
@@ -42,9 +42,9 @@ public final class ClusterCheckup implements Checkup {
   private final Messages messages;
 
   /**
-   * Of one cluster.
+   * Creates the full check of a cluster.
    *
-   * @param roles what each runbook needs, by its id
+   * @param roles the permissions that each runbook needs, by runbook id
    */
   public ClusterCheckup(
       Cluster cluster,
@@ -65,7 +65,10 @@ public final class ClusterCheckup implements Checkup {
     this.messages = Messages.of(ClusterCheckup.class, language);
   }
 
-  /** Looks only whether it answers to who reads it: one request, for who looks often. */
+  /**
+   * Checks only that the read identity can reach the cluster. It sends one request, so it can run
+   * often.
+   */
   public static ClusterCheckup brief(Cluster cluster, KubernetesClients clients, Locale language) {
     return new ClusterCheckup(cluster, clients, Optional.empty(), language);
   }
@@ -108,9 +111,10 @@ public final class ClusterCheckup implements Checkup {
   }
 
   /**
-   * What its identities may not do of these roles, or why it cannot be asked.
+   * Lists the required permissions that the identities lack, or why they could not be checked.
    *
-   * @throws RunbookException {@code TARGET_TRANSIENT} after a time-out, which says nothing of them
+   * @throws RunbookException {@code TARGET_TRANSIENT} on a timeout, which leaves the permissions
+   *     unknown
    */
   public List<String> lacking(ClusterRoles needed) {
     List<String> found = new ArrayList<>();

@@ -15,9 +15,9 @@ import java.util.function.Supplier;
  */
 final class ClusterConnection implements AutoCloseable {
   /**
-   * Who goes through.
+   * The client and token of one identity.
    *
-   * @param token absent where the client has it once and for all
+   * @param token absent if the client's credentials are fixed
    */
   record Key(KubernetesClient client, Optional<BearerToken> token) {}
 

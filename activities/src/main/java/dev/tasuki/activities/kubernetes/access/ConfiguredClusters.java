@@ -69,7 +69,7 @@ public final class ConfiguredClusters implements KubernetesClients, AutoCloseabl
         });
   }
 
-  /** What is done once with the client of an identity. */
+  /** A callback that runs once for each identity's client. */
   @FunctionalInterface
   interface FirstLook {
     void at(String cluster, Identity identity, KubernetesClient client);

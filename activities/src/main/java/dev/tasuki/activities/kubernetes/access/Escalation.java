@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Warns of an identity that may make more of itself than it is. It is only said, never a failure:
- * what the identity may do is for the cluster to say.
+ * Warns about an identity that can escalate its own privileges. This is never a failure, since the
+ * cluster decides what the identity may do.
  */
 final class Escalation {
   private static final Logger LOG = LoggerFactory.getLogger(Escalation.class);

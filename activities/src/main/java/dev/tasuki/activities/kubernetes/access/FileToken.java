@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** A token that somebody else keeps in a file, and rotates there. */
+/** A bearer token read from a file that is rotated externally. */
 final class FileToken implements BearerToken {
   private final String cluster;
   private final Path file;

@@ -1,6 +1,6 @@
 package dev.tasuki.activities.kubernetes.access;
 
-/** As whom a worker speaks to a cluster. */
+/** The identity that a worker uses to access a cluster. */
 public enum Identity {
   /** May look at everything that runbooks look at, and change nothing. */
   READ,

@@ -15,7 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the exceptions of the Kubernetes client: what the API server answered. */
+/** Classifies Kubernetes client exceptions by the API server's response. */
 public final class KubernetesFailures implements FailureReader {
   private static final int SERVER_ERRORS = 500;
   private static final int DEPTH = 12;

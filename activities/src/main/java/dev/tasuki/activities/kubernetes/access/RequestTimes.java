@@ -6,7 +6,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** How long a request to an API server may take, by what it asks for. */
+/** Timeouts for API server requests, by type of request. */
 public final class RequestTimes {
   /** As the contracts of all changes say: settling counts on it. */
   private static final Duration CHANGE = Duration.ofSeconds(5);
@@ -47,7 +47,7 @@ public final class RequestTimes {
     return Optional.of(read(uri));
   }
 
-  /** Of a read that has an end: the whole of it. */
+  /** The total timeout of a non-streaming read. */
   public static Duration read(URI uri) {
     return ONE.matcher(uri.getPath()).matches() ? ONE_OBJECT : MANY;
   }

@@ -17,7 +17,9 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** Asks an API server who one is to it, and what one may do; anybody whom it knows may ask. */
+/**
+ * Asks the API server for the caller's own identity and permissions, as any authenticated user may.
+ */
 final class SelfReview {
   private static final String WHO = "/apis/authentication.k8s.io/v1/selfsubjectreviews";
 

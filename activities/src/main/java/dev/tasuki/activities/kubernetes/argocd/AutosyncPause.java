@@ -18,8 +18,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pause of an Application's auto-sync: what Tasuki noted when it began, and what its end would
- * set off.
+ * The pause of an Application's auto-sync: the state recorded when it began, and what resuming
+ * would deploy.
  */
 public final class AutosyncPause {
   private static final int LISTED = 8;

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Has Argo CD bring back what an Application had deployed before. */
+/** Rolls an Argo CD Application back to an earlier deployment. */
 public record RollBackApplicationHandler(KubernetesClients clients, InstantSource clock)
     implements ObjectHandler<Input, OperationEnd> {
 

@@ -5,8 +5,8 @@ import java.net.InetAddress;
 /**
  * A subject alternative name.
  *
- * @param value as it stands there; an IP address as Java writes it, {@code fd00:0:0:0:0:0:0:1}; of
- *     {@code OTHER} what it is and its text or hex
+ * @param value the literal value; IP addresses in Java's format, {@code fd00:0:0:0:0:0:0:1}; for
+ *     {@code OTHER}, the type followed by text or hex
  */
 public record AlternativeName(Kind kind, String value) {
   public enum Kind {

@@ -4,7 +4,7 @@ import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.util.List;
 
-/** What a PKCS #10 request asks to have certified. */
+/** The parsed content of a PKCS #10 certificate request. */
 public sealed interface CertificateRequest {
   /**
    * Reads one request.
@@ -23,16 +23,16 @@ public sealed interface CertificateRequest {
   }
 
   /**
-   * One that can be read in one way only. Its texts are as they stand in it: not escaped, not cut.
+   * A request that parses unambiguously. Its texts are raw: neither escaped nor truncated.
    *
-   * @param subject its parts as RFC 4514 writes them, such as {@code CN=system:node:n1}
+   * @param subject its parts in RFC 4514 format, such as {@code CN=system:node:n1}
    * @param commonNames of the subject
-   * @param organizations of the subject, which Kubernetes takes for groups
+   * @param organizations of the subject, which Kubernetes treats as groups
    * @param alternatives every subject alternative name
    * @param key such as {@code RSA 2048} or {@code EC P-256}
    * @param proven whether its signature verifies with its own key
-   * @param authority whether it asks to be a CA
-   * @param others what it asks for beside, by name or OID: extensions and attributes
+   * @param authority whether it requests a CA certificate
+   * @param others other requested extensions and attributes, by name or OID
    */
   record Legible(
       List<String> subject,
@@ -54,9 +54,9 @@ public sealed interface CertificateRequest {
   }
 
   /**
-   * One of which nobody can say for sure what it asks for.
+   * A malformed or ambiguous request.
    *
-   * @param why in words that are none of the request's own
+   * @param why the reason, which never quotes the request
    */
   record Illegible(Text why) implements CertificateRequest {}
 }

@@ -7,8 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The bytes within PEM. Only one block may be there, and nothing beside it: of two, a signer could
- * take the one that nobody was shown.
+ * Decodes a PEM request. The input must be exactly one block: with two, a signer could use the one
+ * that approvers never saw.
  */
 final class PemRequest {
   /** Of the base64 around the PEM; etcd keeps no larger objects. */

@@ -1,9 +1,9 @@
 /**
- * Reads what a request for a certificate (PKCS #10) asks for. It is a stranger's text: nothing that
- * stands in it makes the reader fail, and nothing in it is taken for anything but text.
+ * Parses PKCS #10 certificate requests. They are untrusted: no input makes the parser throw, and
+ * all content is treated as plain text.
  *
- * <p>Enter by {@link dev.tasuki.activities.kubernetes.certificate.CertificateRequest}. Nothing here
- * knows Kubernetes, or signs anything; no security provider is registered.
+ * <p>Start at {@link dev.tasuki.activities.kubernetes.certificate.CertificateRequest}. This package
+ * does not depend on Kubernetes, sign anything or register a security provider.
  */
 @NullMarked
 package dev.tasuki.activities.kubernetes.certificate;

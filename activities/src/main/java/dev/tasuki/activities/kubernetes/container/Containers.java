@@ -28,11 +28,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Containers that Tasuki makes, and what becomes of them. */
+/** Security settings and status of the containers that Tasuki creates. */
 final class Containers {
   private static final int TAIL_LINES = 20_000;
 
-  /** For an image that names no user other than root: nobody. */
+  /** The UID of {@code nobody}, for images that declare no non-root user. */
   static final long UNPRIVILEGED = 65_534;
 
   private Containers() {}

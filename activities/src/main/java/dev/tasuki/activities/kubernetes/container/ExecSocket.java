@@ -16,9 +16,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * One command in a container, by the WebSocket of {@code pods/exec}: what it writes, up to a bound,
- * and how it ends. The client's own {@code exec} reads the pod first, by which whoever changes
- * would need the right to read, and time would pass after the fence.
+ * Runs a command over the {@code pods/exec} WebSocket, and collects its bounded output and exit
+ * status. The client's own {@code exec} reads the pod first, which would require read access for
+ * the change identity and add a delay after the fence.
  */
 final class ExecSocket implements WebSocket.Listener {
   /** Of each stream. */

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Sees from within a namespace what can be reached. */
+/** Tests network connectivity from inside a namespace. */
 public record NetCheckHandler(KubernetesClients clients, PodWorks works, InstantSource clock)
     implements PreparingHandler<Input, Output> {
   private static final int LOG_BYTES = 4 * 1024;

@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What this worker lets run within clusters, and where it keeps what that writes.
+ * The images and commands that this worker may run in clusters, and the store for their output.
  *
- * @param store absent where none is configured: then no more than the end is kept
+ * @param store absent if none is configured; only the tail of the output is then kept
  */
 public record PodWorks(PodWork allowed, Optional<PayloadStore> store) {
   /** What is read of anything that writes, at most. */

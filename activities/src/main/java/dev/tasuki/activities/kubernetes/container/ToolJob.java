@@ -26,7 +26,7 @@ public final class ToolJob {
     this.jobs = new RunJobHandler(clients, works, InstantSource.system());
   }
 
-  /** Where a tool runs and as whom. */
+  /** The image, namespace, service account and timeout of a tool's Job. */
   public record Place(String image, String namespace, String serviceAccount, Duration within) {}
 
   /**

@@ -1,10 +1,9 @@
 /**
- * What is run in containers, by Jobs, sessions and containers for debugging, and what containers
- * have written.
+ * Runs commands in Jobs, exec sessions and debug containers, and reads container logs.
  *
- * <p>Enter by a handler, or by {@link dev.tasuki.activities.kubernetes.container.ToolJob} for a
- * handler whose tool runs in a Job. Nothing runs but what {@link
- * dev.tasuki.activities.kubernetes.container.PodWorks} allows, and nothing written leaves unmasked.
+ * <p>Start at a handler, or at {@link dev.tasuki.activities.kubernetes.container.ToolJob} for tools
+ * that run in a Job. Only what {@link dev.tasuki.activities.kubernetes.container.PodWorks} allows
+ * can run, and all output is masked.
  */
 @NullMarked
 package dev.tasuki.activities.kubernetes.container;

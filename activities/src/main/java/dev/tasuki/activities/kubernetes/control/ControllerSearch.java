@@ -69,7 +69,9 @@ public final class ControllerSearch {
         reads.takeUnlisted());
   }
 
-  /** Who would switch the auto-sync of an Application on again; absent if a pause holds. */
+  /**
+   * The controller that would re-enable an Application's auto-sync; absent if a pause would last.
+   */
   public Optional<Control> againstPause(JsonNode application) {
     if (!ArgoPolicy.syncsByItself(application)) {
       return Optional.empty();

@@ -28,7 +28,7 @@ final class Budgets {
     return Listing.all(client.policy().v1().podDisruptionBudget().inAnyNamespace(), "", "", MOST);
   }
 
-  /** Those that the eviction API would ask. It asks none for a pod that does not run. */
+  /** The budgets that the eviction API would check; none for a pod that is not running. */
   static List<PodDisruptionBudget> askedFor(Pod pod, List<PodDisruptionBudget> all) {
     String phase = pod.getStatus() == null ? "" : String.valueOf(pod.getStatus().getPhase());
     if (NOT_RUNNING.contains(phase) || pod.getMetadata().getDeletionTimestamp() != null) {

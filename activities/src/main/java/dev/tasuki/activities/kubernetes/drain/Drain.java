@@ -23,9 +23,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * One attempt at a drain: evicts what is due, looks what is still there, until nothing is or the
- * time is up. Which pods it means is fixed at its beginning, by UID: a pod that comes back under
- * the same name is another one.
+ * One attempt to drain a node: evicts and polls until the pods are gone or time runs out. The pods
+ * are fixed by UID at the start, so a pod recreated under the same name is not included.
  */
 final class Drain {
   private static final Duration LOOK_EVERY = Duration.ofSeconds(1);

@@ -19,8 +19,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Who evicted what. It goes with every heartbeat, so that the attempt after a lost one can say
- * whose doing the pods are that are gone; what is still to be done it never takes from there.
+ * Records evictions in each heartbeat, so that a retry can report which pods a lost attempt
+ * evicted. It is never used to decide what remains to be evicted.
  */
 final class DrainLedger {
   private static final String NAMED = "evicted";

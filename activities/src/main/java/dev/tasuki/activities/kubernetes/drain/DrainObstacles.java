@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What is in the way of a drain, pod by pod. */
+/** Lists the pods that would block a drain, with the reasons. */
 final class DrainObstacles {
   private static final Map<String, String> OPT_OUTS =
       Map.of(

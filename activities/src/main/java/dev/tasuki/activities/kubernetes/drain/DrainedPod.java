@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
 import java.time.Instant;
 
-/** One pod on its way off the node, as one attempt sees it. */
+/** The eviction state of one pod within an attempt. */
 final class DrainedPod {
   /** How long before a forbidden eviction is asked for again. */
   private static final Duration AGAIN = Duration.ofSeconds(5);

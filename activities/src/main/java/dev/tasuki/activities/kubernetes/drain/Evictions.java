@@ -39,7 +39,7 @@ final class Evictions {
     this.input = input;
   }
 
-  /** What the API server says to an eviction. */
+  /** The API server's response to an eviction. */
   sealed interface Answer {
     record Accepted() implements Answer {}
 
@@ -61,7 +61,7 @@ final class Evictions {
     /** More than one budget covers the pod: nobody can evict it until that is fixed. */
     record TwoBudgets() implements Answer {}
 
-    /** The API server asks to slow down; this is no budget's doing. */
+    /** The API server is throttling requests; no disruption budget is involved. */
     record SlowDown(Duration delay) implements Answer {}
   }
 

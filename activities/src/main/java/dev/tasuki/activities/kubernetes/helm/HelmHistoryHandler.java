@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Has helm tell the history of a release. */
+/** Reads the history of a release by running Helm in a Job. */
 public record HelmHistoryHandler(ToolJob tool) implements PreparingHandler<Input, Output> {
   private static final int MOST = 20;
   private static final Set<String> WAS_DEPLOYED = Set.of("deployed", "superseded");

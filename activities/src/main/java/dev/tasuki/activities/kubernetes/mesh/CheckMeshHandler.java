@@ -20,7 +20,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Has a mesh's own tool look for what is wrong. */
+/** Runs a service mesh's own diagnostic tool in a Job. */
 public record CheckMeshHandler(ToolJob tool) implements PreparingHandler<Input, Output> {
   private static final List<String> LEVELS = List.of("error", "warning", "info");
   private static final int WORD = 128;

@@ -5,7 +5,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Target;
 import dev.tasuki.values.message.Text;
 
-/** Lets somebody else store one object, for a short time. */
+/** Creates short-lived presigned URLs for uploading one object. */
 @FunctionalInterface
 public interface Uploads {
   /** Where nothing signs. */

@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Makes an object be as a manifest says. */
+/** Applies a manifest to create or update an object. */
 public record ApplyObjectHandler(KubernetesClients clients)
     implements ObjectHandler<Input, Output>, FieldHandler<Input, Output> {
   private static final String CREATES = Text.of("apply.creates").english();
@@ -32,12 +32,12 @@ public record ApplyObjectHandler(KubernetesClients clients)
   private static final String UID = "uid";
 
   /**
-   * What would be done.
+   * The planned apply.
    *
-   * @param found absent if there is none
+   * @param found the current object; absent if there is none
    * @param then the object after a dry run
-   * @param manifest complete, with what it is conditional on
-   * @param fields that change
+   * @param manifest the full manifest, including preconditions
+   * @param fields the fields that change
    */
   private record Plan(
       OneObject object,

@@ -6,10 +6,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a {@link FieldHandler} changes.
+ * The fields that a {@link FieldHandler} changes.
  *
- * @param pointers the fields, as JSON pointers; none if the object itself stays as it is
- * @param rollback whether it puts back what an earlier release had
+ * @param pointers JSON pointers; empty if the object itself is unchanged
+ * @param rollback whether the change restores an earlier release
  */
 public record ChangedFields(ObjectPlace place, List<String> pointers, boolean rollback) {
   public ChangedFields {

@@ -23,7 +23,7 @@ public final class Effects {
     return Stream.concat(shown.stream(), last.stream()).toList();
   }
 
-  /** So many of the lines, and one that counts the rest, if there is any. */
+  /** Returns the first {@code shown} lines, plus a line with the number omitted, if any. */
   public static List<Text> first(int shown, List<Text> lines) {
     return lines.size() <= shown
         ? lines

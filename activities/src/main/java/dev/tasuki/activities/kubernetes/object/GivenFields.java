@@ -17,8 +17,8 @@ final class GivenFields {
   private GivenFields() {}
 
   /**
-   * Refuses what names another object than the inputs do, what would strip finalizers, and what
-   * would remove a field.
+   * Rejects fields that would select a different object than the inputs, strip finalizers or remove
+   * a field.
    *
    * @throws RunbookException {@code INPUT_INVALID}
    */

@@ -23,12 +23,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives the fields that an attempt has changed back to Helm, by a second request that changes no
- * value.
+ * Returns ownership of changed fields to Helm, with a second request that changes no value.
  *
- * <p>The change itself erases what Helm owned. That is therefore noted before the first request,
- * and goes with the heartbeats to the attempt that follows a lost one. So does the advice for a
- * release that Helm merges without regard to ownership.
+ * <p>The change erases Helm's ownership, so this is recorded before the first request and passed to
+ * retries in heartbeats. So is the advice for releases that Helm merges regardless of ownership.
  */
 final class HandBack {
   private static final Logger LOG = LoggerFactory.getLogger(HandBack.class);

@@ -14,10 +14,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Where one object stands.
+ * Identifies a Kubernetes object.
  *
  * @param apiVersion group and version, such as {@code apps/v1}; {@code v1} for core
- * @param namespace empty for a kind that has none
+ * @param namespace empty for a cluster-scoped kind
  */
 public record ObjectPlace(String apiVersion, String kind, String namespace, String name) {
   /** Of a kind that has a flat record. */

@@ -68,7 +68,7 @@ public final class OneObject {
   }
 
   /**
-   * What a subresource of it says, as the identity that only reads sees it.
+   * Reads a subresource using the read identity.
    *
    * @throws RunbookException {@code TARGET_NOT_FOUND}
    */
@@ -102,7 +102,7 @@ public final class OneObject {
    * @throws RunbookException {@code TARGET_UNTOUCHABLE} where it is guarded
    */
   public Optional<GenericKubernetesResource> findToChange(String action) {
-    // Before it is read, too: whoever never changes it may lack even the right to read it.
+    // Also check before reading: the identity may lack read access to a protected object.
     ProtectedObjects.check(clients, attempt.call(), action, place, Optional.empty());
     Optional<GenericKubernetesResource> found = find();
     ProtectedObjects.check(clients, attempt.call(), action, place, found);
@@ -137,7 +137,7 @@ public final class OneObject {
     return merged(PatchType.JSON_MERGE, read, patch, subresource, List.of());
   }
 
-  /** What {@link #merge} would make of it, by the server's own dry run. */
+  /** Returns the result of a server-side dry run of {@link #merge}. */
   public GenericKubernetesResource rehearseMerge(
       HasMetadata read, Map<String, Object> patch, String subresource) {
     return merged(PatchType.JSON_MERGE, read, patch, subresource, REHEARSAL);
@@ -152,7 +152,7 @@ public final class OneObject {
     return merged(PatchType.STRATEGIC_MERGE, read, patch, subresource, List.of());
   }
 
-  /** What {@link #mergeByName} would make of it, by the server's own dry run. */
+  /** Returns the result of a server-side dry run of {@link #mergeByName}. */
   public GenericKubernetesResource rehearseMergeByName(
       HasMetadata read, Map<String, Object> patch, String subresource) {
     return merged(PatchType.STRATEGIC_MERGE, read, patch, subresource, REHEARSAL);
@@ -195,7 +195,7 @@ public final class OneObject {
     return applied(manifest, force, List.of());
   }
 
-  /** What {@link #apply} would make of it, by the server's own dry run. */
+  /** Returns the result of a server-side dry run of {@link #apply}. */
   public GenericKubernetesResource rehearseApply(Map<String, Object> manifest, boolean force) {
     return applied(manifest, force, REHEARSAL);
   }

@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What nobody changes in a cluster unless its {@code may-change} says so. Every handler that
- * changes an object which a runbook names asks here, when it previews and when it acts.
+ * Rejects changes to protected objects unless the cluster's {@code may-change} allows them. Every
+ * handler that changes an object named by a runbook must check here, both to preview and to act.
  */
 public final class ProtectedObjects {
   /** On whatever belongs to an installation of Tasuki. */

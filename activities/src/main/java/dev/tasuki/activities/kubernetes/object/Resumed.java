@@ -8,7 +8,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What a repeated attempt takes over from a lost one. */
+/**
+ * Builds the approval facts of a retry when a lost attempt has already made some or all of the
+ * change.
+ */
 public final class Resumed {
   private Resumed() {}
 

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Marks a change in the request that makes it, and tells its run if somebody has reverted it. */
+/** Adds a marker to each change request, and reports to the run if the change is later reverted. */
 public final class Reverts {
   private static final Set<Controller.Tool> AUTOSCALERS =
       Set.of(Controller.Tool.AUTOSCALER, Controller.Tool.KEDA);

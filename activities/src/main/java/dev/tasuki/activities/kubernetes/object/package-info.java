@@ -1,13 +1,12 @@
 /**
- * One object of any kind: where it stands, whether it may be touched, and how it is changed on the
- * condition that it is still the one that was read; and the handlers that work on any kind.
+ * Locates, protects and changes objects of any kind, on the condition that they are unchanged since
+ * they were read. Also holds the handlers that work on any kind.
  *
- * <p>Enter by a handler, or, to change an object from another package, by {@link
+ * <p>Start at a handler. Other packages change objects through {@link
  * dev.tasuki.activities.kubernetes.object.OneObject} in an {@link
- * dev.tasuki.activities.kubernetes.object.ObjectHandler}. An object that a runbook names is changed
- * through here, or by a handler that asks {@link
- * dev.tasuki.activities.kubernetes.object.ProtectedObjects} itself. What is true of one kind only
- * does not come in.
+ * dev.tasuki.activities.kubernetes.object.ObjectHandler}; a handler that does not must check {@link
+ * dev.tasuki.activities.kubernetes.object.ProtectedObjects} itself. Kind-specific logic belongs
+ * elsewhere.
  */
 @NullMarked
 package dev.tasuki.activities.kubernetes.object;

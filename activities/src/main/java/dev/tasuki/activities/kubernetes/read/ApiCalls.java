@@ -101,7 +101,7 @@ final class ApiCalls {
         .build();
   }
 
-  /** Ends whoever still reads. */
+  /** Closes the response body to stop any read in progress. */
   private static void giveUp(CompletableFuture<HttpResponse<InputStream>> sent) {
     var _ =
         sent.thenAccept(

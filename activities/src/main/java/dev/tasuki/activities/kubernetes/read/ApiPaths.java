@@ -12,7 +12,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import java.util.Optional;
 
-/** Under which path of the API objects stand: known of built-in kinds, else as the cluster says. */
+/** Resolves the API path of a kind: from a table for built-in kinds, otherwise by discovery. */
 public final class ApiPaths {
   private ApiPaths() {}
 

@@ -9,10 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
-/**
- * A list in chunks, each of which says where the next one goes on. A list that grew too old
- * half-way (410) is begun anew.
- */
+/** Reads a list in chunks using continue tokens, and restarts if a token expires (410). */
 final class Chunks {
   /** More than this at once takes an API server too long. */
   private static final int SIZE = 500;
@@ -22,10 +19,10 @@ final class Chunks {
   private Chunks() {}
 
   /**
-   * What one request asks for.
+   * The paging parameters of one request.
    *
-   * @param limit so many objects, at most
-   * @param from where the chunk before ended; empty for the beginning
+   * @param limit the maximum number of objects
+   * @param from the continue token; empty for the first chunk
    */
   record Part(int limit, String from) {}
 

@@ -17,7 +17,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Reads whole objects for one step. An empty namespace stands for all. */
+/** Reads full objects for one step. An empty namespace means all namespaces. */
 public record ClusterInventory(KubernetesClient client) {
   private static final int MOST = 20_000;
   private static final List<String> ROLLING = List.of("Deployment", "StatefulSet", "DaemonSet");

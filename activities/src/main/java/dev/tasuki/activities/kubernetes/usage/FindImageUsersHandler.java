@@ -62,7 +62,8 @@ public record FindImageUsersHandler(KubernetesClients clients)
         references.add(one.image());
       }
     }
-    // What does not run yet would pull what others have pulled by the same name.
+    // Assume that a container without a digest yet will pull the same image as others with that
+    // reference.
     Predicate<Seen> hasIt =
         one ->
             wanted.means(one.name())

@@ -67,7 +67,7 @@ public final class AnswerLimits {
     return '"' + ascii(text.replace("\\", "\\\\").replace("\"", "\\\"")) + '"';
   }
 
-  /** What a controller or program has said: masked, and at most 200 characters of it. */
+  /** Masks a message from a controller or program, and truncates it to 200 characters. */
   public static String message(String text) {
     return text(Masks.over(text));
   }

@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The annotation by which Tasuki notices that somebody has put back what it had replaced. It names
- * the run, and has a short digest of each replaced value.
+ * The annotation used to detect that a change by Tasuki was reverted. It holds the run and a short
+ * digest of each replaced value.
  */
 public final class ChangeMark {
   public static final String ANNOTATION = "tasuki.dev/replaced";

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads who may do what, and who is asked before it is done. */
+/** Converts service accounts, role bindings and admission webhooks to flat records. */
 final class FlatAccess {
   private static final String ROLE = "eks.amazonaws.com/role-arn";
   private static final int TIMEOUT_SECONDS = 10;

@@ -24,7 +24,7 @@ public final class FlatFields {
   /** How long the name of an object may be, in characters. */
   public static final int NAME = 253;
 
-  /** How long what somebody has written may be, in characters. */
+  /** The maximum length of free text, in characters. */
   public static final int TEXT = 512;
 
   private static final int LABELS = 64;
@@ -70,7 +70,7 @@ public final class FlatFields {
     return Boolean.TRUE.equals(value);
   }
 
-  /** The time that the text tells; the epoch if it tells none. */
+  /** Parses a timestamp; returns the epoch if it is missing or invalid. */
   public static Instant moment(@Nullable String text) {
     if (text == null || text.isEmpty()) {
       return Instant.EPOCH;
@@ -131,7 +131,7 @@ public final class FlatFields {
     return bounded;
   }
 
-  /** What a controller or program has said: masked, and at most {@link #TEXT} characters of it. */
+  /** Masks a message from a controller or program, and truncates it to {@link #TEXT} characters. */
   public static String message(@Nullable String value) {
     return value == null ? "" : ShortText.of(Masks.over(value), TEXT);
   }

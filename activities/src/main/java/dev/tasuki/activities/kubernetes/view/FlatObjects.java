@@ -32,7 +32,7 @@ import io.fabric8.kubernetes.api.model.storage.VolumeAttachment;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.function.Predicate;
 
-/** Makes the flat record that runbooks see of what the API server gives. */
+/** Converts API server objects to the flat records that runbooks see. */
 public final class FlatObjects {
 
   private FlatObjects() {}

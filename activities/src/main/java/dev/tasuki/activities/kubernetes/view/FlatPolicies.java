@@ -22,9 +22,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads what bounds others, and what happened: budgets, autoscalers, namespaces, leases, events.
- */
+/** Converts disruption budgets, autoscalers, namespaces, leases and events to flat records. */
 final class FlatPolicies {
   private FlatPolicies() {}
 

@@ -17,7 +17,7 @@ import io.fabric8.kubernetes.api.model.storage.VolumeError;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** Reads volumes and who holds them. */
+/** Converts storage objects, such as volumes and claims, to flat records. */
 final class FlatStorage {
   private FlatStorage() {}
 

@@ -26,7 +26,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what keeps replicas of a pod. */
+/** Converts workloads, such as Deployments, to flat records. */
 final class FlatWorkloads {
   private static final String REVISION = "deployment.kubernetes.io/revision";
   private static final Set<String> GITOPS =

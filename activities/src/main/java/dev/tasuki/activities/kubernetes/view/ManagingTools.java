@@ -16,7 +16,7 @@ public final class ManagingTools {
     return deployer(object);
   }
 
-  /** What deploys it, whoever owns it. */
+  /** The tool that deploys the object, ignoring owner references. */
   public static ManagedBy deployer(HasMetadata object) {
     String application = application(object);
     if (!application.isEmpty()) {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What stands beside an object of any kind: notes on it, and whose it is. */
+/** Reads the annotations and owner references of any object. */
 public final class Metadata {
   private Metadata() {}
 

@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.api.model.Node;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads what Tasuki and clouds note on nodes. */
+/** Reads node fields set by Tasuki or the cloud provider. */
 public final class NodeFields {
   private static final Pattern INSTANCE = Pattern.compile("aws://.*/(i-[0-9a-f]{8,17})");
 

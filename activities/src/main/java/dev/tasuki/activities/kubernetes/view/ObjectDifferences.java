@@ -41,7 +41,10 @@ public final class ObjectDifferences {
 
   private ObjectDifferences() {}
 
-  /** At most 100 lines, by path; the last one stands for all that did not fit. */
+  /**
+   * Lists the differences by path in at most 100 lines; the last line summarizes any that are
+   * omitted.
+   */
   public static List<String> between(Object before, Object after) {
     JsonNode old = Json.mapper().valueToTree(before);
     JsonNode now = Json.mapper().valueToTree(after);

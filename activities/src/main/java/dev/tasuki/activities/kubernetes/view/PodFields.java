@@ -3,7 +3,7 @@ package dev.tasuki.activities.kubernetes.view;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
 
-/** Reads what pods are called, and how far they are. */
+/** Reads the name and lifecycle state of a pod. */
 public final class PodFields {
   private PodFields() {}
 

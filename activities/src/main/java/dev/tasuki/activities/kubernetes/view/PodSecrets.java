@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 public final class PodSecrets {
   private PodSecrets() {}
 
-  /** Of all three kinds. */
+  /** Returns the regular, init and ephemeral containers. */
   public static List<SortedMap<String, Object>> containers(Map<?, ?> spec) {
     return Stream.of("containers", "initContainers", "ephemeralContainers")
         .flatMap(kind -> Tree.maps(spec, kind).stream())

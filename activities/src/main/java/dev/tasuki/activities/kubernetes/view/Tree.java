@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads JSON as the client gives it of any kind: what is absent or of another shape is empty. Of a
- * whole object it reads all but kind, API version and metadata.
+ * Reads untyped JSON from the Kubernetes client; missing or wrongly typed values read as empty. On
+ * a whole object, kind, API version and metadata are not accessible.
  */
 public final class Tree {
   private Tree() {}

@@ -26,12 +26,12 @@ record FreshPods(
   private static final Duration LOOK_EVERY = Duration.ofSeconds(2);
 
   /**
-   * What to wait for.
+   * The condition to wait for.
    *
-   * @param fresh picks the pods to watch
+   * @param fresh selects the pods to watch
    * @param trial how long one of them must stay Ready
-   * @param enough what must hold besides
-   * @param within how long it may take until one more of them is Ready
+   * @param enough an additional condition that must hold
+   * @param within the timeout for the next pod to become Ready
    */
   record Awaited(
       Function<WorkloadPods, List<Pod>> fresh,

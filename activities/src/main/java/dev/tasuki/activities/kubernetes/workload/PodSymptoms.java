@@ -22,7 +22,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Picks the container that says most about what is wrong with some pods. */
+/** Selects the container that best shows why a set of pods is unhealthy. */
 final class PodSymptoms {
   private static final Set<String> STARTING = Set.of("PodInitializing", "ContainerCreating");
 

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Which pods a restart means, and how far it is. It goes with every heartbeat, so that the attempt
- * after a lost one does not replace the fresh pods again.
+ * Records the pods and progress of a restart in each heartbeat, so that a retry does not replace
+ * the new pods again.
  */
 final class RestartLedger {
   private static final int NAMED = 100;
@@ -93,7 +93,7 @@ final class RestartLedger {
     save();
   }
 
-  /** Whether the trial of the rollout has failed, so that the template goes back. */
+  /** Whether the canary test failed, so the template is being rolled back. */
   boolean takenBack() {
     return Tree.yes(noted, "takenBack");
   }

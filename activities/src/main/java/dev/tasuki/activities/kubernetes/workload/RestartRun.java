@@ -40,7 +40,7 @@ final class RestartRun {
   private final RestartLedger ledger;
   private final Duration trial;
 
-  /** A fresh pod has stayed Ready for the whole trial. */
+  /** Whether a new pod stayed Ready for the whole canary test. */
   private boolean proven;
 
   RestartRun(Restart.Input input, FreshPods fresh, WorkloadPods pods) {

@@ -43,7 +43,7 @@ final class RolloutTrial {
 
   private RolloutTrial() {}
 
-  /** Whether it has the settings of a trial, of this step or of one that was interrupted. */
+  /** Whether the workload still has canary test settings, from this step or an interrupted one. */
   static boolean pending(GenericKubernetesResource workload) {
     return EARLIER.matcher(Metadata.annotation(workload, Restart.BEFORE_TRIAL)).matches();
   }
@@ -61,7 +61,7 @@ final class RolloutTrial {
   }
 
   /**
-   * The patch, with the settings of a trial.
+   * Adds the rollout settings for a canary test to the patch.
    *
    * @param spare whether a Deployment that can surge must keep all its serving pods
    */
@@ -90,7 +90,7 @@ final class RolloutTrial {
         : with(all, earlier, "metadata", "annotations", Restart.BEFORE_TRIAL);
   }
 
-  /** The patch, with the settings from before a trial if one is pending. */
+  /** Extends the patch to restore the original rollout settings if a canary test is pending. */
   static Map<String, Object> end(Map<String, Object> patch, GenericKubernetesResource read) {
     Matcher earlier = EARLIER.matcher(Metadata.annotation(read, Restart.BEFORE_TRIAL));
     if (!earlier.matches()) {
@@ -122,7 +122,7 @@ final class RolloutTrial {
     }
   }
 
-  /** Ends a pending trial, with this patch besides. */
+  /** Applies the patch and ends any pending canary test. */
   static void finish(FreshPods fresh, Map<String, Object> patch) {
     var _ =
         Conflicts.readAgain(

@@ -12,7 +12,7 @@ import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Optional;
 
-/** What scales workloads by itself. */
+/** Finds the autoscaler or KEDA ScaledObject of a workload. */
 final class Scalers {
   private static final int MOST = 2_000;
   private static final String SCALED_OBJECT = "ScaledObject";

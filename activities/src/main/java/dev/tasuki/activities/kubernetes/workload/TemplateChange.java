@@ -12,16 +12,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A patch of a workload's template, with what protects the pods that it replaces.
+ * A patch of a workload's template, with safeguards for the pods that it replaces.
  *
- * @param stake tells approvers how many serving pods these are
+ * @param stake tells approvers how many serving pods are affected
  */
 record TemplateChange(Map<String, Object> patch, List<Text> stake) {
 
   /**
-   * Adds a trial to the patch, if one is asked for and serving pods depend on it.
+   * Adds a canary test to the patch if one is requested and serving pods are at risk.
    *
-   * @param revision whose template the patch brings back; 0 for a new one
+   * @param revision the revision whose template the patch restores; 0 for a new template
    */
   static TemplateChange of(
       Map<String, Object> patch,
@@ -30,7 +30,7 @@ record TemplateChange(Map<String, Object> patch, List<Text> stake) {
       Duration trial,
       FreshPods fresh) {
     if (!trial.isPositive()) {
-      // Pods are not listed, since roles that were made for a change without a trial may not.
+      // Do not list pods: roles generated for a change without a canary test lack that permission.
       long ready = ServingPods.of(read);
       return new TemplateChange(
           RolloutTrial.end(patch, read),
@@ -44,7 +44,7 @@ record TemplateChange(Map<String, Object> patch, List<Text> stake) {
     List<Pod> serving = pods.serving(now);
     List<Pod> replaced = serving.stream().filter(pod -> !isOf(pod, revision, pods)).toList();
     List<Text> stake = new ArrayList<>(List.of(Text.of("stake.pods", replaced.size())));
-    // A revision whose pods serve needs no trial.
+    // A revision that already has serving pods needs no canary test.
     boolean tried = replaced.size() == serving.size() && RolloutTrial.possible(pods, trial, now);
     if (tried) {
       stake.add(Text.of("stake.trial", trial.toSeconds()));

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What all handlers of workloads read of them. */
+/** Accessors shared by the workload handlers. */
 final class Workloads {
   /** The field that a restart changes, as a JSON pointer. */
   static final String RESTART_STAMP =

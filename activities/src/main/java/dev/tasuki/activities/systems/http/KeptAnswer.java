@@ -19,7 +19,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** What a run gets of an answer: bounded, without credentials, and fit for expressions. */
+/**
+ * Converts an HTTP response to a step output: bounded, without credentials, and usable in
+ * expressions.
+ */
 final class KeptAnswer {
   private static final int READ_KIBIBYTES = 1024;
 

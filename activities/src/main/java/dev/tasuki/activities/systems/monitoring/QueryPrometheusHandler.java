@@ -53,7 +53,7 @@ public record QueryPrometheusHandler(MonitoringApis apis) implements ReadingHand
 
   private SystemRequest request(SystemClient client, Input input) {
     String query = PromqlSelectors.narrowed(input.query(), input.labels());
-    // Thanos would otherwise answer without the stores that are away.
+    // Otherwise Thanos returns partial results when a store is unavailable.
     Map<String, String> fields = new TreeMap<>(Map.of("query", query, "partial_response", "false"));
     if (input.range().isPresent()) {
       long range = input.range().get().toSeconds();

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Reads how the newest incident of a key stands. */
+/** Reads the status of the newest PagerDuty incident with a given key. */
 public record PagerIncidentHandler(Systems systems) implements ReadingHandler<Input, Output> {
   @Override
   public Output read(Input input, Attempt attempt) {

@@ -4,7 +4,7 @@ import dev.tasuki.activity.Attempt;
 import dev.tasuki.catalogue.systems.CallPhone;
 import java.util.Optional;
 
-/** Places calls, and tells how they ended. */
+/** Places phone calls and reports their outcomes. */
 interface PhoneService {
   /**
    * Fences, and places one call.

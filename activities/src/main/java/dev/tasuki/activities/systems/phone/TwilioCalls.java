@@ -7,7 +7,10 @@ import dev.tasuki.catalogue.systems.CallPhone;
 import java.util.Map;
 import java.util.Optional;
 
-/** Twilio without a flow. It tells a pressed key only to a webhook, so no call is acknowledged. */
+/**
+ * Calls through Twilio without a Studio flow. Twilio reports key presses only to a webhook, so
+ * these calls cannot be acknowledged.
+ */
 record TwilioCalls(SystemClient twilio) implements PhoneService {
   private static final String CALLS = "/2010-04-01/Accounts/{}/Calls";
 

@@ -18,8 +18,8 @@ sealed interface Pipelines permits GithubPipelines, GitlabPipelines, AwsPipeline
   /**
    * One run of a pipeline.
    *
-   * @param revision of what it runs
-   * @param round differs once its jobs were run again
+   * @param revision the source revision that it runs
+   * @param round changes when its jobs are rerun
    */
   record Execution(
       String id,
@@ -34,7 +34,9 @@ sealed interface Pipelines permits GithubPipelines, GitlabPipelines, AwsPipeline
     }
   }
 
-  /** What a dispatch would run now. It refuses inputs that do not fit the system. */
+  /**
+   * The revision that a dispatch would run now. Rejects inputs that the system does not support.
+   */
   String revision(Input input);
 
   Output dispatch(Input input);

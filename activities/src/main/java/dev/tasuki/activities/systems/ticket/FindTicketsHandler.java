@@ -9,7 +9,7 @@ import dev.tasuki.catalogue.systems.FindTickets.Output;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Finds tickets. By its key, also one that was opened a moment ago. */
+/** Finds tickets. A lookup by key also finds a ticket that was only just created. */
 public record FindTicketsHandler(Trackers trackers) implements ReadingHandler<Input, Output> {
   @Override
   public Output read(Input input, Attempt attempt) {

@@ -27,9 +27,9 @@ sealed interface Tracker permits JiraTracker, GithubTracker {
   int MOST_COMMENTS = 2_000;
 
   /**
-   * A ticket as it stands.
+   * The current state of a ticket.
    *
-   * @param assigneeId as a runbook names the person
+   * @param assigneeId the assignee's id as written in runbooks
    */
   record Ticket(
       String id,

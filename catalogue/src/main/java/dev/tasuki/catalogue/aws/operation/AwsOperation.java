@@ -81,7 +81,7 @@ public record AwsOperation(
       List<String> dependent) {}
 
   /**
-   * What an action can be narrowed to.
+   * A resource type to which an IAM action can be restricted.
    *
    * @param arn such as {@code arn:${Partition}:eks:${Region}:${Account}:cluster/${ClusterName}}
    */

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** One service: AWS's model of it, and what is judged of its operations. Thread-safe. */
+/** An AWS service: its API model and the reviewed classification of its operations. Thread-safe. */
 public final class AwsService {
   private final String name;
   private final ModelFile model;

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A member with all that stands below it. AWS's shapes may hold themselves, and some unfold to many
- * thousands of fields, while types of runbooks are finite and stand in the history of a run. So a
- * structure is left <em>open</em> inside of itself, and below the last level that fits.
+ * A member of an AWS shape with its nested fields. Shapes can be recursive or expand to thousands
+ * of fields, but runbook types must be finite and are stored in the run's history. A structure is
+ * therefore left <em>open</em> where it recurs or would exceed the field limit.
  */
 final class FieldTree {
   private final Member member;

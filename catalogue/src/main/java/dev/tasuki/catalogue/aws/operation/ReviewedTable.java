@@ -16,8 +16,8 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * One service's part of the reviewed table, {@code reviewed/SERVICE.yaml}, and the defaults for
- * what it does not name. docs/reference/aws-operations.md describes its keys.
+ * The reviewed operations of one service, from {@code reviewed/SERVICE.yaml}, with defaults for
+ * unlisted ones. See docs/reference/aws-operations.md for the keys.
  */
 record ReviewedTable(
     SortedMap<String, ReviewedRow> rows, List<Pattern> secret, List<Pattern> notSecret) {

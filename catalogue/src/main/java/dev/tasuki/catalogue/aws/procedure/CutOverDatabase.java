@@ -16,8 +16,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * {@code aws.rds.cut-over}: two renamings. Which of the three names exist says how far it has come,
- * so it goes on, or back, from any point.
+ * {@code aws.rds.cut-over}: swaps databases with two renames. Progress is inferred from which of
+ * the three names exist, so it can resume or roll back from any point.
  */
 public final class CutOverDatabase {
   /** Approval fact: resource id of the database that loses the name. */

@@ -7,8 +7,8 @@ import dev.tasuki.catalogue.aws.AwsTimes;
 import java.time.Duration;
 
 /**
- * {@code aws.s3.revert-restore}: covers each copy that is still current by what was current before
- * it. It deletes no version, and leaves what was written since.
+ * {@code aws.s3.revert-restore}: where a restored copy is still current, makes the previous state
+ * current again. It deletes no version, and leaves later writes alone.
  */
 public final class RevertRestore {
   public static final ActionContract<RestoreVersions.Input, RestoreVersions.Output> CONTRACT =

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Reads a trail and a recorder, and names what keeps them from recording. */
+/** Checks a CloudTrail trail and an AWS Config recorder for faults that stop them recording. */
 final class AuditRecording {
   private static final Call SETTINGS = new Call("settings", "cloudtrail", "GetTrail");
   private static final Call STATUS = new Call("status", "cloudtrail", "GetTrailStatus");

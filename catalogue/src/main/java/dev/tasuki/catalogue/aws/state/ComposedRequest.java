@@ -43,7 +43,7 @@ public sealed interface ComposedRequest {
     }
   }
 
-  /** As by {@code aws.metric}. */
+  /** A metric read, equivalent to {@code aws.metric}. */
   record Metric(String name) implements ComposedRequest {
     @Override
     public ContractFacts facts() {

@@ -8,7 +8,10 @@ import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.TypeName;
 import java.util.List;
 
-/** {@code kubernetes.symptoms}: what is visibly wrong, from one list. It looks for no cause. */
+/**
+ * {@code kubernetes.symptoms}: counts visibly unhealthy objects from a single listing, without
+ * looking for causes.
+ */
 public final class FindSymptoms {
   public static final ActionContract<Input, Output> CONTRACT =
       ActionContract.read("kubernetes.symptoms", Input.class, Output.class)
@@ -73,7 +76,7 @@ public final class FindSymptoms {
           @Bounds(max = "400")
           String summary) {}
 
-  /** What one call checks. */
+  /** The group of objects to check. */
   public enum Area {
     @JsonProperty("nodes")
     NODES,

@@ -73,7 +73,7 @@ public enum FixChoice {
         || fix.namespace().equals("kube-system");
   }
 
-  /** As expressions have it. */
+  /** The name used in expressions. */
   public String word() {
     return name().toLowerCase(Locale.ROOT);
   }

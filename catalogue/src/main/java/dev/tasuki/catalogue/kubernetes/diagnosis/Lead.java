@@ -4,7 +4,7 @@ import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.TypeName;
 
-/** Something that is worth a look, and that no rule explains. It has no fix. */
+/** An observation worth investigating that no rule explains. It has no fix. */
 @TypeName("kubernetes.Diagnose.Lead")
 public record Lead(
     @Describe(value = "The namespace of the object.", example = "shop") @Bounds(max = "63")

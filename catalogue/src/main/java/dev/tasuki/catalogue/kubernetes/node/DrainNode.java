@@ -92,7 +92,7 @@ public final class DrainNode {
           @Bounds(min = "1s", max = "1h")
           Optional<Duration> skipTerminatingFor) {}
 
-  /** What became of the pods; each list shows at most 100 of them, by namespace and name. */
+  /** The outcome of the drain. Each list holds at most 100 pods, sorted by namespace and name. */
   @TypeName("kubernetes.DrainNode.Output")
   public record Output(
       @Describe(value = "Whether any pod was evicted.", example = "true") boolean changed,

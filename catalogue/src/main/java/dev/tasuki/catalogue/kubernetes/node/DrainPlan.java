@@ -65,7 +65,7 @@ public final class DrainPlan {
     }
   }
 
-  /** One pod that is in the way. */
+  /** A pod that would block the drain. */
   @TypeName("kubernetes.DrainPlan.Obstacle")
   public record Obstacle(
       @Describe(value = "The pod, as namespace/name.", example = "shop/db-0") @Bounds(max = "320")

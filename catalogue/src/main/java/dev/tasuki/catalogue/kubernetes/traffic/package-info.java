@@ -1,4 +1,7 @@
-/** The way from a pod to an address: what the policies allow, and what really connects. */
+/**
+ * Actions that check connectivity from a pod to an address, both by policy and by actually
+ * connecting.
+ */
 @NullMarked
 package dev.tasuki.catalogue.kubernetes.traffic;
 

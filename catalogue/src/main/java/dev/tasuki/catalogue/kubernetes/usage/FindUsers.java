@@ -7,7 +7,10 @@ import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.TypeName;
 import java.util.List;
 
-/** {@code kubernetes.users}: it goes by the pods, so it also sees what a webhook has injected. */
+/**
+ * {@code kubernetes.users}: finds the workloads that use a Secret or volume claim. It inspects
+ * pods, so it also finds references injected by webhooks.
+ */
 public final class FindUsers {
 
   public static final ActionContract<Input, Output> CONTRACT =

@@ -33,7 +33,7 @@ public final class Restart {
    */
   public static final String AT_STAKE = "atStake";
 
-  /** Annotation of the workload while a fresh pod is on trial: its rollout settings before. */
+  /** The annotation that saves a workload's original rollout settings during a canary test. */
   public static final String BEFORE_TRIAL = "tasuki.dev/before-trial";
 
   public static final Duration LONGEST_TRIAL = Duration.ofMinutes(10);

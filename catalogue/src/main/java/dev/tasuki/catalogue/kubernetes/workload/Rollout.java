@@ -149,7 +149,7 @@ public final class Rollout {
           @Preset("0s")
           @Bounds(min = "0s", max = "10m")
           Duration trial) {
-    /** Without a trial. */
+    /** Creates an input without a canary test. */
     public Input(String op, String kind, String namespace, String name, long toRevision) {
       this(op, kind, namespace, name, toRevision, Duration.ZERO);
     }

@@ -119,7 +119,7 @@ public final class SetResources {
           @Preset("0s")
           @Bounds(min = "0s", max = "10m")
           Duration trial) {
-    /** Without a trial. */
+    /** Creates an input without a canary test. */
     public Input(
         String kind,
         String namespace,

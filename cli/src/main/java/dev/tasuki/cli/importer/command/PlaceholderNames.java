@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Says what a placeholder such as {@code <name>} is the name of, by where it stands, so that a
+ * Names a vague placeholder such as {@code <name>} from its position in the command, so that a
  * stack and its change set do not share a parameter.
  */
 final class PlaceholderNames {

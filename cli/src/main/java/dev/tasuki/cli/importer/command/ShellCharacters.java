@@ -1,6 +1,9 @@
 package dev.tasuki.cli.importer.command;
 
-/** Takes back what word processors and Japanese input methods do to a command. */
+/**
+ * Restores shell characters that word processors or Japanese input methods replaced, such as quotes
+ * and dashes.
+ */
 final class ShellCharacters {
   private static final int FULL_WIDTH_OFFSET = '！' - '!';
 

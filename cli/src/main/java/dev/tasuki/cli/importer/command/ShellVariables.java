@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** What {@code $VARIABLES} and {@code <placeholders>} stand for at a point of a document. */
+/** Tracks the values of {@code $VARIABLES} and {@code <placeholders>} while a document is read. */
 final class ShellVariables {
   private static final Pattern OF_THE_MACHINE =
       Pattern.compile("HOME|PATH|USER|PWD|SHELL|HOSTNAME|RANDOM|TMPDIR|EDITOR|UID|IFS|SECONDS");

@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Arranges parts of a document by what their labels say of each other: of alternatives a responder
- * chooses one, and a change under a condition runs only if a responder says so.
+ * Turns the labelled parts of a document into control flow. A responder chooses between
+ * alternatives, and confirms conditional changes.
  */
 public final class Alternatives {
   private static final String NONE = "none";

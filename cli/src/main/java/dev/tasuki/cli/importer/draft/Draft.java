@@ -94,7 +94,10 @@ public final class Draft {
     }
   }
 
-  /** The steps that do what the origin does, with all that the checker asks of a change. */
+  /**
+   * Completes the steps for an imported command with everything that the checker requires of a
+   * change.
+   */
   public List<DraftStep> actions(DraftOrigin origin, List<DraftStep> given) {
     if (!DraftText.masked(origin.filled()).equals(origin.filled())) {
       throw new NotUnderstoodException("why.secret");
@@ -236,7 +239,7 @@ public final class Draft {
     return new DraftStep().set("id", id(id)).set("ask", ask);
   }
 
-  /** The text that stands for what was filled in at a task. */
+  /** Returns a reference to a form field of a manual task. */
   public static String field(DraftStep task, String name) {
     return DraftText.of("steps." + task.id() + ".fields." + name);
   }

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** One step of a draft, with the comments and open decisions that stand above it. */
+/** A step of a draft runbook, with the comments and open decisions written above it. */
 public final class DraftStep {
   static final String TASK = "people.task";
 

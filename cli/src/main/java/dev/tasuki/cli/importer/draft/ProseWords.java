@@ -2,7 +2,7 @@ package dev.tasuki.cli.importer.draft;
 
 import java.util.regex.Pattern;
 
-/** What the words around a command say about it, in English and Japanese. */
+/** English and Japanese patterns that classify the prose around a command. */
 public enum ProseWords {
   /** Of a heading: its steps are not for every run. */
   OPTIONAL_SECTION(
@@ -26,7 +26,7 @@ public enum ProseWords {
       "^\\P{L}*(?:(?:or|alternative(?:ly)?|otherwise|else|instead|another\\s(?:way|option))\\b"
           + "|または|又は|もしくは|あるいは|代わりに|代替|別の方法|そうでなければ|それ以外)"),
   BARE_OR("^\\P{L}*(?:or|else|otherwise|または|又は|もしくは|あるいは)\\P{L}*$"),
-  /** Of what stands between two commands in a sentence. */
+  /** Matches an "or" between two commands in a sentence. */
   OR("\\bor\\b|または|又は|もしくは|あるいは|^\\s*か[、\\s]*$"),
   /** Of the sentence before a list or a block. */
   ONE_OF(
@@ -60,7 +60,7 @@ public enum ProseWords {
     this.pattern = Pattern.compile(pattern, Pattern.CASE_INSENSITIVE);
   }
 
-  /** Whether a heading names a part of a procedure, or what stands around one. */
+  /** Whether a heading names a phase, condition or alternative of a procedure. */
   public static boolean namesPhase(String heading) {
     return PHASE.in(heading) || ONLY_IF.in(heading) || OPTION.in(heading) || INSTEAD.in(heading);
   }

@@ -18,7 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The steps that do what one step of an Automation does. */
+/** Converts an SSM Automation step to runbook steps. */
 record SsmActions(Draft draft, SsmValues values) {
   /** What Automation allows a step that names no time. */
   private static final String WAIT_SECONDS = "3600";

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A mapping of a document, in its order. What is taken of it is gone from {@link #rest}. */
+/** An ordered mapping of an SSM document. Reading a key removes it from {@link #rest}. */
 final class SsmFields {
   private final Map<String, Object> all = new LinkedHashMap<>();
   private final Map<String, Object> rest = new LinkedHashMap<>();

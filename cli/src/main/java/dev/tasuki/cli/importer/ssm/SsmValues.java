@@ -14,7 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** What {@code {{ references }}} stand for: parameters, outputs of earlier steps, the place. */
+/** Resolves SSM {@code {{ references }}} to parameters, outputs of earlier steps, or the target. */
 final class SsmValues {
   private static final Pattern REFERENCE = Pattern.compile("\\{\\{\\s*([^{}\\s]+)\\s*}}");
 

@@ -23,7 +23,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
 
-/** Makes the checks that show which way a client takes, and whether it gets there. */
+/**
+ * Creates connectivity checks, which report whether a client uses a proxy and whether it reaches
+ * its server.
+ */
 public final class Ways {
   private static final String PROXY = "outbound.proxy";
   private static final String AUTHORITY = "outbound.certificate-authority";
@@ -85,7 +88,10 @@ public final class Ways {
     };
   }
 
-  /** The same check. Where a proxy is set, its first finding and its problems name the way. */
+  /**
+   * Wraps a check so that, if a proxy is configured, its first finding and its problems name the
+   * route.
+   */
   public Checkup shown(Checkup checkup, Supplier<Text> way) {
     return outbound.choosesProxy()
         ? new Named(checkup.part(), () -> withWay(checkup.look(), way))

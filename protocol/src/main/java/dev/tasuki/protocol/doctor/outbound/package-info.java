@@ -1,4 +1,7 @@
-/** What {@code doctor} says about the way out: the proxy, the authorities, and who is reached. */
+/**
+ * The {@code doctor} checks of outbound connections: proxy, certificate authorities and
+ * reachability.
+ */
 @NullMarked
 package dev.tasuki.protocol.doctor.outbound;
 

@@ -4,7 +4,7 @@ import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.ValueType;
 import java.util.Optional;
 
-/** Whether a value of one type may stand where another is taken. */
+/** Decides whether one type is assignable to another. */
 public final class Assignable {
   private Assignable() {}
 

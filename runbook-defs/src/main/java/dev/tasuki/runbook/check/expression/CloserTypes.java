@@ -20,8 +20,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Types of values of which CEL knows nothing: of alerts, custom resources, and maps that are
- * written out. Rules that warn rest on them; errors rest on what CEL says.
+ * Infers types that CEL treats as dynamic: alerts, custom resources and map literals. Only warnings
+ * use these types; errors rely on CEL's own.
  */
 public final class CloserTypes {
   private static final ValueType TEXT = new ValueType.Text();
@@ -114,7 +114,7 @@ public final class CloserTypes {
     };
   }
 
-  /** Types within one expression, where it stands. */
+  /** The inferred types in the scope of one expression. */
   public final class Seen {
     private final Scope scope;
     private final NavigableMap<String, ValueType> locals;
@@ -305,7 +305,7 @@ public final class CloserTypes {
         && root.name().equals("steps");
   }
 
-  /** An expression that gives a value its name, and where it stands. */
+  /** The expression that defines a named value, with its scope. */
   private record Definition(Expression value, Scope scope) {
     Optional<ExpressionTree> tree() {
       return scope.over(value.text()).check(value.text()).tree();

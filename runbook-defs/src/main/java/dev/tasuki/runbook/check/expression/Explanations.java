@@ -20,7 +20,7 @@ import java.util.SortedSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Says in words of the language what CEL complains of in one expression. */
+/** Rewrites the CEL errors of one expression in the terms of the runbook language. */
 final class Explanations {
   private static final Pattern UNDEFINED = Pattern.compile("undefined field '(.*)'");
   private static final Pattern UNDECLARED = Pattern.compile("undeclared reference to '([^']*)'.*");

@@ -15,9 +15,7 @@ import dev.tasuki.values.yaml.YamlNode.Scalar;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Checks one scalar that is an expression or a template, and says what is wrong where it stands.
- */
+/** Checks an expression or template scalar, and reports problems at their source positions. */
 public final class ExpressionCheck {
   private final Subject subject;
   private final Scalar scalar;

@@ -2,10 +2,7 @@ package dev.tasuki.runbook.check.expression;
 
 import dev.tasuki.runbook.expression.ExpressionTree;
 
-/**
- * One thing that must be true of every expression that compiles. What compiles and is not meant so
- * is a warning.
- */
+/** A rule for expressions that compile. Likely mistakes are reported as warnings. */
 @FunctionalInterface
 interface ExpressionRule {
   /**

@@ -7,8 +7,8 @@ import dev.tasuki.values.type.ValueType;
 import java.util.Set;
 
 /**
- * What may be absent is opened before it is used, also where CEL has lost sight of it: a map with
- * different types in it may hold anything for CEL.
+ * Checks that optionals are unwrapped before use, even where CEL has lost the type, as in a map
+ * with mixed value types.
  */
 final class OptionalsOpened implements ExpressionRule {
   /** What takes optionals, or passes them on. */

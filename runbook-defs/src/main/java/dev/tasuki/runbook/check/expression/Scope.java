@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 
-/** What expressions see in one place. Only what an expression names is looked up. */
+/** The variables visible to expressions at one position. Only referenced variables are resolved. */
 public final class Scope {
   /** Finds the variables that these references name, with the fields that they read. */
   @FunctionalInterface
@@ -23,9 +23,9 @@ public final class Scope {
   }
 
   /**
-   * Where expressions stand.
+   * The step in which expressions are evaluated.
    *
-   * @param atEnd they are evaluated when the body of this step has reached its end
+   * @param atEnd whether they are evaluated after the step's body has finished
    */
   record Reader(PlacedStep placed, boolean atEnd) {
     StepVisibility visibility(PlacedStep step) {

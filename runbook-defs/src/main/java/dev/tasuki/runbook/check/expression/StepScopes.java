@@ -21,7 +21,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 
-/** What expressions see, by where they stand. */
+/** Builds the variable scope for each position in a runbook. */
 public final class StepScopes {
   private static final ValueType TEXT = new ValueType.Text();
   private static final Structure RUN =
@@ -186,7 +186,7 @@ public final class StepScopes {
     return broken(name);
   }
 
-  /** Of what could not be read nothing is known, and nothing more is said. */
+  /** Gives a dynamic type to a name that failed to parse, to avoid follow-up errors. */
   private Optional<ValueType> broken(String name) {
     return program.broken().contains(name) ? Optional.of(new ValueType.Dyn()) : Optional.empty();
   }

@@ -147,7 +147,10 @@ public final class TypedDefinition {
         : Optional.empty();
   }
 
-  /** Of an action that the catalogue knows; the higher of what it and the step itself say. */
+  /**
+   * The higher of the catalogue's risk and the step's declared risk; empty unless the step is a
+   * known action.
+   */
   public Optional<Risk> risk(Step step) {
     if (!(step instanceof Step.Action action)) {
       return Optional.empty();

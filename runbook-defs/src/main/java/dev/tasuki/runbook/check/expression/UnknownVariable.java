@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Says why a name means nothing where it stands. */
+/** Explains why a variable is undefined or out of scope. */
 public final class UnknownVariable {
   private static final List<String> ROOTS =
       List.of(

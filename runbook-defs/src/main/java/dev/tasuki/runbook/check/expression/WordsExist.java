@@ -7,7 +7,7 @@ import dev.tasuki.values.problem.NearestName;
 import java.util.List;
 import java.util.Set;
 
-/** What can only be one of a few words is compared with one of them. */
+/** Checks that an enum value is compared only with its possible values. */
 final class WordsExist implements ExpressionRule {
   private static final Set<String> COMPARISONS = Set.of("_==_", "_!=_", "@in");
 

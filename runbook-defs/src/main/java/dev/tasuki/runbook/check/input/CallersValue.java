@@ -8,7 +8,7 @@ import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.values.problem.Place;
 import java.util.Optional;
 
-/** Where a value stands that a block hands on to an action as its caller gives it. */
+/** Locates the caller's argument that a block passes unchanged to an action. */
 final class CallersValue {
   private static final String PARAMETER = "params.";
 

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Function;
 
-/** What is given under {@code with} to something that has parameters. */
+/** Checks the {@code with} arguments of a call against the declared parameters. */
 final class GivenArguments {
   private final Subject subject;
   private final Scope scope;

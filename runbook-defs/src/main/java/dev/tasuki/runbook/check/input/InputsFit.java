@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Stream;
 
-/** What stands under {@code with} is what the action takes. */
+/** Checks a step's {@code with} values against the action's input schema. */
 public final class InputsFit implements Rule {
   @Override
   public void check(Subject subject) {
@@ -96,7 +96,7 @@ public final class InputsFit implements Rule {
       subject.add(unknown.hintText().map(problem::withHint).orElse(problem));
     }
 
-    /** Where only a constant says what the action does. */
+    /** Reports a template in an input that must be constant. */
     private void template(ContractSchema.Input input, Scalar written) {
       if (!isOpen(written)) {
         Optional<Place> caller = CallersValue.place(subject, node, written.text());

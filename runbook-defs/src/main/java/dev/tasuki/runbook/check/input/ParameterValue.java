@@ -22,7 +22,7 @@ import dev.tasuki.values.yaml.YamlNode.Scalar;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What is given for a parameter, written out or by template, is what the parameter takes. */
+/** Checks a literal or template argument against its parameter's declaration. */
 final class ParameterValue {
   private final Subject subject;
   private final Scope scope;

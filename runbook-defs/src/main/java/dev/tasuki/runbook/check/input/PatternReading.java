@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.function.IntPredicate;
 
 /**
- * Reads a pattern into states: from each lead characters to other states, or nothing does. It knows
- * what patterns of inputs are written with; others cannot be told.
+ * Compiles a regular expression to a nondeterministic finite automaton. It supports only the syntax
+ * used in input patterns.
  */
 final class PatternReading {
   private static final int MOST_STATES = 5_000;

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** Runbooks, blocks and guards that are named are given what they take. */
+/** Checks the arguments passed to runbooks, blocks and guards. */
 public final class RunsFit implements Rule {
   @Override
   public void check(Subject subject) {
@@ -103,7 +103,7 @@ public final class RunsFit implements Rule {
                 : sources.place(node.step(), path.length > 1 ? path[0] : "run"));
   }
 
-  /** Where nobody knows what is taken, the expressions are at least right. */
+  /** Checks only the expressions, for a call whose parameters are unknown. */
   private static void texts(
       Subject subject, PlacedStep node, SortedMap<String, Object> with, String... path) {
     for (String name : with.keySet()) {

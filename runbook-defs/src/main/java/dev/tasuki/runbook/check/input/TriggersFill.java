@@ -12,7 +12,7 @@ import dev.tasuki.runbook.definition.Trigger;
 import dev.tasuki.runbook.parameter.ParameterReading;
 import dev.tasuki.values.message.Text;
 
-/** A trigger says on which target, gives every required parameter, and nothing unknown. */
+/** Checks that a trigger specifies a target, all required parameters and no unknown ones. */
 public final class TriggersFill implements Rule {
   @Override
   public void check(Subject subject) {

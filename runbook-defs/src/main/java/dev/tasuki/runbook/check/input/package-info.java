@@ -1,4 +1,4 @@
-/** The checks that inputs, parameters and triggers fit what takes them. */
+/** Checks inputs, arguments and triggers against their declarations. */
 @NullMarked
 package dev.tasuki.runbook.check.input;
 

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What runs at the same time changes different things. */
+/** Checks that concurrent branches do not change the same target. */
 public final class BranchesApart implements Rule {
   /** Something that branches of one {@code parallel} could both do. */
   private record Meeting(PlacedStep parallel, String key) {}

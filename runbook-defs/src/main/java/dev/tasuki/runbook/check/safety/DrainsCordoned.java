@@ -35,7 +35,7 @@ public final class DrainsCordoned implements Rule {
                   placed ->
                       cordons(subject, placed.step(), action)
                           && !liftedBetween(subject, placed, node, action))
-          // Who reads whether the node is cordoned has it done elsewhere.
+          // A runbook that reads the cordon state is assumed to have the node cordoned elsewhere.
           && !subject.answersRead().anywhere("unschedulable")) {
         subject.warning(
             RunbookError.STEP_UNREACHABLE,

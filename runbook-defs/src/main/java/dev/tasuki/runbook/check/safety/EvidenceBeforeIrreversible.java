@@ -11,7 +11,7 @@ import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Optional;
 
-/** An irreversible step comes after one that surely sealed evidence. */
+/** Checks that every irreversible step follows a step that always records evidence. */
 public final class EvidenceBeforeIrreversible implements Rule {
   @Override
   public void check(Subject subject) {

@@ -10,8 +10,8 @@ import dev.tasuki.values.message.Text;
 import java.util.Optional;
 
 /**
- * What an alert starts or proposes says what must still be true before it changes something:
- * approvers may answer hours after the alert is over.
+ * Warns if a runbook that an alert starts or proposes makes changes without a premise. Approvers
+ * may respond hours after the alert has resolved.
  */
 public final class PremiseSaid implements Rule {
   @Override

@@ -8,7 +8,7 @@ import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.values.message.Text;
 
-/** {@code risk} says more than the catalogue, never less. */
+/** Checks that {@code risk} only raises the catalogue's risk level. */
 public final class RiskOnlyRaised implements Rule {
   @Override
   public void check(Subject subject) {

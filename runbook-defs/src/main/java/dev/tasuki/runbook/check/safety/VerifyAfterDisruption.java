@@ -11,7 +11,10 @@ import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Set;
 
-/** After a step of {@code disruptive} or higher a read waits until all is well. */
+/**
+ * Checks that a step of risk {@code disruptive} or higher is followed by a read that waits for
+ * recovery.
+ */
 public final class VerifyAfterDisruption implements Rule {
   /** These end only when AWS shows their effect. */
   private static final Set<String> WAIT_THEMSELVES =

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** Reads an {@code action} and what only actions have beside them. */
+/** Parses an {@code action} step and its action-specific keys. */
 public final class ActionParser {
   private static final List<String> WITH_UNTIL =
       List.of("every", "stable", "within", "status", "give-up", "retry-from", "on-timeout");

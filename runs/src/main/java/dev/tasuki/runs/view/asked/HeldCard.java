@@ -9,10 +9,10 @@ import java.util.Locale;
 import java.util.function.UnaryOperator;
 
 /**
- * A step that waits for a responder's order.
+ * The card of a held step, which waits for a responder's command.
  *
  * @param headline the title of the step
- * @param ways on that are offered
+ * @param ways the options that are offered
  */
 public record HeldCard(String headline, String why, List<Way> ways, List<CardRow> rows)
     implements AskedCard {
@@ -20,11 +20,11 @@ public record HeldCard(String headline, String why, List<Way> ways, List<CardRow
   private static final List<String> ANSWERS = List.of("retry", "skip", "done");
 
   /**
-   * One way on.
+   * One option for a held step, such as retry or skip.
    *
-   * @param word as in its command
-   * @param label for a button
-   * @param meaning a sentence
+   * @param word the command's name
+   * @param label the button's label
+   * @param meaning a sentence that explains it
    */
   public record Way(String word, String label, String meaning) {
     public static Way of(RunView.Held held, String word, Locale language) {

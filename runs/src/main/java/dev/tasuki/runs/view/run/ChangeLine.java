@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A change that a run has made, or may have, in one language. Nothing is escaped.
+ * A change that a run made or may have made, in one language. Nothing is escaped.
  *
- * @param doubt that it may have happened; empty if that is certain
- * @param undo what has become of its undo; empty once the run has ended well and has kept it
- * @param approved by whom; empty if it needed no approval
- * @param alarming whether somebody has to look at the target
+ * @param doubt a note that the outcome is unknown; otherwise empty
+ * @param undo the state of its undo; empty once the run has succeeded and kept the change
+ * @param approved who approved it; empty if it needed no approval
+ * @param alarming whether somebody must check the target
  */
 public record ChangeLine(
     Instant at, String what, String doubt, String undo, String approved, boolean alarming) {

@@ -126,7 +126,10 @@ public record RunCard(
         : Source.NOWHERE_ELSE;
   }
 
-  /** An alert's run has the alert's name or a command for Slack there, and a child its parent. */
+  /**
+   * False for generated reasons: an alert's run has the alert's name or a Slack command, and a
+   * child run names its parent.
+   */
   private static boolean hasOwnReason(RunView run) {
     if (run.agent().isPresent()) {
       return true;

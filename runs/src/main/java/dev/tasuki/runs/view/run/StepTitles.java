@@ -78,7 +78,10 @@ public final class StepTitles {
   /** A run's last message, or what is wrong, may begin with a step and one of these. */
   private static final Set<String> AFTER_A_STEP = Set.of(": ", " ");
 
-  /** What holds such messages. Further inside, a word in front of a colon is somebody else's. */
+  /**
+   * The keys of texts that wrap such a message. Inside any other text, a word before a colon is not
+   * a step path.
+   */
   private static final Set<String> AROUND_A_MESSAGE =
       Set.of(
           " · ",
@@ -130,7 +133,7 @@ public final class StepTitles {
     return in(text, true);
   }
 
-  /** What is called by this path, or is said to be changed in these words. */
+  /** The title for a step path or a change's label; the label itself if there is none. */
   public Text name(String label) {
     return titles.apply(label).orElse(Text.literal(label));
   }

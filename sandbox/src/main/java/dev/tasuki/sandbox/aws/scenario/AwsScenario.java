@@ -19,7 +19,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** A file that says what the AWS fake simulates, checked against the models. */
+/** A scenario file for the AWS fake, validated against the service models. */
 public final class AwsScenario {
   final Map<String, JsonNode> resources;
   final List<SetupCall> setup;

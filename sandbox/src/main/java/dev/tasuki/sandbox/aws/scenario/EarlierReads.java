@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What reads were answered before the last change, for eventual consistency. */
+/** Remembers read responses from before the last change, to simulate eventual consistency. */
 final class EarlierReads {
   private record SeenAnswer(Response answer, long changes) {}
 

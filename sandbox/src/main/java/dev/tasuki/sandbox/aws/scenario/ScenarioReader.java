@@ -31,7 +31,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads the YAML of a scenario. What it gives counts only if no problem was added. */
+/** Parses a scenario's YAML. The result is valid only if no problem was reported. */
 final class ScenarioReader {
   private static final long MOST = 1_000_000_000;
 

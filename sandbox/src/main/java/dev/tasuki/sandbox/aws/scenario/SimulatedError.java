@@ -4,7 +4,7 @@ import dev.tasuki.sandbox.aws.wire.WireCall;
 import dev.tasuki.sandbox.fake.LoopbackHttp.Response;
 import java.util.Optional;
 
-/** What an entry says about an error; the rest is as usual. */
+/** The error specified by a scenario entry; omitted fields get defaults. */
 record SimulatedError(Optional<String> code, Optional<String> message, Optional<Integer> status) {
   /** Empty if the entry names no code. */
   Optional<Response> answer(WireCall call) {

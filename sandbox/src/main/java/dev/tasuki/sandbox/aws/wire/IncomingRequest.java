@@ -56,7 +56,7 @@ public final class IncomingRequest {
     return accessKey;
   }
 
-  /** What it asks for; empty if no model has such an operation. */
+  /** Decodes the call; empty if no model has the operation. */
   public Optional<WireCall> call(String account) {
     WireProtocol protocol = protocol();
     Content body = body();

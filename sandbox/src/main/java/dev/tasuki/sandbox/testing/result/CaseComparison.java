@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Holds what a case expects against what it came to. */
+/** Compares a test case's expectations with its actual results. */
 public final class CaseComparison {
   private final Observed seen;
   private final List<Finding> findings = new ArrayList<>();
@@ -115,7 +115,7 @@ public final class CaseComparison {
     }
   }
 
-  /** What an alert starts. */
+  /** Compares the runs that an alert would start with those expected. */
   public static List<Finding> of(RunbookTestCase test, AskedTriggers.Found found) {
     CaseComparison comparison =
         new CaseComparison(

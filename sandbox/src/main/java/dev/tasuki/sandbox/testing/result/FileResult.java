@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One file of tests, run.
+ * The results of one test file.
  *
- * @param coverage absent if nothing of it was run
+ * @param coverage absent if no case ran
  */
 public record FileResult(
     RunbookTestFile file, List<CaseResult> cases, Optional<Coverage> coverage) {

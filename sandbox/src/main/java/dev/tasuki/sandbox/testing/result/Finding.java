@@ -5,12 +5,12 @@ import dev.tasuki.values.problem.Place;
 import java.util.List;
 
 /**
- * One thing in which a case came out otherwise than expected.
+ * A mismatch between a test case's expected and actual results.
  *
- * @param what the key under {@code expect}; empty for what fails a case whatever it expects
- * @param expected and {@code actual}: as text; both empty where {@code difference} says it all
- * @param difference lines for users, each with {@code -} for what is missing, {@code +} for what is
- *     too much, or a sentence
+ * @param what the key under {@code expect}; empty for a failure regardless of expectations
+ * @param expected as text, like {@code actual}; both are empty if {@code difference} suffices
+ * @param difference lines to display: {@code -} for missing items, {@code +} for unexpected ones,
+ *     or a sentence
  */
 public record Finding(
     Place place, String what, String expected, String actual, List<Text> difference) {

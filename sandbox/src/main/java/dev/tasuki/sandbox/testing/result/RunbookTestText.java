@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What came of tests, as users read it. */
+/** Formats test results for the terminal. */
 public final class RunbookTestText {
   private static final String INDENT = "  ";
 

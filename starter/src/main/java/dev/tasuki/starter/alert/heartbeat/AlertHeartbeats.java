@@ -144,7 +144,7 @@ public final class AlertHeartbeats {
     }
   }
 
-  /** For health; it asks nobody. */
+  /** The known problems, for the health endpoint. Makes no remote calls. */
   public List<Diagnosis> problems() {
     List<Diagnosis> problems = new ArrayList<>();
     expected.forEach(
@@ -167,7 +167,7 @@ public final class AlertHeartbeats {
     return problems;
   }
 
-  /** For each heartbeat that is overdue, a sentence that says so. */
+  /** Returns a message for each overdue heartbeat. */
   public List<Text> silent() {
     return expected.entrySet().stream()
         .filter(it -> it.getValue().silent().get())

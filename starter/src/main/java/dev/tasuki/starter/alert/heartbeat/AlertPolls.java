@@ -64,12 +64,12 @@ public final class AlertPolls {
     var _ = looking.scheduleWithFixedDelay(this::look, 0, FRESH.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  /** For each Alertmanager whose alerts do not come, a sentence that says why. */
+  /** Returns the reason for each Alertmanager that cannot be polled. */
   public List<Text> unread() {
     return List.copyOf(unread.values());
   }
 
-  /** For health; it asks nobody. */
+  /** The known problems, for the health endpoint. Makes no remote calls. */
   public List<Diagnosis> problems() {
     return unread.entrySet().stream()
         .map(one -> PollReport.diagnosis(one.getKey(), one.getValue()))

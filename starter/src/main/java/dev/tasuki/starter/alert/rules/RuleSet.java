@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
-/** Gathers rules of any kind. What a text holds is told by its shape. */
+/** Collects alerting rules, detecting each text's format from its structure. */
 public final class RuleSet {
   private static final int LONGEST = 32 * 1024 * 1024;
 

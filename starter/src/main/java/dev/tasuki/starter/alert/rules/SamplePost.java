@@ -12,7 +12,7 @@ import java.util.Locale;
  */
 public record SamplePost(
     String rule, Sender sender, String body, String problem, List<String> assumed) {
-  /** Who sends it. */
+  /** The system that sends the sample alert. */
   public enum Sender {
     PROMETHEUS("alertmanager", List.of("alertmanager", "grafana")),
     CLOUDWATCH("sqs", List.of("sns", "sqs", "eventbridge")),

@@ -8,9 +8,9 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * One post, as it came.
+ * A raw incoming alert request.
  *
- * @param headers by names in lower case
+ * @param headers keyed by lowercase name
  */
 public record AlertDelivery(
     Integration integration, Map<String, String> headers, ByteString body, Instant received) {

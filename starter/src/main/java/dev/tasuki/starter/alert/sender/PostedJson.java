@@ -55,7 +55,7 @@ public record PostedJson(JsonNode node, String where) {
         .setCodec(Json.mapper());
   }
 
-  /** Reads one value from a parser that stands at its first token. */
+  /** Reads one value from a parser positioned at its first token. */
   @FunctionalInterface
   public interface Reading<T> {
     T from(JsonParser parser) throws IOException;

@@ -42,7 +42,7 @@ public record Alert(
   private static final Set<String> OF_AWS =
       Set.of("cloudwatch", "guardduty", "securityhub", "health", "eventbridge", "sns");
 
-  /** What the source says of the failure. */
+  /** The alert status reported by the source. */
   public enum Status {
     FIRING,
     RESOLVED,

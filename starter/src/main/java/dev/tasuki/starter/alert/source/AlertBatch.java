@@ -25,7 +25,7 @@ public record AlertBatch(List<Alert> alerts, List<Text> unreadable, int leftOut)
     return new AlertBatch(List.of(alert.build()), List.of(), 0);
   }
 
-  /** Gathers alerts. One that cannot be read does not lose the others. */
+  /** Collects alerts. An unreadable alert does not discard the others. */
   static final class Gathering {
     private final List<Alert> alerts = new ArrayList<>();
     private final List<Text> unreadable = new ArrayList<>();

@@ -4,7 +4,10 @@ import dev.tasuki.starter.alert.sender.AlertDelivery;
 import java.time.Duration;
 import java.util.Optional;
 
-/** One kind of sender. Tokens and HMACs are checked for all of them, as tasuki.yml says. */
+/**
+ * Parses the alerts of one kind of sender. Tokens and HMACs are checked centrally, as configured in
+ * tasuki.yml.
+ */
 public interface AlertSource {
   /**
    * Reads a post, and calls nobody.

@@ -11,7 +11,7 @@ import java.util.Objects;
 public final class AlertSources {
   private final Map<String, AlertSource> sources;
 
-  /** For reading posts; whoever authenticates them names the way to SNS. */
+  /** Creates sources for parsing only. Authentication needs outbound settings to reach SNS. */
   public AlertSources() {
     this(Outbound.UNSET);
   }

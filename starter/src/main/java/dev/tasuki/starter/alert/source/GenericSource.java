@@ -28,7 +28,7 @@ final class GenericSource implements AlertSource {
   /** Less than the seven days for which it is remembered that an alert had its run. */
   private static final Duration OLDEST = Duration.ofDays(3);
 
-  /** Where the signature has no time of its own, only the body can tell an old post. */
+  /** If the signature has no timestamp, checks the times in the body to reject old requests. */
   @Override
   public Optional<String> authenticate(AlertDelivery post) {
     if (post.settings()

@@ -6,7 +6,7 @@ import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.function.Function;
 
-/** The body of a message that a worker took from a queue. The queue's policy says who may send. */
+/** Parses a message that a worker received from SQS. The queue's policy controls who may send. */
 record SqsSource(Function<String, AlertSource> sources) implements AlertSource {
   @Override
   public AlertBatch read(AlertDelivery post) {

@@ -23,7 +23,7 @@ public final class ParameterInputs {
         .toList();
   }
 
-  /** What was filled in; an empty field is left out, so that its default counts. */
+  /** Reads the submitted parameters. Empty fields are omitted so that defaults apply. */
   public static SortedMap<String, Object> read(List<Parameter> parameters, FormValues form) {
     SortedMap<String, Object> values = new TreeMap<>();
     for (Parameter parameter : parameters) {

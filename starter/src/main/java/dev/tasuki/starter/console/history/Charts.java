@@ -21,7 +21,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/** The figures of the history's charts. */
+/** Computes the data for the history page's charts. */
 final class Charts {
   private static final int BARS = 24;
   private static final int RUNBOOKS = 8;

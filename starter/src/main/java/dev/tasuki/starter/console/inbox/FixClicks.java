@@ -6,7 +6,7 @@ import dev.tasuki.starter.console.Visit;
 import dev.tasuki.starter.failure.FixStarts;
 import jakarta.inject.Singleton;
 
-/** Answers the button of a fix, on whichever page it stands. */
+/** Handles a click on a fix button, from any page. */
 @Singleton
 public final class FixClicks {
   private final FixStarts fixes;

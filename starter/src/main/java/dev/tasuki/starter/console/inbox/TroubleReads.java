@@ -28,8 +28,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Reads the {@link Troubles} of each reader. A slow part does not hold the page up: it comes with a
- * later update.
+ * Loads the {@link Troubles} for each user. A slow part arrives in a later update instead of
+ * delaying the page.
  */
 @Singleton
 @ConsoleOn

@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Optional;
 
-/** What the forms of {@link IncidentForms} say, as commands. */
+/** Converts submitted {@link IncidentForms} to incident commands. */
 final class FormCommands {
   private FormCommands() {}
 

@@ -77,7 +77,7 @@ public record IncidentScreen(
     };
   }
 
-  /** Whether an entry is one that a reader who joins late looks for. */
+  /** Whether the entry is a key event for a responder who joins late. */
   public static boolean leads(IncidentEntry entry) {
     return Set.of(
             IncidentEntry.Kind.OPENED,

@@ -56,7 +56,8 @@ public record RunScreen(
   }
 
   /**
-   * What is wrong, without the held steps, the card's alert and the result, which stand elsewhere.
+   * Describes the run's problem, omitting the held steps, the card's alert and the result, which
+   * are shown elsewhere.
    */
   public String wrong(RunCard told) {
     return card.isPresent()

@@ -13,9 +13,9 @@ public record RunbookScreen(
   public record Found(RunbookDefinition runbook, String risk) {}
 
   /**
-   * What a search found.
+   * Search results.
    *
-   * @param nearest whether nothing fits, and these only come near
+   * @param nearest whether these are only partial matches because nothing matched fully
    */
   public record Listing(String words, List<Found> found, boolean nearest) {}
 

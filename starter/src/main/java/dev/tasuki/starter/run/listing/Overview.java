@@ -22,9 +22,9 @@ public record Overview(SortedMap<RunState, Long> runs, List<Open> open, Locks lo
   }
 
   /**
-   * What runs of one runbook wait for one group with.
+   * The open requests of one runbook that wait for one group.
    *
-   * @param group whoever may answer; several groups in one text, parted by spaces
+   * @param group the group that may respond, or several separated by spaces
    * @param since when the oldest began
    */
   public record Open(Waiting.What what, String runbook, String group, long number, Instant since) {

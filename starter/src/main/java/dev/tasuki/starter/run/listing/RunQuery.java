@@ -26,8 +26,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * An question to Temporal's visibility about runs, which names only attributes that the namespace
- * has. What it finds may be too much: a run that has none of them says in its memo what it is.
+ * A Temporal visibility query for runs, using only the search attributes that the namespace has. It
+ * may match too much, so runs without those attributes must be filtered by memo.
  */
 public record RunQuery(NamespaceAttributes found, String text) {
   /** All runs; one that went on in a new execution is that one. */
@@ -103,9 +103,9 @@ public record RunQuery(NamespaceAttributes found, String text) {
   }
 
   /**
-   * Those that somebody asked for.
+   * Restricts the query to one requester.
    *
-   * @param person without quotation marks
+   * @param person must not contain quotation marks
    */
   private RunQuery by(String person) {
     return perhaps(RunTags.tag(RunMemo.REQUESTER, person), RunAttributes.REQUESTER, person);

@@ -48,8 +48,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares Temporal with the journal when the starter starts, and every hour. It records and tells
- * each run that Temporal has lost or set back, and delivers lost denials again.
+ * Compares Temporal with the journal at startup and hourly. It records and reports runs that
+ * Temporal has lost or rolled back, and redelivers lost denials.
  */
 @Context
 public final class RestoreWatch {
@@ -137,7 +137,7 @@ public final class RestoreWatch {
     }
   }
 
-  /** For health. It names no restricted run. */
+  /** The warning for the health endpoint. It omits the ids of restricted runs. */
   public Optional<Diagnosis> warning() {
     Instant since = clock.instant().minus(WARNED);
     List<String> fresh =

@@ -32,7 +32,7 @@ record DecisionDialog(RunService service) {
   private static final int MOST_GATES = 20;
   private static final String FIELD = "text";
 
-  /** What a window repeats of the approval request that it answers. */
+  /** The part of an approval request that its modal repeats. */
   record Asked(String ask, boolean drill) {
     /** From the message or window of the button, so that the window opens without a worker too. */
     static Asked above(SlackRequest click) {

@@ -38,7 +38,7 @@ public final class Declined extends RuntimeException {
     return texts.text("refused", SlackText.lines(why, 2000), refusal.error().id());
   }
 
-  /** For the audit. */
+  /** The refusal in English, for the audit log. */
   public RunbookException inEnglish() {
     return new RunbookException(
         error, Text.literal(SlackText.shown(why(Messages.of(Declined.class, Locale.ENGLISH)))));

@@ -170,9 +170,9 @@ public final class Dialogs {
   }
 
   /**
-   * Does what was asked for.
+   * Dispatches a request to its dialog.
    *
-   * @throws Declined or {@link dev.tasuki.problem.RunbookException} with what the person is told
+   * @throws Declined or {@link dev.tasuki.problem.RunbookException} with the message for the user
    */
   public SlackReply answer(PersonRequest visit) {
     return switch (visit.request().kind()) {

@@ -136,7 +136,7 @@ record HeldDialog(RunService service) {
             visit.reason(UserCommand.ABORT, reason)));
   }
 
-  /** Who decides what becomes of the changes sees them. */
+  /** Lists the run's changes for the user who decides whether to undo them. */
   private static String changed(PersonRequest visit, RunView view) {
     return String.join("\n", RunMessage.changes(view, visit.runTexts(), MOST_CHANGES));
   }

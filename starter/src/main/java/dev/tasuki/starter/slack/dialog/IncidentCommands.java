@@ -149,7 +149,7 @@ final class IncidentCommands {
     ADDRESSEE
   }
 
-  /** What the choices of a field depend on. */
+  /** The context that determines a form field's options. */
   record Scene(IncidentView view, TasukiConfiguration configuration, PersonRequest asked) {}
 
   /** The choices are value → label. */

@@ -22,7 +22,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** One run for one reader. No typed word decides anything: the person first sees what is asked. */
+/**
+ * Shows a run to one user. A typed command never decides directly: the user always sees the request
+ * first.
+ */
 record RunDialog(
     RunService service, TasukiConfiguration configuration, InstantSource clock, HomeDialog home) {
   /** Of Slack's 100 blocks in a window; what waits further shows once the first is answered. */

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** What a person gets for a request. Nobody else sees it. */
+/** A reply that only the requesting user sees. */
 public sealed interface SlackReply {
   /** A message; it ends the form that it answers. */
   record Said(String text, List<Block> blocks) implements SlackReply {
@@ -37,7 +37,7 @@ public sealed interface SlackReply {
   /** The options of a menu that loads. */
   record Options(List<InputElement.Option> options) implements SlackReply {}
 
-  /** A window, which takes the place of the one that is open. */
+  /** A modal, which replaces any that is open. */
   record Modal(ObjectNode view) implements SlackReply {
     /** Leaves room for channel and message in Slack's 3,000 characters. */
     private static final int LONGEST_NOTE = 2_950;

@@ -64,7 +64,7 @@ public record SlackRequest(JsonNode json) {
     return at("/view/id");
   }
 
-  /** Where the person began. */
+  /** The channel in which the interaction started. */
   public String channel() {
     return window().isEmpty()
         ? at("/channel_id", "/container/channel_id", "/channel/id")

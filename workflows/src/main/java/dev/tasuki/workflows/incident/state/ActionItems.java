@@ -15,7 +15,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Prevention. What is not done is called to mind 7, 30 and 90 days after closing. */
+/**
+ * The action items of an incident. Reminders of open ones are sent 7, 30 and 90 days after closing.
+ */
 final class ActionItems {
   private static final List<Duration> AFTER =
       List.of(Duration.ofDays(7), Duration.ofDays(30), Duration.ofDays(90));

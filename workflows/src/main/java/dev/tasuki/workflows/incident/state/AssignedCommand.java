@@ -6,21 +6,26 @@ import dev.tasuki.incidents.model.IncidentView.Said;
 import java.util.List;
 import java.util.Optional;
 
-/** Until somebody answers, the command lies with who is being called, and moves with the calls. */
+/**
+ * Assigns a provisional commander. Until somebody acknowledges, the role follows the pages as they
+ * escalate.
+ */
 record AssignedCommand(IncidentContext incident) {
-  /** Somebody to call besides these, if they stand for nobody and nobody has answered. */
+  /**
+   * The fallback responder to page, if these names resolve to nobody and nobody has acknowledged.
+   */
   Optional<String> lastResort(List<String> called) {
     return first(IncidentOrigin.LAST_RESORT)
         .filter(_ -> open() && personOf(called).isEmpty())
         .filter(_ -> incident.origin.opening().restrictedTo().isEmpty());
   }
 
-  /** To the first person whom these names stand for. */
+  /** Makes the first member that these names resolve to the provisional commander. */
   void moveTo(List<String> called) {
     personOf(called).ifPresent(this::assign);
   }
 
-  /** Likewise, unless one of them stands for who has it. */
+  /** Reassigns the provisional commander, unless one of these names resolves to the current one. */
   void keepOrMoveTo(List<String> called) {
     Optional<String> has = incident.memory.assigned.map(Said::by);
     if (has.isEmpty() || called.stream().noneMatch(name -> personOf(List.of(name)).equals(has))) {

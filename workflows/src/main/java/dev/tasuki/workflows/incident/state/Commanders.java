@@ -18,9 +18,15 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Who commands once somebody has answered. It then passes only when another person takes it. */
+/**
+ * Tracks the incident commander after the first acknowledgement. From then on, the role moves only
+ * when another responder takes it.
+ */
 final class Commanders {
-  /** A commander who keeps the command past its time is asked again after this part of it. */
+  /**
+   * A commander who stays on past the time limit is asked again after that limit divided by this
+   * number.
+   */
   private static final int KEPT_FOR_PART = 4;
 
   private final IncidentContext incident;
@@ -45,7 +51,9 @@ final class Commanders {
     return () -> acknowledged(person, meant);
   }
 
-  /** By a key of the phone. The command is not taken that way where somebody has it. */
+  /**
+   * Handles an acknowledgement by phone keypad. It never takes command from an existing commander.
+   */
   void acknowledgedByPhone(String name, String call) {
     List<PendingCall> meant =
         memory.calls.stream()
@@ -57,9 +65,9 @@ final class Commanders {
   }
 
   /**
-   * It answers that call alone: the person has seen no other.
+   * Acknowledges only this page, since the responder has seen no other.
    *
-   * @return false if the call is open and not for this person
+   * @return false if the page is open and not addressed to this responder
    */
   boolean acknowledgedInPager(Person person, String call) {
     List<PendingCall> meant =
@@ -165,8 +173,8 @@ final class Commanders {
   }
 
   /**
-   * Where the commander is silent or gone anybody may step in, since those who are called may be
-   * too.
+   * Whether this responder may take command. If the commander is unresponsive or was removed,
+   * anybody may, since those who are paged may be unavailable too.
    */
   private boolean mayTake(Person person) {
     return !incident.commands(person)
@@ -180,7 +188,7 @@ final class Commanders {
                 .isPresent());
   }
 
-  /** With all who have been called for it since. */
+  /** The open hand-over offer, addressed to everybody who has been paged for it. */
   Optional<Offer> offer() {
     List<String> called =
         calls.open(Purpose.COMMAND).stream().flatMap(call -> call.to.stream()).toList();

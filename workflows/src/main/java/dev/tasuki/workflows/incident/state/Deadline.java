@@ -2,5 +2,5 @@ package dev.tasuki.workflows.incident.state;
 
 import java.time.Instant;
 
-/** Something that happens by time. Once it has happened, it is not due at that time any more. */
+/** A scheduled action. Running it must move or remove the deadline. */
 record Deadline(Instant at, Runnable happen) {}

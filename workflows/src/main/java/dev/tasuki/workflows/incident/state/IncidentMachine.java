@@ -198,14 +198,17 @@ public final class IncidentMachine {
     return List.copyOf(memory.watched);
   }
 
-  /** What a check of a run saw; it counts for nothing if the run has spoken meanwhile. */
+  /** Applies the result of polling a run. It is ignored if the run has sent an update meanwhile. */
   public void looked(IncidentRun before, Optional<IncidentRun> seen, Instant now) {
     if (memory.runs.contains(before)) {
       heard(seen.orElseGet(() -> before.gone(now)), now);
     }
   }
 
-  /** What is to be sent next in this way: calls first. It stays until it is {@link #told}. */
+  /**
+   * The next notice to send by this method, pages first. It stays queued until {@link #told} is
+   * called.
+   */
   public Optional<IncidentNotice> unsent(PagingMethod way) {
     List<IncidentNotice> all = memory.outbox.stream().filter(one -> one.way() == way).toList();
     return all.stream()
@@ -233,7 +236,7 @@ public final class IncidentMachine {
         .ifPresent(name -> orders.commanders.acknowledgedByPhone(name, notice.subject()));
   }
 
-  /** The calls that the pager is to be asked about. */
+  /** The pages whose acknowledgements are polled from the pager. */
   public List<IncidentView.OpenCall> paged() {
     return orders.calls.paged();
   }

@@ -36,7 +36,9 @@ public final class IncidentMemory {
 
   Optional<Said> commander = Optional.empty();
 
-  /** Who is being called, and so commands while there is no {@link #commander}. */
+  /**
+   * The responder being paged, who is provisional commander while there is no {@link #commander}.
+   */
   Optional<Said> assigned = Optional.empty();
 
   String deputy = "";
@@ -91,14 +93,14 @@ public final class IncidentMemory {
   String channel = "";
   SortedMap<String, String> messages = new TreeMap<>();
 
-  /** A call that nobody has answered. */
+  /** An unacknowledged page. */
   @JsonAutoDetect(fieldVisibility = JsonAutoDetect.Visibility.ANY)
   static final class PendingCall {
     String id = "";
     Purpose purpose = Purpose.ASKED;
     List<String> to = new ArrayList<>();
 
-    /** Of whom one more is called in each round. */
+    /** The escalation list. Each round pages one more of them. */
     List<String> then = new ArrayList<>();
 
     String text = "";

@@ -45,7 +45,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Hands each command to its part. A part checks it, and gives back what it does if it counts. */
+/**
+ * Dispatches each command to its component, which validates it and returns a {@code Runnable} that
+ * applies it.
+ */
 final class IncidentOrders {
   private static final int LINKS = 20;
 

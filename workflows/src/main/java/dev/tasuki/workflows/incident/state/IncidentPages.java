@@ -20,7 +20,10 @@ final class IncidentPages {
   private static final String OWNER = "@owner";
   private static final int OPEN_CALLS = 20;
 
-  /** Once somebody commands, a call is repeated so often at full pace, and hourly afterwards. */
+  /**
+   * Once there is a commander, a page is sent this many times at the normal interval, and then
+   * hourly.
+   */
   private static final int QUICK_ROUNDS = 4;
 
   private static final Duration SLOWLY = Duration.ofHours(1);
@@ -35,7 +38,7 @@ final class IncidentPages {
     this.assigned = new AssignedCommand(incident);
   }
 
-  /** A restricted incident calls nobody but its group. */
+  /** Resolves {@code @owner} in the recipients. A restricted incident pages only its own group. */
   List<String> resolved(List<String> named) {
     String only = incident.origin.opening().restrictedTo();
     return only.isEmpty()
@@ -70,7 +73,7 @@ final class IncidentPages {
     }
   }
 
-  /** Calls those of the present severity for whom nobody has answered yet. */
+  /** Pages the current severity's recipients for whom nobody has acknowledged yet. */
   void widen(String by) {
     List<String> to =
         Stream.concat(
@@ -209,7 +212,7 @@ final class IncidentPages {
     }
   }
 
-  /** The calls that can be answered in the pager. Nobody takes the command there. */
+  /** The pages that can be acknowledged in the pager. Requests to take command cannot. */
   List<IncidentView.OpenCall> paged() {
     return memory.calls.stream()
         .filter(call -> incident.origin.pagerTells() && call.paged)
@@ -218,7 +221,7 @@ final class IncidentPages {
         .toList();
   }
 
-  /** The calls that this person's answer ends. */
+  /** The pages that this responder's acknowledgement ends. */
   List<PendingCall> meantFor(Person person) {
     return memory.calls.stream()
         .filter(call -> call.purpose != Purpose.COMMAND)

@@ -16,9 +16,12 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The runs of an incident. What is new in a run's word goes to the log, once. */
+/** Tracks the runs of an incident, and logs each new event in their updates once. */
 final class JoinedRuns {
-  /** Beyond it, runs that are over lose what they did, and then are forgotten; the log has both. */
+  /**
+   * Above this size, ended runs first lose their details and are then dropped. The log still has
+   * both.
+   */
   private static final int RUNS_BYTES = 250_000;
 
   private final IncidentContext incident;

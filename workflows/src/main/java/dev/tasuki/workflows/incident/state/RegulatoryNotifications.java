@@ -42,7 +42,10 @@ final class RegulatoryNotifications {
     this.severity = severity;
   }
 
-  /** Said again with an earlier time, it moves the clocks back; nothing moves them on. */
+  /**
+   * Starts the deadlines of a trigger. Repeating it with an earlier time moves them earlier; they
+   * never move later.
+   */
   Runnable aware(Person person, IncidentCommand.Aware aware) {
     List<NotificationRule> duties = incident.origin.rules().dutiesOf(aware.trigger());
     if (duties.isEmpty()) {
@@ -90,8 +93,8 @@ final class RegulatoryNotifications {
   }
 
   /**
-   * By its owner; by the commander where it has none, none that may know of it, or one that is
-   * gone.
+   * Waives a notification. Only its owner may, or the commander if the owner is unset, may not see
+   * the incident, or was removed.
    */
   Runnable waive(Person person, IncidentCommand.Waive waive) {
     DutyClock clock = unanswered(waive.duty());

@@ -77,7 +77,7 @@ final class StatusUpdateCadence {
         .filter(_ -> memory.phase.active());
   }
 
-  /** Until somebody has answered, the calls go on instead. */
+  /** The reminders. There are none until there is a commander, since pages repeat until then. */
   Stream<Deadline> deadlines() {
     return Stream.of(false, true)
         .filter(_ -> memory.commander.isPresent())

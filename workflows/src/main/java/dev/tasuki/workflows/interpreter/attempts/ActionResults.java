@@ -91,7 +91,7 @@ final class ActionResults {
     if (!node.action().keep().isEmpty()) {
       step.output = Optional.of(new TreeMap<>());
     }
-    // Not "it was so already": a drain that budgets blocked has changed nothing either.
+    // Not "already in that state": a drain that disruption budgets blocked also changes nothing.
     run.over(node, StepState.DONE, nothing ? Text.of("run.unchanged") : Text.EMPTY);
   }
 

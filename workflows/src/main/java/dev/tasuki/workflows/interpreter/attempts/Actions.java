@@ -84,8 +84,9 @@ final class Actions {
   }
 
   /**
-   * In a first attempt, a handler compares all approved facts directly before it sends. In a later
-   * one it allows for what an earlier one did, and a person's task has no handler.
+   * Whether the handler itself compares all approved facts just before it sends. That holds only
+   * for a first attempt: later ones tolerate an earlier attempt's effects, and a manual task has no
+   * handler.
    */
   private boolean handlerCompares(Node node, StepMemory step) {
     return run.memory.follows(RuleChange.APPROVED_CHANGE_IS_PREVIEWED_ONCE)
@@ -156,7 +157,7 @@ final class Actions {
       run.ends.fail(node, e);
       return;
     }
-    // However short `within` is, what the target says is heard once: later steps read it.
+    // However short `within` is, allow time for one response, because later steps read it.
     boolean unheard = node.action().until().isPresent() && step.output.isEmpty();
     if (unheard && left.compareTo(facts.total()) < 0) {
       left = facts.total();
@@ -202,7 +203,10 @@ final class Actions {
     return limit.map(t -> run.duration(node, t)).orElseGet(() -> usual(node));
   }
 
-  /** A target that is away is not waited for where the runbook goes on without its answer. */
+  /**
+   * The default timeout. A read that the runbook can continue without gets the time of only one
+   * attempt, so an unreachable target does not delay the run.
+   */
   private Duration usual(Node node) {
     ActionFacts facts = run.facts(node);
     boolean spared =

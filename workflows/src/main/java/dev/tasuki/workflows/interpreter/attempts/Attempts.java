@@ -16,7 +16,7 @@ import dev.tasuki.workflows.interpreter.state.Purpose;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import java.util.Optional;
 
-/** Runs action steps, and goes on with those that were interrupted or stood still. */
+/** Runs action steps, and resumes those that were interrupted, paused or frozen. */
 public final class Attempts {
   private final Run run;
   private final Standstills standstills;
@@ -51,7 +51,7 @@ public final class Attempts {
     on.timer(Purpose.SETTLE, lost::settled);
     on.call(Purpose.PROBE, ProbeAnswer.class, lost::probed, lost::probeFailed);
     on.call(Purpose.OWN_PROBE, ActionAnswer.class, lost::ownProbed, lost::probeFailed);
-    // The switches speak by an event of their own.
+    // The result is ignored: a separate event reports when a pause or freeze is lifted.
     on.call(Purpose.SWITCHES, Object.class, (_, _) -> {}, standstills::notHeard);
     on.timer(Purpose.FREEZE_ENDS, this::freezeEnded);
   }
@@ -86,7 +86,7 @@ public final class Attempts {
     return GivenUp.change(run, reader);
   }
 
-  /** Whether a step that stands still is at rest. */
+  /** Stops a paused or frozen step, and returns whether it has stopped. */
   public boolean quiet(Node node) {
     return standstills.quiet(node);
   }
@@ -95,7 +95,10 @@ public final class Attempts {
     standstills.forget(path);
   }
 
-  /** Something is on again; what is not is stopped anew by its handler. */
+  /**
+   * Retries all blocked steps after a pause or freeze is lifted. Handlers refuse those that are
+   * still blocked.
+   */
   public void lifted() {
     if (!run.paused()) {
       standstills.released().forEach(this::goOn);
@@ -119,7 +122,7 @@ public final class Attempts {
     } else if (midway || step.attempt > 0) {
       actions.attempt(node);
     } else {
-      // By its way in: an approval may have become too old, and the target another one.
+      // Re-enter the step: its approval may have expired, or the target may have changed.
       step.enter();
     }
   }

@@ -95,7 +95,7 @@ final class FailedAttempts {
 
       return;
     }
-    // This attempt did nothing; one before it, that was repeated without looking, still may have.
+    // This attempt had no effect, but an earlier one that was retried without a probe may have.
     boolean doubt = step.unknown;
     boolean blind = run.facts(node).repeat() == Repeat.SAFE;
     if (run.ends.stopping(node)) {
@@ -164,7 +164,7 @@ final class FailedAttempts {
     }
   }
 
-  /** A later attempt failed for good, and of an earlier one nobody knows what it did. */
+  /** Handles a permanent failure while the outcome of an earlier attempt is still unknown. */
   private void doubted(Node node, CallFailure failure) {
     Text why = Text.of("attempt.lost-then-failed", failure.code().id(), failure.message());
     if (run.memory.follows(RuleChange.LOST_ATTEMPT_IS_ALWAYS_ASKED_ABOUT)

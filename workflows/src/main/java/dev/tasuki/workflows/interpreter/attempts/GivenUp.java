@@ -28,8 +28,8 @@ final class GivenUp {
   }
 
   /**
-   * What it saw. Whoever reads it may take a retry for one of the change that failed, so it says
-   * that the change is not repeated.
+   * The failure message, with what the read saw. It says whether a retry repeats the failed change
+   * or only reads again, since responders could confuse the two.
    */
   static Text why(Run run, Node reader, Until until, WaitStatus status) {
     Text why =

@@ -135,7 +135,8 @@ final class LostAttempts {
   }
 
   /**
-   * A person wants it repeated; of what cannot be repeated blindly that says: it did not happen.
+   * Handles a responder's retry. For an action that is unsafe to repeat, the retry asserts that the
+   * lost attempt had no effect.
    */
   void ordered(Node node) {
     StepMemory step = run.step(node);

@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A run that was set back: by a reset in Temporal, or with Temporal's database. What it did after
- * that point is not in its history any more, so that each change counts as interrupted until its
- * probe, or a person, has said what became of it. Approvals from before count no more.
+ * Handles a Temporal reset or database restore. The history no longer shows what the run did after
+ * that point, so each change counts as interrupted until a probe or a responder determines its
+ * outcome. Earlier approvals become invalid.
  */
 final class Resets {
   private final Run run;
@@ -28,7 +28,9 @@ final class Resets {
     this.locks = locks;
   }
 
-  /** A handler did not act, since it saw a reset that nobody has looked after for this step. */
+  /**
+   * Records that a handler refused to act because of a reset that is not yet cleared for this step.
+   */
   void seen(Node node, String reset) {
     StepMemory step = run.step(node);
     boolean news = run.memory.resets.add(reset);
@@ -58,7 +60,7 @@ final class Resets {
     }
   }
 
-  /** What may be repeated waits for one word of a person; with that word it goes on. */
+  /** Holds a repeatable step until a responder acknowledges the reset. */
   void ask(Node node) {
     run.ends.hold(
         node,
@@ -88,7 +90,7 @@ final class Resets {
     goOn(step);
   }
 
-  /** By its way in: under a gate approvers are asked anew. */
+  /** Re-enters the step, so that its gate, if any, requests approval again. */
   private static void goOn(StepMemory step) {
     step.reset = Optional.empty();
     step.hold = Optional.empty();

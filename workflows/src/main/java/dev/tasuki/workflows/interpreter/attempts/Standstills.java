@@ -21,8 +21,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Steps that a switch keeps from acting. Their time stands still; they cost nothing, and try again
- * when they are told to. That a switch is on again is said by the handler, not here.
+ * Handles steps that a pause or freeze blocks. Their timeouts are suspended, and they wait without
+ * polling until they are signalled to retry. The action handler, not this class, decides whether
+ * the block is lifted.
  */
 final class Standstills {
   private final Run run;
@@ -31,7 +32,7 @@ final class Standstills {
     this.run = run;
   }
 
-  /** The attempt that a handler refused is none, unless it had changed something before. */
+  /** A refused call does not count as an attempt, unless it had already changed something. */
   static void count(StepMemory step, Standstill by) {
     if (by.midway()) {
       step.began = true;
@@ -40,7 +41,9 @@ final class Standstills {
     }
   }
 
-  /** A handler did not act: the switches are asked to tell when one is on again. */
+  /**
+   * Parks a step that its handler refused, and subscribes to the lifting of the pause or freeze.
+   */
   void stopped(Node node, CallFailure failure, Standstill by) {
     if (by.kind() == Standstill.Kind.FREEZE && !node.aside()) {
       freeze(node, failure, by);
@@ -101,7 +104,7 @@ final class Standstills {
     step.stoppedAt = Optional.of(run.now);
   }
 
-  /** Nobody would tell it: a person has to. */
+  /** Handles a failed subscription. No signal would wake the step, so a responder has to act. */
   void notHeard(Node node, CallFailure failure) {
     StepMemory step = run.step(node);
     if (!(step.phase() instanceof StepPhase.Switched)) {
@@ -116,7 +119,10 @@ final class Standstills {
     }
   }
 
-  /** Whether the step is at rest; of what nobody knows the outcome of, responders are asked. */
+  /**
+   * Stops the step and returns true. If its outcome is unknown and it is unsafe to repeat, holds it
+   * for responders instead.
+   */
   boolean quiet(Node node) {
     StepMemory step = run.step(node);
     if (step.unknown && run.facts(node).repeat() != Repeat.SAFE) {
@@ -127,7 +133,7 @@ final class Standstills {
     return true;
   }
 
-  /** The steps that stand still, none of which has to any more. */
+  /** All paused or frozen steps, for the caller to retry. */
   List<Node> released() {
     return List.copyOf(run.memory.steps.entrySet()).stream()
         .filter(entry -> stands(entry.getValue()))
@@ -135,7 +141,10 @@ final class Standstills {
         .toList();
   }
 
-  /** Its time goes on; whether it had begun to act before it was stopped. */
+  /**
+   * Extends the step's deadline by the time that it was blocked. Returns whether it was blocked
+   * partway through its change.
+   */
   boolean resume(StepMemory step) {
     Duration stood = step.stoppedAt.map(at -> Duration.between(at, run.now)).orElse(Duration.ZERO);
     step.deadline = step.deadline.map(deadline -> deadline.plus(stood));

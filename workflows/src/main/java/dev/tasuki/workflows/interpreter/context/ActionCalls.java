@@ -22,7 +22,10 @@ import java.util.TreeSet;
 
 /** Writes the calls of handlers: what to do, in whose name, under which approval and token. */
 public final class ActionCalls {
-  /** From the decision to repeat to the request itself: handed out within a minute, then sent. */
+  /**
+   * The time allowed from deciding to retry until the request arrives: up to a minute for a worker
+   * to take it, and the rest to send it.
+   */
   private static final Duration TO_ARRIVE = Duration.ofMinutes(2);
 
   private final Run run;
@@ -37,7 +40,8 @@ public final class ActionCalls {
     try {
       return call.keeping(run.scope.keeping(node));
     } catch (RunbookException e) {
-      // Told before the first attempt; the probe for a lost one goes on without.
+      // This error is reported before the first attempt. The probe of a lost attempt proceeds
+      // without `keep`.
       return call;
     }
   }
@@ -73,7 +77,10 @@ public final class ActionCalls {
         .changedBy(changes(node, step));
   }
 
-  /** By what its inputs, or those of the step that it takes back, differ from what is written. */
+  /**
+   * The responders' commands that overrode the inputs of this step, or of the step that it is the
+   * inverse of.
+   */
   private List<Signed<CommandRecord>> changes(Node node, StepMemory step) {
     return node.role == Node.Role.INVERSE
         ? run.step(node.origin.orElseThrow()).changes
@@ -81,8 +88,9 @@ public final class ActionCalls {
   }
 
   /**
-   * What can be repeated without looking goes on after any reset that a person acknowledged. A
-   * token is no such thing: which of them was used last is what a reset takes with it.
+   * The resets that are cleared for this step. For an action that is safe to repeat, any
+   * acknowledged reset is. That excludes actions with an idempotency token, since a reset loses
+   * which token was used last.
    */
   private List<String> cleared(Node node, StepMemory step) {
     SortedSet<String> cleared = new TreeSet<>(step.cleared);
@@ -107,8 +115,8 @@ public final class ActionCalls {
   }
 
   /**
-   * The approval that a change runs under: its own, and for what stands aside that of the step, or
-   * the group, that it belongs to.
+   * The proof of a change's approval. An undo or {@code finally} step uses the approval of the step
+   * or group that it belongs to.
    */
   private Optional<GateProof> approval(Node node) {
     List<Node> of = node.aside() ? node.outwards() : List.of(node);

@@ -17,11 +17,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A dry run: reads read, forms are asked, and of a change its preview stands in for it. What reads
- * the output of a change that was only looked at is not simulated, and is reported so.
+ * Dry-run mode: reads and forms run normally, and each change is replaced by its preview. A step
+ * that needs the output of a previewed change is reported as not simulated.
  *
- * <p>From the first such change on nothing is waited for, and nothing that does not hold is held
- * against the run: the target is not what it would be.
+ * <p>After the first such change, waits are skipped and failed conditions do not fail the run,
+ * because the target is not in the state that a real run would produce.
  */
 public final class DryRun {
   private static final Text PREFIX = Text.of("dry-run.name");
@@ -41,7 +41,7 @@ public final class DryRun {
     return on() && run.memory.steps.values().stream().anyMatch(step -> step.simulated);
   }
 
-  /** The step without whose output this one means nothing; empty where it can be taken. */
+  /** The path of a simulated step whose output this step needs; empty if this step can run. */
   public Optional<String> missing(Node reader) {
     if (!on()) {
       return Optional.empty();
@@ -55,21 +55,21 @@ public final class DryRun {
         .findFirst();
   }
 
-  /** Whether a step is over and gave nothing, since it was only looked at, or not even that. */
+  /** Whether a step ended without its output, because the dry run previewed or skipped it. */
   public boolean lacks(Node node) {
     StepMemory step = run.step(node);
     boolean gives = StepResults.has(node.step) || node.step instanceof Step.Set;
     return on() && step.simulated && gives && step.over();
   }
 
-  /** It cannot be said what it would do. */
+  /** Skips a step that cannot be simulated. */
   public void passBy(Node node, Text why) {
     run.begin(node);
     run.step(node).simulated = true;
     run.over(node, StepState.NOT_RUN, Text.of("dry-run.not-simulated", why));
   }
 
-  /** The preview of a change is all that becomes of it. */
+  /** Completes a change step with only its preview. */
   public void looked(Node node, Look look) {
     StepMemory step = run.step(node);
     step.simulated = true;
@@ -85,7 +85,7 @@ public final class DryRun {
         node.gate().isPresent() ? Text.join("; ", step.detail(), seen) : seen);
   }
 
-  /** What would not have been waited for, or held against the run. */
+  /** Completes a step whose wait or failed condition the dry run ignores. */
   public void waived(Node node, Text what) {
     run.over(node, StepState.DONE, Text.join(": ", PREFIX, what));
   }
@@ -111,7 +111,10 @@ public final class DryRun {
     return detail.argumentOf("dry-run.request-failed", 1).isPresent();
   }
 
-  /** How many changes were looked at, how well, and what could not be. */
+  /**
+   * Summarizes how many changes were previewed, at which fidelity, and how many steps could not be
+   * simulated.
+   */
   public Text summary() {
     Map<Fidelity, Integer> looked = new EnumMap<>(Fidelity.class);
     int passedBy = 0;

@@ -9,11 +9,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** One step at its place, in one item of every loop around it. */
+/** One instance of a step in the run's tree. A step inside a loop has one node for each item. */
 public final class Node {
   public final String path;
 
-  /** Of an inverse from the catalogue and of an item: that of the step that it belongs to. */
+  /**
+   * The step's position in the outline. A catalogue inverse or a loop item uses that of its owning
+   * step.
+   */
   public final PlacedStep placed;
 
   public final Step step;
@@ -24,7 +27,10 @@ public final class Node {
   /** Around it in the same list; absent at the top of the body, an undo, a finally or a guard. */
   final Optional<Node> parent;
 
-  /** The step that it undoes, comes finally after, or guards; also of all inside. */
+  /**
+   * For an undo, {@code finally} or guard step, and all steps inside it: the step that it belongs
+   * to.
+   */
   public final Optional<Node> origin;
 
   /** Which branch or case of its parent it stands in. */
@@ -49,7 +55,10 @@ public final class Node {
     /** All steps of one item of a loop. */
     ITEM,
     UNDO,
-    /** The catalogue's: takes the inputs with which the step that it undoes really ran. */
+    /**
+     * An undo that the catalogue defines. It takes the inputs that the undone step actually ran
+     * with.
+     */
     INVERSE,
     FINALLY,
     GUARD
@@ -87,7 +96,7 @@ public final class Node {
     return origin.isPresent();
   }
 
-  /** Whether it takes back, or comes after, something. */
+  /** Whether it is part of an undo or a {@code finally}. */
   public boolean unwinding() {
     return aside() && role != Role.GUARD;
   }
@@ -111,7 +120,10 @@ public final class Node {
     return placed.order();
   }
 
-  /** Its own gate; what stands aside is covered by the gate of its step. */
+  /**
+   * The step's own gate. Undo, {@code finally} and guard steps have none: the gate of their owning
+   * step covers them.
+   */
   public Optional<Gate> gate() {
     return aside() || role == Role.ITEM ? Optional.empty() : step.gate().or(() -> addedGate);
   }
@@ -124,7 +136,7 @@ public final class Node {
     return around().flatMap(Node::gatekeeper);
   }
 
-  /** The step around it, or the one that it stands aside of. */
+  /** The parent, or else the step that this undo, {@code finally} or guard belongs to. */
   public Optional<Node> around() {
     return parent.or(() -> origin);
   }

@@ -17,7 +17,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** What a run wants done in this turn, and what it has under way. */
+/**
+ * Collects the orders issued for the current event, and tracks pending calls, timers and child
+ * runs.
+ */
 public class Outbox {
   static final int SUMMARY_CHARACTERS = 120;
 

@@ -11,8 +11,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * Says who goes on when a call, a timer or a child comes back. Each {@link Purpose} has one
- * receiver, which the entry class of its package names in its constructor.
+ * Routes the result of a call, timer or child run to its callback. Each {@link Purpose} has one,
+ * which the entry class of its package registers in its constructor.
  */
 public final class Receivers {
   private final Run run;

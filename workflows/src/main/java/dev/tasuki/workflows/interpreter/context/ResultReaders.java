@@ -18,7 +18,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Who reads what a step gives as something that is surely there. */
+/** Finds the expressions that require a step's result to be present. */
 public final class ResultReaders {
   private final Run run;
 
@@ -26,15 +26,15 @@ public final class ResultReaders {
     this.run = run;
   }
 
-  /** Whether some later step, or the outputs, do. */
+  /** Whether a later step, or the outputs, require this step's result. */
   public boolean any(Node node) {
     return !texts(node).isEmpty();
   }
 
   /**
-   * The fields of what it gives that they read.
+   * The fields of the step's result that are required.
    *
-   * @param all those that there are, in case that something reads the whole
+   * @param all every field of the result; returned if an expression reads the result as a whole
    */
   public SortedSet<String> fields(Node node, SortedSet<String> all) {
     SortedSet<String> read = new TreeSet<>();

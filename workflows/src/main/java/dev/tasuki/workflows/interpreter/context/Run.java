@@ -125,7 +125,10 @@ public final class Run extends Outbox {
     return tree.facts(node);
   }
 
-  /** Whether a step may begin something: what stands aside may as long as the run is open. */
+  /**
+   * Whether a step may start new work. Undo and {@code finally} steps may, even while the run is
+   * ending.
+   */
   public boolean goesOn(Node node) {
     boolean open = memory.outcome.isEmpty();
     return node.unwinding() ? open : open && memory.ending.isEmpty();
@@ -159,7 +162,7 @@ public final class Run extends Outbox {
     return memory.follows(RuleChange.PREMISE_IS_READ) && tree.premise().isPresent();
   }
 
-  /** What must still be true is read anew, if the run still rests on it. */
+  /** Requests a new check of the premise, if it still applies. */
   public void readPremise() {
     if (hasPremise()) {
       memory.premise.asked++;
@@ -206,13 +209,13 @@ public final class Run extends Outbox {
                     && tree.find(pending.path()).map(n -> n.inside(node)).orElse(false));
   }
 
-  /** What takes a change back is known before it begins. */
+  /** Pushes a change's undo onto the stack. This must happen before the change starts. */
   public void registerUndo(Node node) {
     UndoState state = node.undo.isEmpty() ? UndoState.NONE : UndoState.REGISTERED;
     memory.push(RunMemory.Undoable.Kind.UNDO, node.path, state);
   }
 
-  /** The entry of what a step leaves behind when it is left. */
+  /** The stack entry of the step's {@code finally}, if any. */
   public Optional<RunMemory.Undoable> lastly(Node node) {
     return memory.stack.stream()
         .filter(e -> e.kind == RunMemory.Undoable.Kind.FINALLY && e.path.equals(node.path))
@@ -289,7 +292,7 @@ public final class Run extends Outbox {
 
   // Ends of steps and of the run.
 
-  /** Its end is known; what comes finally runs first, unless the run is on its way out. */
+  /** Ends a step with this state. Its {@code finally} runs first, unless the run is ending. */
   public void over(Node node, StepState state, Text detail) {
     StepMemory step = step(node);
     if (!node.aside() && memory.ending.isEmpty() && lastly(node).isPresent()) {
@@ -333,7 +336,10 @@ public final class Run extends Outbox {
     dontLeave();
   }
 
-  /** What comes finally, and has not begun, is left to the unwinding, in its order. */
+  /**
+   * Leaves each {@code finally} that has not started to the unwinder, which runs them in stack
+   * order.
+   */
   private void dontLeave() {
     for (Node node : tree.body()) {
       if (step(node).phase() instanceof StepPhase.Leaving left
@@ -345,7 +351,7 @@ public final class Run extends Outbox {
 
   // What is left when the run, or a group that is late, is left.
 
-  /** Everything in there that is not over stays as it is, for good. */
+  /** Permanently abandons the unfinished steps inside this one. */
   public void leaveInside(Node node) {
     node.children.forEach(this::leave);
   }

@@ -34,7 +34,10 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** What expressions see: which steps is for the {@link Outline} to say, their values are here. */
+/**
+ * Builds the variable bindings for expressions. The {@link Outline} decides which steps are
+ * visible; this class supplies their values.
+ */
 public final class StepBindings {
   private final Run run;
   private final StepResults results;
@@ -176,9 +179,10 @@ public final class StepBindings {
   }
 
   /**
-   * What the handler reduces the answer to, with all that this reads.
+   * The step's {@code keep} expressions and evidence title for the handler, with the variables that
+   * they read.
    *
-   * @throws RunbookException when something of it has no value
+   * @throws RunbookException if one of them cannot be evaluated
    */
   public Optional<Keeping> keeping(Node node) {
     Step.Action action = node.action();
@@ -218,7 +222,7 @@ public final class StepBindings {
     return used;
   }
 
-  /** Of a map of names only what is named, and what was named before. */
+  /** Returns the entries selected so far, plus the map's entry with this name. */
   private static Object part(Map<?, ?> map, String name, @Nullable Object before) {
     SortedMap<String, Object> part = byName(before);
     Object one = map.get(name);

@@ -52,7 +52,7 @@ public final class StepEnds {
             .orElse(Text.of("step.late"));
     Text why =
         withLastSaid(because.isEmpty() ? late : Text.join(": ", late, because), run.step(node));
-    // Not a single answer is no lateness of what was asked for, but a failure of the read.
+    // If there was no response at all, the read has failed; the `until` has not timed out.
     if (until.isPresent() && !node.aside() && run.step(node).output.isPresent()) {
       switch (until.get().onTimeout()) {
         case HOLD -> hold(node, Hold.Kind.STEP, RunbookError.STEP_LATE, why, false);
@@ -67,7 +67,9 @@ public final class StepEnds {
     fail(node, RunbookError.STEP_LATE, why, StepState.TIMED_OUT);
   }
 
-  /** How far its last attempt was by its own word, such as which pods a budget kept. */
+  /**
+   * Appends the last attempt's progress message, such as which pods a disruption budget protected.
+   */
   public static Text withLastSaid(Text why, StepMemory step) {
     return step.hint
         .flatMap(LiveLine::in)
@@ -84,7 +86,7 @@ public final class StepEnds {
     fail(node, failure.code(), failure.message(), StepState.FAILED);
   }
 
-  /** Failed for good; what follows is the runbook's to say. */
+  /** Fails a step permanently, and applies its {@code on-failure}. */
   public void fail(Node node, RunbookError code, Text why, StepState state) {
     run.begin(node);
     run.step(node).code = Optional.of(code);
@@ -192,7 +194,7 @@ public final class StepEnds {
     }
   }
 
-  /** Whether the step shall come to rest: the run, or a group around it, is on its way out. */
+  /** Whether the step must stop, because the run is ending or an enclosing group has timed out. */
   public boolean stopping(Node node) {
     if (node.unwinding()) {
       return run.memory.leaves();

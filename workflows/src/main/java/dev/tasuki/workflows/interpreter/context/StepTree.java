@@ -190,7 +190,7 @@ public final class StepTree {
     return runbook.facts(action.action(), with);
   }
 
-  /** What the catalogue takes a step back by, of the node that stands for that. */
+  /** The catalogue's inverse action that this undo node runs. */
   public Inverse.ByAction inverse(Node node) {
     if (facts(node.origin.orElseThrow()).inverse() instanceof Inverse.ByAction inverse) {
       return inverse;

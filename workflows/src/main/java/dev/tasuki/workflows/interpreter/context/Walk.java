@@ -1,10 +1,13 @@
 package dev.tasuki.workflows.interpreter.context;
 
-/** The walker, as those see it who have steps of their own to run: guards, undo, finally. */
+/**
+ * The walker's interface for components that run steps of their own: guards, undo and {@code
+ * finally}.
+ */
 public interface Walk {
   /** Goes on as far as is possible without a new event; whether the step is over. */
   boolean advance(Node node);
 
-  /** Brings the step to rest without beginning anything; whether it is at rest. */
+  /** Stops the step without starting new work, and returns whether it has stopped. */
   boolean quiet(Node node);
 }

@@ -8,7 +8,7 @@ import dev.tasuki.workflows.interpreter.state.Hold;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Which ways on a held step has. */
+/** Determines the options that responders have for a held step, such as retry, skip or undo. */
 final class WaysOn {
   private final Run run;
 
@@ -17,9 +17,9 @@ final class WaysOn {
   }
 
   /**
-   * The ways on.
+   * The options for a held step.
    *
-   * @param leaving the step shall come to rest
+   * @param leaving whether the step is being stopped
    */
   List<WayOn> of(Node node, Hold.Kind kind, boolean unknown, boolean leaving) {
     List<WayOn> ways = new ArrayList<>();
@@ -49,7 +49,10 @@ final class WaysOn {
     return ways;
   }
 
-  /** Of what is to come to rest only the answer to what happened is asked. */
+  /**
+   * Whether {@code done} is offered. For a step that is being stopped, it only confirms that the
+   * change happened.
+   */
   private boolean mayBeDone(Node node, Hold.Kind kind, boolean unknown, boolean leaving) {
     if (kind == Hold.Kind.DEBT) {
       return true;

@@ -1,7 +1,7 @@
 /**
- * What all subjects share: the tree of steps, what expressions see, how steps end, and the orders
- * of this turn. Enter by {@link dev.tasuki.workflows.interpreter.context.Run}. No subject is known
- * here.
+ * The context that all parts of the interpreter share: the step tree, expression bindings, how
+ * steps end, and the orders for the current event. Start with {@link
+ * dev.tasuki.workflows.interpreter.context.Run}. It depends on none of those parts.
  */
 @NullMarked
 package dev.tasuki.workflows.interpreter.context;

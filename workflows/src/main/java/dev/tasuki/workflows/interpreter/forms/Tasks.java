@@ -25,8 +25,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has responders do what no handler can. Silence says nothing about whether it was done: then
- * responders are asked that, before anything else is changed.
+ * Manual tasks, which responders do because no handler can. An unanswered task has an unknown
+ * outcome, so responders are asked whether it was done before anything else is changed.
  */
 final class Tasks {
   static final Text PROOF_DESCRIPTION = Text.of("task.proof-hint");
@@ -136,7 +136,10 @@ final class Tasks {
     }
   }
 
-  /** The run is on its way out while somebody may be at it: whether it was done is asked first. */
+  /**
+   * Stops a task when the run is ending. Somebody may be working on it, so responders are first
+   * asked whether it was done.
+   */
   void stopped(Node node) {
     forms.close(node);
     run.ends.askWhatHappened(node, Text.of("task.unconfirmed"));

@@ -177,7 +177,9 @@ final class ApprovalRequests {
     run.step(waiter).waitAtGate();
   }
 
-  /** What is under way beside the approval request keeps what was approved of it. */
+  /**
+   * The earlier approval of a step that is already running, which the new approval request keeps.
+   */
   private Optional<GateMemory.Part> running(Node covered, List<GateMemory.Part> before) {
     Optional<GateMemory.Part> approved =
         before.stream().filter(part -> part.path().equals(covered.path)).findFirst();
@@ -255,7 +257,9 @@ final class ApprovalRequests {
     run.ends.hold(seen, Hold.Kind.GATE, failure.code(), why, false);
   }
 
-  /** A person wants the approval request prepared again that a step has kept from being asked. */
+  /**
+   * Prepares an approval request again, after a responder retries the held step that blocked it.
+   */
   void askAgain(Node held) {
     Node node = held.gatekeeper().orElseThrow();
     List<Node> waiters = run.gate(node).waiters.stream().map(run.tree::node).toList();

@@ -113,7 +113,7 @@ final class Approvals {
         GateMemory.tree(gate.covered).root());
   }
 
-  /** What an approval request is about, then what takes that back or comes finally. */
+  /** The steps of an approval request, followed by their undo and {@code finally} steps. */
   List<GateMemory.Covered> covered(GateMemory gate) {
     List<GateMemory.Covered> covered = new ArrayList<>();
     gate.parts.forEach(part -> covered.add(covered(asked(part), false)));
@@ -135,7 +135,7 @@ final class Approvals {
         part.facts());
   }
 
-  /** The changes beside those that it is about. */
+  /** The undo and {@code finally} changes that the approval also covers. */
   List<GateMemory.Aside> asides(Node gate, List<GateMemory.Part> parts) {
     return asides.of(gate, parts);
   }

@@ -24,9 +24,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The changes that an approval covers beside the steps that it is about: what takes one of them
- * back, and what comes finally. Of their inputs only what cannot become another is approved as a
- * value; the rest as it is written.
+ * Collects the undo and {@code finally} changes that an approval also covers. An input that can no
+ * longer change is approved as a value; any other is approved as its expression.
  */
 final class CoveredCleanup {
   private static final String LATER = "known when it runs";
@@ -77,7 +76,10 @@ final class CoveredCleanup {
     node.children.forEach(child -> collect(child, role, of, asides));
   }
 
-  /** What a loop that stands aside will run, whatever its items come to be. */
+  /**
+   * Adds the steps of a loop in an undo or {@code finally} as they are written, since its items are
+   * not known yet.
+   */
   private void written(Node loop, String role, List<GateMemory.Aside> asides) {
     for (PlacedStep placed : run.tree.outline().placedSteps()) {
       if (placed != loop.placed && placed.within(loop.placed)) {
@@ -131,7 +133,9 @@ final class CoveredCleanup {
     return path.append(placed.step().name()).toString();
   }
 
-  /** The catalogue's: what is approved of the step's inputs is so of those that take it back. */
+  /**
+   * A catalogue inverse, whose approved inputs are mapped from those of the step that it undoes.
+   */
   private GateMemory.Aside inverse(Node node, GateMemory.Part part) {
     Inverse.ByAction inverse = run.tree.inverse(node);
     SortedMap<String, Object> known = inverse.inputs(part.input());
@@ -169,7 +173,10 @@ final class CoveredCleanup {
     return new GateMemory.Aside(node.path, role, action.action(), node.path, known, deferred);
   }
 
-  /** The value that an input has whenever it is evaluated, which may be absent; else empty. */
+  /**
+   * The value of an input that can no longer change; otherwise empty. The inner optional is empty
+   * if the value is absent.
+   */
   private Optional<Optional<Object>> settled(Node node, Object tree, Optional<GateMemory.Part> of) {
     try {
       Bindings bindings = run.scope.of(node);

@@ -9,7 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Who may not decide the approval requests of a run, since what is asked may rest on what he did.
+ * Finds the users who may not decide a run's approval requests, because their own input may have
+ * shaped the request.
  */
 final class ExcludedApprovers {
   private ExcludedApprovers() {}

@@ -38,10 +38,10 @@ final class GateDecisions {
   }
 
   /**
-   * Changes nothing.
+   * Validates a decision, without side effects.
    *
-   * @param late it was left while no worker answered. A replay decides about it again, so that a
-   *     run with the first rules keeps to the first rule about forms: whoever answered one cannot
+   * @param late whether it came as a signal because no worker answered. A replay validates it
+   *     again, so a run on the first rules keeps the original rule: nobody who answered a form may
    *     decide
    */
   void check(DecisionRecord decision, Instant now, boolean late) {
@@ -105,7 +105,10 @@ final class GateDecisions {
     }
   }
 
-  /** What who approves has to type: where nothing can be taken back, the name of the place. */
+  /**
+   * The text that an approver must type: the target's name for an irreversible change, otherwise
+   * empty.
+   */
   static String toType(Run run, Node node, GateMemory gate) {
     return gate.risk.equals(Risk.IRREVERSIBLE.word()) ? run.target(node).name() : "";
   }

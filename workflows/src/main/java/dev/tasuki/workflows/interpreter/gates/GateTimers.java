@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How long an open approval request waits: approvers are reminded at half time; when its time is up
- * the groups behind the approvers are paged and get as much time again; then it is given up.
+ * The timers of an open approval request. Approvers are reminded at half time. At the deadline, the
+ * escalation groups are paged and get the same time again. Then the request expires.
  */
 final class GateTimers {
   private final Run run;

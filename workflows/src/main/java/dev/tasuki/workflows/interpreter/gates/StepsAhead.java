@@ -82,7 +82,7 @@ final class StepsAhead {
     }
   }
 
-  /** Whether its {@code when} does not say, as far as is known now, that it does not run. */
+  /** Whether the step may run: its {@code when} is absent, true, or cannot be evaluated yet. */
   private boolean comesAbout(Node gate, Node node) {
     Optional<Expression> when = node.step.head().when();
     return node == gate

@@ -15,12 +15,12 @@ import dev.tasuki.workflows.interpreter.state.StepPhase;
 import java.util.Optional;
 
 /**
- * What must still be true for the run to be worth anything. It is read anew before approvers are
- * asked, once they have answered, before the first changes, and whenever the run is held or hears
- * that its alert is over. Where it is no longer true the run undoes what it had begun and ends.
+ * Checks the premise: the precondition without which the run is no longer needed. It is checked
+ * before and after approval, before the first changes, and whenever the run is held or its alert
+ * resolves. If it is false, the run rolls back and ends.
  *
- * <p>It counts until the first change that disrupts: after that the run itself may have made it
- * untrue.
+ * <p>It applies only until the first disruptive change, since the run itself may then have made it
+ * false.
  */
 final class Premise {
   private final Run run;
@@ -61,7 +61,7 @@ final class Premise {
     };
   }
 
-  /** Whether the run may have changed something that risks as much. */
+  /** Whether the run may have made a change of at least this risk. */
   private boolean changed(Risk least) {
     return run.memory.stack.stream()
         .anyMatch(
@@ -127,7 +127,7 @@ final class Premise {
     return code == RunbookError.ASSERT_FAILED || code == RunbookError.TARGET_NOT_FOUND;
   }
 
-  /** Whoever asked after it began wants another one. */
+  /** Completes the current check. A request made after it started still needs another check. */
   private void over(Optional<PremiseMemory.Trouble> trouble) {
     PremiseMemory memory = run.memory.premise;
     memory.read = memory.reading;
@@ -140,7 +140,10 @@ final class Premise {
     over(Optional.empty());
   }
 
-  /** Whether a reading has come to its end that began once it was asked for so often. */
+  /**
+   * Whether a check that started after request number {@code asked} has completed, or the premise
+   * no longer applies.
+   */
   boolean read(int asked) {
     return !counts() || run.memory.premise.read >= asked;
   }

@@ -49,7 +49,7 @@ final class Closing {
     return Text.of("answer.left");
   }
 
-  /** Whether it is the first way on that responders are shown. */
+  /** Whether {@code close} is the first option that responders are offered. */
   boolean advised() {
     return untrue().filter(WatchMemory.Untrue::faultIsGone).isPresent() && obstacle().isEmpty();
   }

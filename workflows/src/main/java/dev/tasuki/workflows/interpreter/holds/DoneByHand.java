@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Takes the word of a person that a held step's work is done. */
+/** Handles {@code done}, by which a responder declares that a held step's work is complete. */
 final class DoneByHand {
   private final Run run;
   private final HeldInputs heldInputs;
@@ -60,7 +60,7 @@ final class DoneByHand {
     }
   }
 
-  /** Of what is needed, all that an answer before has not given. */
+  /** The needed fields that the step's last result does not supply. */
   private List<String> missing(Node node, List<String> needed) {
     SortedMap<String, Object> known = before(node);
     return needed.stream().filter(name -> !known.containsKey(name)).toList();

@@ -83,7 +83,7 @@ final class HeldInputs {
     if (node.aside() || !(node.step instanceof Step.Action) || !hold.ways().contains(WayOn.DONE)) {
       return List.of();
     }
-    // What is on its way out has nothing behind it that reads.
+    // If the run is ending, no later step reads the result.
     if (run.memory.ending.isPresent() || !run.readers.any(node)) {
       return List.of();
     }
@@ -93,7 +93,10 @@ final class HeldInputs {
         .toList();
   }
 
-  /** Who says that something was done by hand says where it can be seen. */
+  /**
+   * Whether {@code done} needs proof, such as a ticket. Manual work does; confirming an unknown
+   * outcome does not.
+   */
   static boolean proofNeeded(Hold hold) {
     return !hold.unknown() && hold.ways().contains(WayOn.DONE);
   }

@@ -162,7 +162,10 @@ public final class HeldSteps {
     }
   }
 
-  /** The handler looks whose word it is, by its own configuration, once more. */
+  /**
+   * Checks that the user may exempt the step from the freeze. The handler checks again, against its
+   * own configuration.
+   */
   private void checkPass(CommandRecord command, StepMemory step) {
     List<String> approvers =
         step.standstill.flatMap(Standstill::frozen).map(Frozen::approvers).orElse(List.of());
@@ -265,7 +268,10 @@ public final class HeldSteps {
     return Text.of("answer.skipped");
   }
 
-  /** What nobody knows the outcome of is asked about first; what runs beside is awaited. */
+  /**
+   * Rolls the run back. First, responders must resolve unknown outcomes and parallel steps must
+   * finish.
+   */
   private Text undo(CommandRecord command) {
     Text message = Text.of("run.undone", command.person().name(), command.reason());
     run.end(RunState.FAILED, message, true);

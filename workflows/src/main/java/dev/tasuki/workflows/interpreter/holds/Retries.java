@@ -102,7 +102,10 @@ final class Retries {
     fresh(node, step);
   }
 
-  /** The steps to come that the runbook gives the same as this one, and that keep it. */
+  /**
+   * Notes that list the unfinished steps that use the same expression as an overridden input, and
+   * keep the old value.
+   */
   private List<Text> unchanged(Node node, CommandRecord command) {
     SortedMap<String, Object> with = node.action().with();
     List<Text> notes = new ArrayList<>();
@@ -126,7 +129,10 @@ final class Retries {
     return notes;
   }
 
-  /** Only what depends on something can be meant to be the same. */
+  /**
+   * Whether the action has an input with the same template. Equal constants may be a coincidence,
+   * and do not count.
+   */
   private static boolean gives(Step.Action action, @Nullable Object written) {
     return written instanceof String text
         && text.contains("${")
@@ -181,7 +187,8 @@ final class Retries {
   }
 
   /**
-   * What its target accepted and then failed to do is begun once more, once approvers agree again.
+   * Restarts a change that the target accepted but failed to complete. Its gate must be approved
+   * again.
    */
   private void anew(StepMemory step, Node change) {
     change

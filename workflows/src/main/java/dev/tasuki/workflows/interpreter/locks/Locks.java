@@ -34,11 +34,11 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The locks of a run: taken one after the other, in sorted order, when its first change inside is
- * at hand; given back when the step that names them is over, or the run is.
+ * The locks of a run. They are acquired one at a time, in sorted order, just before the first
+ * change that they cover. They are released when the step that declares them ends, or the run does.
  */
 public final class Locks {
-  /** In the place of a target's name, which has no such sign. */
+  /** The key prefix of a lock across all targets. No target name contains an asterisk. */
   private static final String EVERYWHERE = "*/";
 
   private static final Duration LONGEST = Duration.ofMinutes(30);
@@ -126,7 +126,10 @@ public final class Locks {
     run.timer(owner, Purpose.LOCK_LATE, key, LONGEST, "the lock " + key + " is waited for");
   }
 
-  /** What a change of this run, or of one that it runs, may still do once the run is gone. */
+  /**
+   * The longest time for which a change of this run or its children may still take effect after the
+   * run is gone.
+   */
   private Duration settle() {
     return run.runbook.actions().values().stream()
         .filter(facts -> facts.risk().changes())
@@ -200,8 +203,8 @@ public final class Locks {
   }
 
   /**
-   * The run was set back: whether it still has its locks, they know. They are not given back, since
-   * what it had sent may still come through.
+   * Marks the locks to be requested again after a reset, since only their workflows know who holds
+   * them. They are not released, because requests already sent may still take effect.
    */
   public void lost() {
     for (LockMemory lock : run.memory.locks.values()) {
@@ -217,7 +220,7 @@ public final class Locks {
     run.dropTimers(Purpose.LOCK_LATE, timer -> timer.subject().equals(key));
   }
 
-  /** It was not to be had: whoever waits for this one is held, and retry asks again. */
+  /** Gives up on a lock, and holds the steps that wait for it. A retry requests it again. */
   private void late(String key, Text why) {
     forget(key);
     for (Node node : run.tree.body()) {
@@ -233,7 +236,8 @@ public final class Locks {
     try {
       return wanted(node).containsKey(key);
     } catch (RunbookException e) {
-      // Its lock has lost its name meanwhile; it is told so when it asks again.
+      // The lock's name can no longer be evaluated. That is reported when the step requests it
+      // again.
       return true;
     }
   }
@@ -266,7 +270,7 @@ public final class Locks {
     }
   }
 
-  /** As {@link #ready}, for what is taken back after its lock was given back. */
+  /** As {@link #ready}, for an undo whose step has already released its lock. */
   public boolean readyToUndo(Node node) {
     try {
       return wanted(node).keySet().stream()

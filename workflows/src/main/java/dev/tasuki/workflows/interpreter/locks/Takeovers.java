@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A lock is taken from a run that waits for responders, by one of them. The run itself judges
- * whether it waits, so that nothing of it can be under way when another run has the lock.
+ * Lets a responder take a lock from a run that is waiting for responders. The run itself checks
+ * that it is waiting, so it has nothing in flight when another run gets the lock.
  */
 final class Takeovers {
   private final Run run;
@@ -126,7 +126,7 @@ final class Takeovers {
     }
   }
 
-  /** By its way in, where the lock is asked for. */
+  /** Re-enters the step, so that it requests the lock again. */
   private static void again(StepMemory step) {
     step.say(Text.EMPTY);
     if (step.attempts == 0) {

@@ -8,12 +8,12 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * How a call failed.
+ * The failure of an activity call.
  *
- * @param neverStarted no worker ever took it: it surely had no effect
- * @param lost it was taken, and no answer came in time
- * @param delay that the target asked for before the next attempt
- * @param hint what the attempt had noted, by its last heartbeat or its own word; never proof
+ * @param neverStarted whether no worker picked it up, so it certainly had no effect
+ * @param lost whether a worker picked it up but did not respond in time
+ * @param delay the retry delay that the target asked for
+ * @param hint the attempt's progress, from its last heartbeat or its failure details; not proof
  * @param reset as {@link dev.tasuki.protocol.activity.FailureDetails#reset}
  * @param standstill as {@link dev.tasuki.protocol.activity.FailureDetails#standstill}
  * @param untouched as {@link dev.tasuki.protocol.activity.FailureDetails#untouched}

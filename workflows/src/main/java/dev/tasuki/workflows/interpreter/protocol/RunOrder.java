@@ -12,7 +12,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.SortedMap;
 
-/** What the machine wants done. */
+/**
+ * An instruction from the interpreter to its workflow, such as to call an activity or start a
+ * timer.
+ */
 public sealed interface RunOrder {
   /**
    * Calls an activity; answered by {@link Event.Answered} or {@link Event.Failed}.

@@ -57,10 +57,13 @@ public final class GateMemory {
   /** Path → what is asked about it, in the order of the steps. */
   public List<Part> parts = new ArrayList<>();
 
-  /** What was asked about before, while the next approval request waits for the run's premise. */
+  /**
+   * The steps of the previous approval request, kept while the next one waits for the premise
+   * check.
+   */
   public List<Part> before = new ArrayList<>();
 
-  /** What would take those back, or comes finally; known once the approval request is open. */
+  /** The undo and {@code finally} steps that the request also covers; set once it is open. */
   public List<Aside> asides = new ArrayList<>();
 
   /** Revision → lines of what was asked, to tell users what changed since. */
@@ -135,13 +138,13 @@ public final class GateMemory {
       boolean looked) {}
 
   /**
-   * One step that stands aside of the steps under the gate.
+   * An undo or {@code finally} step that the approval also covers.
    *
-   * @param path with {@code *} for the index of a loop whose items are not known
+   * @param path has {@code *} as the index of a loop whose items are unknown
    * @param role {@code undo} or {@code finally}
-   * @param at path of a step that is there now and works on the same place
-   * @param input what can become nothing else till it runs
-   * @param deferred the rest: name → as it is written
+   * @param at the path of an existing step with the same target
+   * @param input the inputs that cannot change before it runs
+   * @param deferred the other inputs: name → expression as written
    */
   public record Aside(
       String path,
@@ -162,13 +165,13 @@ public final class GateMemory {
     return new DigestTree(covered.stream().map(Covered::leaf).toList());
   }
 
-  /** What a step that runs under this gate shows its handler. */
+  /** The proof of approval that a step under this gate passes to its handler. */
   public Optional<GateProof> proof(int passed, String step, boolean aside) {
     return Optional.ofNullable(passages.get(passed))
         .map(passage -> proof(passed, passage, step, aside));
   }
 
-  /** What was not shown has no way, and is refused by the handler. */
+  /** A step that approvers were not shown gets an empty Merkle proof, which the handler rejects. */
   private GateProof proof(int passed, Passage passage, String step, boolean aside) {
     for (String path : GateStep.askedAs(step)) {
       for (int i = 0; i < passage.covered().size(); i++) {

@@ -2,7 +2,7 @@ package dev.tasuki.workflows.interpreter.state;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** What a pending call or timer is for, and so who goes on when it comes back. */
+/** The purpose of a pending call or timer, which selects the callback for its result. */
 public enum Purpose {
   @JsonProperty("attempt")
   ATTEMPT(Meanwhile.WORKS),

@@ -91,13 +91,15 @@ public final class StepMemory {
   public Optional<SortedMap<String, Object>> facts = Optional.empty();
   public Optional<SortedMap<String, Object>> hint = Optional.empty();
 
-  /** What its attempts run under; an approval request that is asked anew leaves it. */
+  /** The approval that the step's attempts run under. A new approval request does not clear it. */
   public Optional<Approval> approval = Optional.empty();
 
   /** Orders by which inputs differ from what the runbook says, the latest last. */
   public List<Signed<CommandRecord>> changes = new ArrayList<>();
 
-  /** With which it ran before its inputs were changed, and what may still be taken back. */
+  /**
+   * The inputs of attempts before a responder changed them. Those attempts may still need an undo.
+   */
   public List<Ran> earlier = new ArrayList<>();
 
   /** Attempts with other inputs than the present ones. */
@@ -119,7 +121,7 @@ public final class StepMemory {
   /** Its last attempt did not act, since the run was reset; see {@link CallFailure#reset}. */
   public Optional<String> reset = Optional.empty();
 
-  /** The resets that a probe or a person has looked after for this step. */
+  /** The resets that a probe or a responder has cleared for this step. */
   public SortedSet<String> cleared = new TreeSet<>();
 
   /** Since when {@code until} has held without a break. */
@@ -134,16 +136,16 @@ public final class StepMemory {
   /** What the last attempt that failed was told, also where its time ran out later. */
   public Optional<RunbookError> failure = Optional.empty();
 
-  /** Of a dry run: only looked at, or not even that; it gave no output. */
+  /** Whether a dry run previewed or skipped the step, so that it has no output. */
   public boolean simulated;
 
-  /** Of a change that was only looked at: how much that proves. */
+  /** For a previewed change, how much the preview verified. */
   public Optional<Fidelity> fidelity = Optional.empty();
 
   /** The switch that keeps it from acting; absent where that is the run's own pause. */
   public Optional<Standstill> standstill = Optional.empty();
 
-  /** By which an approver of a freeze lets it pass. */
+  /** The command by which an approver of a freeze exempted the step. */
   public Optional<Signed<CommandRecord>> pass = Optional.empty();
 
   /** Since when a switch keeps it from acting. */
@@ -355,7 +357,7 @@ public final class StepMemory {
     move(new StepPhase.Idle(), StepState.PENDING, detail());
   }
 
-  /** The same, but one that has begun to act is not shown as pending. */
+  /** Returns the step to idle. It is shown as pending only if it has not begun to act. */
   public void comeToRest() {
     move(new StepPhase.Idle(), began ? state : StepState.PENDING, detail());
   }

@@ -74,7 +74,7 @@ public sealed interface StepPhase {
     }
   }
 
-  /** A switch keeps it from acting. */
+  /** Blocked by a pause or a freeze. */
   record Switched() implements StepPhase {}
 
   record Over() implements StepPhase {}

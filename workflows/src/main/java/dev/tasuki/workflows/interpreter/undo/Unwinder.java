@@ -20,7 +20,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Takes back what was done, last first; what cannot be taken back becomes a failed rollback. */
+/**
+ * Rolls back a run's changes in reverse order. A change whose undo fails becomes a failed rollback.
+ */
 public final class Unwinder {
   private final Run run;
   private final Locks locks;
@@ -93,7 +95,7 @@ public final class Unwinder {
       undo.cursor++;
     }
     if (change && !run.step(node).earlier.isEmpty()) {
-      // Each inputs that it ran with are taken back by themselves.
+      // Each set of inputs that the step ran with is undone separately.
       run.step(node).goBack();
       steps.forEach(this::reset);
       undo.cursor = 0;
@@ -104,7 +106,9 @@ public final class Unwinder {
     return true;
   }
 
-  /** What may do harm itself is taken back by the order of a person; until then it is held. */
+  /**
+   * Holds an undo that may itself do harm until a responder orders it. Returns whether it is held.
+   */
   private boolean asks(Node undo) {
     StepMemory step = run.step(undo);
     boolean asked =
@@ -262,7 +266,7 @@ public final class Unwinder {
     return true;
   }
 
-  /** One that has begun is brought to its end, unless everything shall stay as it is. */
+  /** Lets a started {@code finally} finish, unless the run was aborted with {@code --leave}. */
   public boolean quietFinally(Node node) {
     boolean leave = run.memory.leaves();
     return leave ? quiet() && advanceFinally(node) : advanceFinally(node);

@@ -11,13 +11,15 @@ import java.util.Locale;
 import java.util.SortedMap;
 
 /**
- * Pieces of a line of Markdown. The Temporal Web UI renders it with raw HTML, links of bare
- * addresses, curly quotes and dashes, and draws lists inside lists on one line: so a line of a list
- * is indented by spaces of its own kind, and text from outside is escaped wherever that says
- * something else than what it is.
+ * Builds lines of Markdown for the Temporal Web UI. Its renderer allows raw HTML, links bare URLs,
+ * converts quotes and dashes, and draws nested lists on one line. So list items are indented with
+ * special spaces, and untrusted text is escaped wherever the renderer would alter it.
  */
 final class MarkdownLine {
-  /** Of those that its renderer takes behind a backslash; it would show one before any other. */
+  /**
+   * The characters to escape. Add only those that the renderer unescapes; before any other, it
+   * shows the backslash.
+   */
   private static final String MARKUP = "\\`*_{}[]()<>#|&~^$:!";
 
   private static final DateTimeFormatter MINUTES =

@@ -30,11 +30,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Runs other runbooks as children with gates of their own.
+ * Runs other runbooks as child runs, which have their own gates.
  *
- * <p>A child that failed has unwound itself. One that came to a good end is closed and cannot
- * unwind any more: where its caller unwinds, what the child leaves is a failed rollback, for which
- * responders are asked to say that it was taken back by hand.
+ * <p>A child that failed has rolled itself back. One that succeeded is closed and can no longer
+ * roll back. If its parent rolls back, the child's changes become a failed rollback, and responders
+ * must confirm that they undid them manually.
  */
 final class ChildSteps {
   private final Run run;
@@ -47,7 +47,8 @@ final class ChildSteps {
     StepMemory memory = run.step(node);
     try {
       String id = run.text(node, step.runbook());
-      // Who is chosen while the run goes on was not checked with it: users start it.
+      // A runbook chosen at run time was not validated with this run, so it is only proposed to
+      // users.
       boolean unchecked =
           run.memory.follows(RuleChange.UNCHECKED_RUNBOOK_IS_PROPOSED)
               && step.mode().filter(m -> m == ChildMode.DIAGNOSE).isPresent()

@@ -14,7 +14,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Steps for each item of a list: so many at once, and none more after too many went wrong. */
+/**
+ * Runs a loop's steps for each item, with limited concurrency. No more items start after too many
+ * have failed.
+ */
 final class Loops {
   private final Run run;
   private final StepLists lists;

@@ -15,7 +15,10 @@ final class StepLists {
     this.run = run;
   }
 
-  /** Whether they have come to their end; aside of the body, a failure ends the whole list. */
+  /**
+   * Runs the steps in order, and returns whether all have ended. In an undo, {@code finally} or
+   * guard, a failure ends the whole list.
+   */
   boolean advance(Node node, List<Node> steps, Walk walk) {
     StepMemory step = run.step(node);
     while (step.cursor < steps.size()) {

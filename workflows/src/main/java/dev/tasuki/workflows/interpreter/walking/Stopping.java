@@ -18,8 +18,8 @@ import dev.tasuki.workflows.interpreter.undo.Unwinder;
 import java.util.Optional;
 
 /**
- * Brings steps to rest without beginning anything: reads are dropped; the outcome of a change that
- * is under way is awaited, and where a person or a group's time wants it, it is asked to stop.
+ * Stops steps without starting new work. Reads are dropped. A change in flight is awaited, and is
+ * also asked to cancel if a user or a group's timeout caused the stop.
  */
 final class Stopping {
   private final Run run;
@@ -116,7 +116,7 @@ final class Stopping {
     return false;
   }
 
-  /** It touches nothing more either, also where it was asked to unwind before. */
+  /** Tells a child run to leave everything as it is, even if it was already asked to roll back. */
   private void leaveChild(StepMemory step, String call) {
     if (!step.leaving) {
       step.leaving = true;

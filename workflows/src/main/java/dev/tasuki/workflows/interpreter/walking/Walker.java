@@ -91,7 +91,7 @@ public final class Walker implements Walk {
           if (step.attempts == 0) {
             begin(node);
           } else if (locks.ready(node)) {
-            // By its way in, whatever its condition says by now: it has begun.
+            // The step has already begun, so re-enter it without evaluating `when` again.
             step.enter();
           }
         }
@@ -246,7 +246,7 @@ public final class Walker implements Walk {
     }
   }
 
-  /** Unless the way in has failed. */
+  /** Starts the steps inside a group, unless entering the group failed. */
   private void goInside(Node node) {
     StepMemory step = run.step(node);
     if (!(step.phase() instanceof StepPhase.Entering)) {

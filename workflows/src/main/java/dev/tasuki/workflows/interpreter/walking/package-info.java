@@ -1,6 +1,6 @@
 /**
- * Which step comes next, and the kinds of steps that are neither action nor form. Enter by {@link
- * dev.tasuki.workflows.interpreter.walking.Walker}. No word of a person comes in here.
+ * Chooses the next step, and runs the kinds of steps other than actions and forms. Start with
+ * {@link dev.tasuki.workflows.interpreter.walking.Walker}. User input is handled elsewhere.
  */
 @NullMarked
 package dev.tasuki.workflows.interpreter.walking;

@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What is made of files, and made anew when they change. A certificate and its key are seldom
- * replaced at the same instant, so while the files are unusable the last good value stays in use,
+ * A value that is built from files, and rebuilt when they change. A certificate and its key are
+ * rarely replaced at the same instant, so while the files are unusable the last good value is used
  * until it expires. Thread-safe.
  */
 final class Reloaded<T> {

@@ -15,7 +15,10 @@ enum SharedSetting {
   TARGETS('t', "clusters", Kind.RULE),
   FILE('c', "tasuki.yml", Kind.RULE);
 
-  /** Decides the wording. Only a difference in a rule is seen by both sides without being told. */
+  /**
+   * Selects the wording of a mismatch. Both processes see a mismatch in a rule; for the other
+   * kinds, the process that sees it must report it to the other.
+   */
   enum Kind {
     STORE,
     KEY,

@@ -100,7 +100,8 @@ public final class SwitchesFollower {
     Instant now = clock.instant();
     boolean older =
         kept.revision().map(known -> known > found.revision()).orElseGet(() -> restored(found));
-    // Orders alone, as earlier releases wrote them, do not say that a running board lacks any.
+    // Earlier releases journalled only orders, which alone do not show that the running board is
+    // missing any.
     if (older || kept.revision().isPresent()) {
       lacking(found, kept.rebuilt(now)).forEach(temporal::resend);
       last.ifPresent(mine -> lacking(temporal.board(), mine).forEach(temporal::resend));

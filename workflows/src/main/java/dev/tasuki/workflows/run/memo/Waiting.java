@@ -12,12 +12,12 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * What users have to do for a run to go on, as its memo says it.
+ * A memo entry that says what a run needs from users.
  *
- * @param who the groups of which anybody may answer, sorted; empty for a held step, which waits for
- *     whoever owns the run's target
- * @param number how many of them are open
- * @param since when the oldest of them began
+ * @param who the groups whose members may answer, sorted; empty for a held step, which waits for
+ *     the target's owner
+ * @param number how many such requests are open
+ * @param since when the oldest was opened
  */
 public record Waiting(What what, List<String> who, int number, Instant since) {
   /** A run that asks more groups at once than this says it of those that have waited longest. */

@@ -26,7 +26,7 @@ public final class WaitingMemo {
   private Optional<Instant> untold = Optional.empty();
   private Optional<List<Waiting>> written = Optional.empty();
 
-  /** Whether this execution says it; one that an earlier build began to do without does not. */
+  /** Whether this execution writes the memo. One that an earlier build ran without it does not. */
   public static boolean kept() {
     return Workflow.getVersion(CHANGE, Workflow.DEFAULT_VERSION, 1) != Workflow.DEFAULT_VERSION;
   }
@@ -48,9 +48,9 @@ public final class WaitingMemo {
   }
 
   /**
-   * Chat has heard the last of the run, or has not.
+   * Records whether the run's latest update has reached chat.
    *
-   * @param since when it was to be told; absent once it is
+   * @param since when the undelivered update was due; absent once it is delivered
    */
   public void untold(Optional<Instant> since) {
     untold = since;

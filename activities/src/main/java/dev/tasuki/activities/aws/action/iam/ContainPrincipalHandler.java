@@ -63,7 +63,10 @@ public final class ContainPrincipalHandler extends AwsHandler<Input, Output> {
         });
   }
 
-  /** Its name proves nothing: whoever has the identity may have rewritten the policy. */
+  /**
+   * Checks the policy's content, not its name: an attacker with this identity may have rewritten
+   * it.
+   */
   private static boolean suffices(AwsAnswer policy, boolean sessions) {
     String text = policy.text("policyDocument").strip();
     SortedMap<String, Object> document =

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Says what blocks a connection first, what else does, and what it cannot know. */
+/**
+ * Traces a VPC connection, and reports the first obstacle, any further ones, and what could not be
+ * checked.
+ */
 public record TracePathHandler(AwsSteps steps) implements ReadingHandler<Input, Output> {
   @Override
   public Output read(Input input, Attempt attempt) {

@@ -27,7 +27,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * Restores a database, and the instances of a cluster. It goes on only with what its own tag is on.
+ * Restores a database, including a cluster's instances. It resumes only on resources that carry its
+ * own tag.
  */
 public final class RestoreDatabaseHandler extends AwsHandler<Input, Output> {
   private static final String PARAMETER_GROUP = "dbClusterParameterGroupName";

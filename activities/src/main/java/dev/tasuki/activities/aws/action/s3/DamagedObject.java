@@ -47,7 +47,8 @@ record DamagedObject(String bucket, String key, String good, String current, Str
     try {
       mark = step.read(request("HeadObject").with("versionId", current)).text("metadata." + MARK);
     } catch (AwsError e) {
-      // What is encrypted with somebody's own key, as ransomware does it, is no copy of ours.
+      // An object encrypted with a customer-provided key, as ransomware does, is not one of our
+      // copies.
       if (e.status() != HttpURLConnection.HTTP_BAD_REQUEST || e.is("ExpiredToken")) {
         throw e;
       }
