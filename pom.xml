@@ -36,6 +36,7 @@
     <module>worker</module>
     <module>starter</module>
     <module>sandbox</module>
+    <module>harness</module>
     <module>activities-tests</module>
     <module>cli</module>
     <module>dist</module>
@@ -241,6 +242,11 @@
       <dependency>
         <groupId>dev.tasuki</groupId>
         <artifactId>sandbox</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.tasuki</groupId>
+        <artifactId>harness</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -24,6 +24,11 @@
     </dependency>
     <dependency>
       <groupId>dev.tasuki</groupId>
+      <artifactId>harness</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.tasuki</groupId>
       <artifactId>sandbox</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>

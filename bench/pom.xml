@@ -39,6 +39,10 @@
       <artifactId>sandbox</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.tasuki</groupId>
+      <artifactId>harness</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.temporal</groupId>
       <artifactId>temporal-testing</artifactId>
     </dependency>
@@ -51,7 +55,6 @@
     <dependency>
       <groupId>dev.tasuki</groupId>
       <artifactId>testing</artifactId>
-      <scope>test</scope>
     </dependency>
   </dependencies>
 </project>

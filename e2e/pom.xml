@@ -35,6 +35,11 @@
     </dependency>
     <dependency>
       <groupId>dev.tasuki</groupId>
+      <artifactId>harness</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.tasuki</groupId>
       <artifactId>cli</artifactId>
       <scope>test</scope>
     </dependency>

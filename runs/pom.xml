@@ -14,7 +14,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.tasuki</groupId>
-      <artifactId>values</artifactId>
+      <artifactId>catalogue</artifactId>
     </dependency>
     <dependency>
       <groupId>org.bouncycastle</groupId>

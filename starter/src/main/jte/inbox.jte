@@ -7,7 +7,7 @@
 !{var words = visit.words();}
 @template.parts.layout(visit = visit, title = (page.forYou() > 0 ? "(" + page.forYou() + ") " : "") + words.text("nav.inbox"), section = "inbox", every = 4, body = @`
   <header class="top"><div class="grow"><h1>${words.text("nav.inbox")}</h1></div></header>
-  <div id="troubles" class="stack" data-live>@template.inbox.troubles(visit = visit, troubles = page.troubles())</div>
+  <div id="troubles" class="stack" data-live>@template.inbox.problems(visit = visit, problems = page.problems())</div>
   <div id="inbox" data-live>
     <nav class="tabs" aria-label="${words.text("nav.inbox")}">
       <a href="/console" aria-current="${page.others() ? null : "page"}">${words.text("inbox.you")} <span class="count">${page.forYou()}</span></a>

@@ -11,11 +11,11 @@
       <h1>${run.title()}</h1>
       <p class="muted facts">
         @template.parts.badge(tone = tone, label = told.status().words())
-        @if(run.drill())@template.parts.badge(tone = Tone.WAITING, label = words.text("incident.drill"))@endif
+        @if(run.start().drill())@template.parts.badge(tone = Tone.WAITING, label = words.text("incident.drill"))@endif
         @if(!told.mode().isEmpty())@template.parts.badge(tone = Tone.BUSY, label = told.mode())@endif
         @if(run.target().isPlace())<span><strong>${run.target().name()}</strong> (${run.target().environment()})</span>@endif
         @for(var by : told.startedBy())<span>${by}</span>@endfor
-        <span>@template.parts.time(words = words, at = run.started(), ago = true)</span>
+        <span>@template.parts.time(words = words, at = run.start().at(), ago = true)</span>
       </p>
     </div>
   </header>

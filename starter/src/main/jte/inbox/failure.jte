@@ -1,7 +1,7 @@
 @import dev.tasuki.protocol.api.OpenFailure
 @import dev.tasuki.starter.console.PagePaths
 @import dev.tasuki.starter.console.Visit
-@import dev.tasuki.starter.console.inbox.Troubles
+@import dev.tasuki.starter.console.inbox.OpenProblems
 @param Visit visit
 @param OpenFailure failure
 !{var words = visit.words(); var run = failure.run();}
@@ -22,7 +22,7 @@
   @endif
   <div class="actions">
     @for(var offer : failure.fixes())
-      @template.parts.form(visit = visit, form = Troubles.fixForm(run.id(), offer))
+      @template.parts.form(visit = visit, form = OpenProblems.fixForm(run.id(), offer))
     @endfor
     @for(var fix : failure.fixRun().stream().toList())
       <a class="button ${fix.ended().isEmpty() ? "primary" : ""}" href="${PagePaths.run(fix.id())}">${words.text(fix.ended().isEmpty() ? "failure.fix.open" : "failure.fix.last", words.state(fix.shownState()))}</a>

@@ -1,5 +1,6 @@
 @import dev.tasuki.runs.view.FixOffer
 @import dev.tasuki.runs.view.RunView
+@import dev.tasuki.runs.view.parts.OpenApproval
 @import dev.tasuki.runs.view.asked.ApprovalCard
 @import dev.tasuki.runs.view.asked.CardRow
 @import dev.tasuki.starter.console.Tone
@@ -8,11 +9,11 @@
 @import java.util.List
 @param Visit visit
 @param RunView run
-@param RunView.Question question
+@param OpenApproval question
 @param List<ActionForm> actions
 !{var words = visit.words(); var card = ApprovalCard.of(run, question, words.language(), words::withLocalTimes);}
 <section class="card request waiting">
-  <header>@template.parts.icon(name = "shield")<span class="grow">${words.text("inbox.approval")}</span>@template.parts.badge(tone = Tone.ofRisk(question.risk()), label = words.risk(question.risk()))</header>
+  <header>@template.parts.icon(name = "shield")<span class="grow">${words.text("inbox.approval")}</span>@template.parts.badge(tone = Tone.ofRisk(question.risk().word()), label = words.risk(question.risk().word()))</header>
   <div class="pad stack">
     !{var ask = card.headline().split("(?<=[?] |？)", 2);}
     <div><h2>${ask[0]}</h2>@if(ask.length > 1)<p>${ask[1]}</p>@endif</div>
@@ -20,7 +21,7 @@
     <ol class="effects">
       @for(var change : card.changes())
         <li>
-          <p><strong>${change.title()}</strong> @template.parts.badge(tone = Tone.ofRisk(change.step().risk()), label = change.risk())</p>
+          <p><strong>${change.title()}</strong> @template.parts.badge(tone = Tone.ofRisk(change.step().risk().word()), label = change.risk())</p>
           @for(var effect : change.effects())
             <p class="${effect.matches("(?s)[a-z]+ .*") ? "sentence" : null}">${effect}</p>
           @endfor

@@ -12,7 +12,7 @@
     <p class="cause written ${asks ? "clamped" : ""}">${words.withLocalTimes(card.cause())}</p>
   </div>
   @if(!card.recovery().isEmpty() && !page.hasResult())
-    <p class="banner ${run.finding().get().recovery().get().gone() ? "good" : "waiting"}">${words.withLocalTimes(card.recovery())}</p>
+    <p class="banner ${run.results().finding().get().recovery().get().gone() ? "good" : "waiting"}">${words.withLocalTimes(card.recovery())}</p>
   @endif
   @if(FindingCard.tellsResult(run))
     @if(!card.advice().isEmpty() || !card.remark().isEmpty())<p>${card.advice()} ${words.withLocalTimes(card.remark())}</p>@endif

@@ -13,7 +13,7 @@
 @endfor
 @template.run.lines(words = words, title = "finding.evidence", lines = card.evidence())
 @template.run.lines(words = words, title = "finding.others", lines = card.otherCauses())
-!{var changes = page.run().finding().map(it -> it.changes()).orElse(List.of());}
+!{var changes = page.run().results().finding().map(it -> it.changes()).orElse(List.of());}
 @if(!changes.isEmpty() || !card.leads().isEmpty() || !card.unchecked().isEmpty() || !card.commands().isEmpty())
   <details class="more" id="finding-more">
     <summary>${words.text("finding.more")}</summary>

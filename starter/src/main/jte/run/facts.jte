@@ -11,30 +11,30 @@
     @if(page.parent().isPresent())
       <dt>${words.text("run.parent")}</dt><dd><a href="${PagePaths.run(page.parent().get())}">${words.text("run.parent.open")}</a></dd>
     @endif
-    @if(run.origin().isPresent())
-      <dt>${words.text("run.finding")}</dt><dd><a href="${PagePaths.run(run.origin().get().diagnosis())}">${words.text("run.diagnosis")}</a></dd>
+    @if(run.start().origin().isPresent())
+      <dt>${words.text("run.finding")}</dt><dd><a href="${PagePaths.run(run.start().origin().get().diagnosis())}">${words.text("run.diagnosis")}</a></dd>
     @endif
     @if(page.incident().isPresent())
       <dt>${words.text("incident")}</dt><dd><a href="${PagePaths.incident(page.incident().get())}">${page.incident().get()}</a></dd>
     @endif
-    <dt>${words.text("mode")}</dt><dd>${words.mode(run.mode().word())}</dd>
-    <dt>${words.text("started")}</dt><dd>@template.parts.time(words = words, at = run.started()) ${words.zoneName()}</dd>
-    <dt>${words.text("duration")}</dt><dd>${words.span(Duration.between(run.started(), run.ended().orElse(words.now())))}</dd>
-    @if(run.alert().isPresent())
-      !{var alert = run.alert().get();}
+    <dt>${words.text("mode")}</dt><dd>${words.mode(run.start().mode().word())}</dd>
+    <dt>${words.text("started")}</dt><dd>@template.parts.time(words = words, at = run.start().at()) ${words.zoneName()}</dd>
+    <dt>${words.text("duration")}</dt><dd>${words.span(Duration.between(run.start().at(), run.progress().ended().orElse(words.now())))}</dd>
+    @if(run.start().alert().isPresent())
+      !{var alert = run.start().alert().get();}
       <dt>${words.text("alert")}</dt>
       <dd>@if(PagePaths.isWeb(alert.link()))<a href="${alert.link()}" rel="noreferrer">${alert.name()}</a>@else${alert.name()}@endif</dd>
     @endif
-    @for(var lock : run.locks())
+    @for(var lock : run.open().locks())
       <dt>${words.text("lock")}</dt>
       <dd>${lock.key()} <span class="muted">${words.ofRuns(lock.held() ? "lock.held" : "lock.wanted")}</span></dd>
     @endfor
   </dl>
-  @if(!run.parameters().isEmpty())
-    <details class="more" id="parameters"><summary>${words.text("parameters")}</summary>@template.parts.values(words = words, values = words.parameters(run.parameters()))</details>
+  @if(!run.start().parameters().isEmpty())
+    <details class="more" id="parameters"><summary>${words.text("parameters")}</summary>@template.parts.values(words = words, values = words.parameters(run.start().parameters()))</details>
   @endif
-  @if(!run.outputs().isEmpty())
-    <details class="more" id="outputs"><summary>${words.ofRuns("outputs")}</summary>@template.parts.values(words = words, values = run.outputs())</details>
+  @if(!run.results().outputs().isEmpty())
+    <details class="more" id="outputs"><summary>${words.ofRuns("outputs")}</summary>@template.parts.values(words = words, values = run.results().outputs())</details>
   @endif
   <div class="links">
     @if(!page.temporalUi().isEmpty())<a href="${page.temporalUi()}" rel="noreferrer">@template.parts.icon(name = "out")${words.text("run.temporal")}</a>@endif

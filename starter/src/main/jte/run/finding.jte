@@ -20,7 +20,7 @@
       <div><h2>${words.text("reason")}</h2><p class="written">${told.reason()}</p></div>
     @endif
     @if(!wrong.isEmpty())
-      <div><h2>${words.text(run.alert().isPresent() && (page.card().isEmpty() || run.state() == RunState.DONE) ? "alert" : "run.wrong")}</h2><p class="written">${wrong}</p></div>
+      <div><h2>${words.text(run.start().alert().isPresent() && (page.card().isEmpty() || run.state() == RunState.DONE) ? "alert" : "run.wrong")}</h2><p class="written">${wrong}</p></div>
     @endif
     @if(page.hasResult())
       <div><h2>${words.text("run.result")}</h2><p class="written">${told.result()}</p></div>

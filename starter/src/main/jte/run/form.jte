@@ -1,10 +1,10 @@
-@import dev.tasuki.runs.view.RunView
+@import dev.tasuki.runs.view.parts.OpenForm
 @import dev.tasuki.runs.view.asked.FormCard
 @import dev.tasuki.starter.console.Visit
 @import dev.tasuki.starter.console.form.ActionForm
 @import java.util.List
 @param Visit visit
-@param RunView.Form form
+@param OpenForm form
 @param List<ActionForm> actions
 !{var words = visit.words(); var card = FormCard.of(form, words.language(), words::withLocalTimes);}
 <section class="card request waiting">

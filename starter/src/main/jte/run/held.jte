@@ -1,11 +1,12 @@
 @import dev.tasuki.runs.view.RunView
+@import dev.tasuki.runs.view.parts.HeldStep
 @import dev.tasuki.runs.view.asked.HeldCard
 @import dev.tasuki.starter.console.Visit
 @import dev.tasuki.starter.console.form.ActionForm
 @import java.util.List
 @param Visit visit
 @param RunView run
-@param RunView.Held held
+@param HeldStep held
 @param List<ActionForm> actions
 !{var words = visit.words(); var card = HeldCard.of(run, held, words.language(), words::withLocalTimes);}
 <section class="card request held">

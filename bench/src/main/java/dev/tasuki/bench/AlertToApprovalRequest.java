@@ -5,10 +5,10 @@ import dev.tasuki.runs.signed.ApprovalReference;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepView;
-import dev.tasuki.sandbox.SampleAlert;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.slack.FakeSlack;
+import dev.tasuki.testing.SampleAlert;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.time.Duration;
@@ -90,12 +90,12 @@ final class AlertToApprovalRequest {
             .filter(step -> step.path().equals(OWN_WAIT))
             .findFirst()
             .orElseThrow();
-    Instant opened = view.questions().getFirst().asked();
+    Instant opened = view.open().approvals().getFirst().asked();
     List<Double> parts =
         new ArrayList<>(
             List.of(
-                millis(posted, view.started()),
-                millis(view.started(), wait.started().orElseThrow()),
+                millis(posted, view.start().at()),
+                millis(view.start().at(), wait.started().orElseThrow()),
                 millis(wait.ended().orElseThrow(), opened),
                 millis(opened, shown)));
     parts.add(parts.stream().mapToDouble(Double::doubleValue).sum());
@@ -116,7 +116,7 @@ final class AlertToApprovalRequest {
         return now;
       }
       if (now.isAfter(latest)) {
-        throw new IllegalStateException(run + " has not asked: " + view(run).now());
+        throw new IllegalStateException(run + " has not asked: " + view(run).progress().now());
       }
       version = slack.awaitNewer(version, Duration.ofSeconds(1));
     }
@@ -130,7 +130,7 @@ final class AlertToApprovalRequest {
             .post("/api/v1/runs/" + run + "/commands", sandbox.person(PERSON), Json.write(abort));
     BooleanSupplier ended = () -> view(run).state().ended();
     if (!Await.until(PATIENCE, ended)) {
-      throw new IllegalStateException(run + " has not ended: " + view(run).now());
+      throw new IllegalStateException(run + " has not ended: " + view(run).progress().now());
     }
   }
 

@@ -126,9 +126,10 @@ final class AlertToFinding {
     String run = sandbox.sendAlert(alert).runs().getFirst();
     if (!Await.until(PATIENCE, () -> view(run).state().ended())
         || !view(run).result().english().contains(CLAIM)) {
-      throw new IllegalStateException(run + " has not named the cause: " + view(run).now());
+      throw new IllegalStateException(
+          run + " has not named the cause: " + view(run).progress().now());
     }
-    return Duration.between(posted, view(run).ended().orElseThrow()).toNanos() / 1e6;
+    return Duration.between(posted, view(run).progress().ended().orElseThrow()).toNanos() / 1e6;
   }
 
   private RunView view(String run) {

@@ -9,6 +9,7 @@ import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.workflows.run.RunInput;
 import dev.tasuki.workflows.run.RunOperations;
 import io.temporal.client.WorkflowStub;
@@ -63,17 +64,17 @@ final class ByRunbook implements ComparedWorkflow {
   @Override
   public Runnable approval(WorkflowStub run, String id) {
     RunView view = run.query(RunOperations.VIEW, RunView.class);
-    RunView.Question question = view.questions().getFirst();
+    OpenApproval request = view.open().approvals().getFirst();
     Signed<DecisionRecord> decision =
         Stage.KEYS
             .signer()
             .sign(
                 new DecisionRecord(
                     id,
-                    view.firstRunId(),
-                    question.gate(),
-                    question.revision(),
-                    question.digest(),
+                    view.start().firstRunId(),
+                    request.gate(),
+                    request.revision(),
+                    request.digest(),
                     Starts.APPROVER,
                     Verdict.APPROVE,
                     "",

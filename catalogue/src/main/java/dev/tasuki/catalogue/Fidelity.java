@@ -9,5 +9,13 @@ public enum Fidelity {
   @JsonProperty("permission-only")
   PERMISSION_ONLY,
   @JsonProperty("none")
-  NONE
+  NONE;
+
+  public String word() {
+    return switch (this) {
+      case FULL -> "full";
+      case PERMISSION_ONLY -> "permission-only";
+      case NONE -> "none";
+    };
+  }
 }

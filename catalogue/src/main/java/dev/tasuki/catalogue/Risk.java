@@ -1,6 +1,7 @@
 package dev.tasuki.catalogue;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.stream.Stream;
 
 /** A step's potential impact on users of its target, from lowest to highest. */
 public enum Risk {
@@ -45,5 +46,13 @@ public enum Risk {
       case DANGEROUS -> "dangerous";
       case IRREVERSIBLE -> "irreversible";
     };
+  }
+
+  /** A word that this release does not know may mean anything, so it counts as the highest risk. */
+  public static Risk ofWord(String word) {
+    return Stream.of(values())
+        .filter(risk -> risk.word().equals(word))
+        .findFirst()
+        .orElse(IRREVERSIBLE);
   }
 }

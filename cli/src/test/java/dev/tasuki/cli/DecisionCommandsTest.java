@@ -8,7 +8,7 @@ import dev.tasuki.protocol.api.DecisionRequest;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.view.RunState;
-import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.OpenForm;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
@@ -50,7 +50,7 @@ class DecisionCommandsTest {
     view.put(
         "forms",
         List.of(
-            new RunView.Form(
+            new OpenForm(
                 "pick",
                 3,
                 "Which?",

@@ -6,7 +6,7 @@ import dev.tasuki.protocol.api.CommandRequest;
 import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.WayOn;
-import dev.tasuki.runs.view.RunView.Question;
+import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.values.message.Text;
 import java.util.Map;
 import java.util.TreeMap;
@@ -49,7 +49,7 @@ class HeldStepCommandsTest {
     starter.answer("GET " + ShownRun.RUN, 200, page);
     starter.answer(
         "POST " + ShownRun.WHOLE + "/commands", 200, new Answer(true, Text.literal("asked again")));
-    Question open = page.view().questions().getFirst();
+    OpenApproval open = page.view().open().approvals().getFirst();
     assertThat(starter.run("retry", "7f3a").code).isNotZero();
     assertThat(starter.run("retry", "7f3a", open.gate()).code).isZero();
     CommandRequest sent = starter.sent(CommandRequest.class);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.TasukiConfiguration.Token;
+import dev.tasuki.configuration.policy.Token;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;

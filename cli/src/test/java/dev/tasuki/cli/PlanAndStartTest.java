@@ -61,7 +61,7 @@ class PlanAndStartTest {
                     Text.EMPTY,
                     "")),
             List.of(
-                new PlanAnswer.Question(
+                new PlanAnswer.PlannedGate(
                     "drain",
                     "Drain n1?",
                     "disruptive",

@@ -5,12 +5,17 @@ import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
 import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
-import dev.tasuki.runs.view.RunView.Change;
-import dev.tasuki.runs.view.RunView.Held;
-import dev.tasuki.runs.view.RunView.Question;
 import dev.tasuki.runs.view.UndoState;
+import dev.tasuki.runs.view.parts.HeldStep;
+import dev.tasuki.runs.view.parts.OpenApproval;
+import dev.tasuki.runs.view.parts.OpenItems;
+import dev.tasuki.runs.view.parts.RunChange;
+import dev.tasuki.runs.view.parts.RunProgress;
+import dev.tasuki.runs.view.parts.RunResults;
+import dev.tasuki.runs.view.parts.StartDetails;
 import dev.tasuki.testing.SampleRequest;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
@@ -48,13 +53,13 @@ final class ShownRun {
     return page(RunState.HELD, List.of(), List.of(change()));
   }
 
-  private static Question question() {
+  private static OpenApproval question() {
     return new SampleRequest("replace", 2, DIGEST, "Replace ip-10-0-1-7?", "@platform-sre", START)
-        .as(Question.class, List.of());
+        .as(OpenApproval.class, List.of());
   }
 
-  private static Change change() {
-    return new Change(
+  private static RunChange change() {
+    return new RunChange(
         "cordon",
         "kubernetes.cordon",
         "cordoned",
@@ -65,17 +70,18 @@ final class ShownRun {
         Optional.empty());
   }
 
-  private static RunPage page(RunState state, List<Question> questions, List<Change> changes) {
-    List<Held> held =
+  private static RunPage page(
+      RunState state, List<OpenApproval> requests, List<RunChange> changes) {
+    List<HeldStep> held =
         state == RunState.HELD
             ? List.of(
-                new Held(
+                new HeldStep(
                     "drain",
                     3,
                     "a budget",
                     "TSK412",
                     false,
-                    List.of("retry", "done"),
+                    List.of(WayOn.RETRY, WayOn.DONE),
                     START,
                     "kubernetes.drain-node",
                     new TreeMap<>(Map.of("node", "n1")),
@@ -87,40 +93,37 @@ final class ShownRun {
     RunView view =
         new RunView(
             ID,
-            "first-run-id",
             "node-replace",
             "Replace a node",
-            DIGEST,
             new Target(
                 "prod-a", "cluster", "prod", "ap-northeast-1", "production", "@platform-sre"),
-            new Person("alert:main", List.of()),
-            Mode.EXECUTE,
-            "",
-            new TreeMap<>(),
-            Optional.empty(),
-            START,
-            Optional.empty(),
-            state,
-            "",
+            new StartDetails(
+                "first-run-id",
+                DIGEST,
+                new Person("alert:main", List.of()),
+                Mode.EXECUTE,
+                "",
+                new TreeMap<>(),
+                Optional.empty(),
+                START,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                Optional.empty()),
+            new RunProgress(
+                state, Optional.empty(), "", "now", List.of(), Text.EMPTY, Text.EMPTY, List.of()),
+            new OpenItems(requests, held, List.of(), List.of()),
             changes,
-            "now",
-            questions,
-            held,
             List.of(),
             List.of(),
-            List.of(),
-            List.of(),
-            List.of(),
-            List.of(),
-            new TreeMap<>(),
-            Optional.empty(),
-            List.of(),
-            Optional.empty(),
-            Optional.empty(),
-            false,
-            Text.EMPTY,
-            Text.EMPTY,
-            List.of());
+            new RunResults(
+                List.of(),
+                List.of(),
+                new TreeMap<>(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty()));
     return new RunPage(view, LINKS, List.of("replace"));
   }
 }

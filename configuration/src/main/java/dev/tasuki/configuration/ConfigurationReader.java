@@ -1,11 +1,8 @@
 package dev.tasuki.configuration;
 
 import dev.tasuki.catalogue.answer.Masks;
-import dev.tasuki.configuration.TasukiConfiguration.Account;
-import dev.tasuki.configuration.TasukiConfiguration.Cluster;
 import dev.tasuki.configuration.TasukiConfiguration.Links;
 import dev.tasuki.configuration.TasukiConfiguration.Listen;
-import dev.tasuki.configuration.TasukiConfiguration.People;
 import dev.tasuki.configuration.alert.StormsReader;
 import dev.tasuki.configuration.console.ConsoleSettings;
 import dev.tasuki.configuration.customise.RunbookSettingsReader;
@@ -17,6 +14,7 @@ import dev.tasuki.configuration.policy.ApiReader;
 import dev.tasuki.configuration.policy.ChannelsReader;
 import dev.tasuki.configuration.policy.FreezesReader;
 import dev.tasuki.configuration.policy.MembersReader;
+import dev.tasuki.configuration.policy.People;
 import dev.tasuki.configuration.policy.PolicyReader;
 import dev.tasuki.configuration.reload.FileVersion;
 import dev.tasuki.configuration.reload.LiveSettings;
@@ -25,6 +23,8 @@ import dev.tasuki.configuration.secret.KeysReader;
 import dev.tasuki.configuration.systems.DeclaredDatabase;
 import dev.tasuki.configuration.systems.ProbesReader;
 import dev.tasuki.configuration.systems.SystemsReader;
+import dev.tasuki.configuration.targets.Account;
+import dev.tasuki.configuration.targets.ClusterSettings;
 import dev.tasuki.configuration.targets.Environments;
 import dev.tasuki.configuration.targets.PodWorkReader;
 import dev.tasuki.configuration.targets.RingsReader;
@@ -192,7 +192,7 @@ public final class ConfigurationReader {
     boolean bundled = in.yaml().find("runbooks").orElse(null) instanceof Mapping;
     TargetsReader targets = new TargetsReader(environments);
     SortedMap<String, Account> accounts = targets.accounts(in);
-    SortedMap<String, Cluster> clusters = targets.clusters(in, accounts);
+    SortedMap<String, ClusterSettings> clusters = targets.clusters(in, accounts);
     environments.check(in.yaml().problems());
     Keys keys = in.section("keys", KeysReader::keys);
     ZoneId zone = in.value("zone", ValueForms.ZONE).orElse(ZoneOffset.UTC);

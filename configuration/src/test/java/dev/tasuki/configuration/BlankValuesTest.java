@@ -2,7 +2,7 @@ package dev.tasuki.configuration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.configuration.TasukiConfiguration.Allowance;
+import dev.tasuki.configuration.policy.Allowance;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,13 +3,13 @@ package dev.tasuki.configuration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.tasuki.configuration.TasukiConfiguration.Cluster;
-import dev.tasuki.configuration.TasukiConfiguration.Group;
 import dev.tasuki.configuration.TasukiConfiguration.Listen;
-import dev.tasuki.configuration.TasukiConfiguration.Rule;
 import dev.tasuki.configuration.TasukiConfiguration.Temporal;
 import dev.tasuki.configuration.policy.Freeze;
+import dev.tasuki.configuration.policy.GateRule;
+import dev.tasuki.configuration.policy.Group;
 import dev.tasuki.configuration.targets.ClusterAccess.Login;
+import dev.tasuki.configuration.targets.ClusterSettings;
 import dev.tasuki.configuration.targets.PodWork;
 import dev.tasuki.configuration.targets.TargetLookup;
 import dev.tasuki.runs.breaker.StormLimits;
@@ -89,7 +89,7 @@ class ConfigurationReaderTest {
         .extracting(Group::escalatesTo)
         .containsExactly("", "@chiefs");
     assertThat(read.policy().breakGlass()).contains(new BreakGlass("@chiefs", "@platform-sre"));
-    assertThat(read.policy().gates()).extracting(Rule::number).containsExactly(2, 1);
+    assertThat(read.policy().gates()).extracting(GateRule::number).containsExactly(2, 1);
     assertThat(read.pods().images().values())
         .extracting(PodWork.Image::name, PodWork.Image::accounts, PodWork.Image::debug)
         .containsExactly(tuple("helm", List.of("helm"), false), tuple("tools", List.of(), true));
@@ -248,7 +248,7 @@ class ConfigurationReaderTest {
     Duration hour = Duration.ofHours(1);
     assertThat(read.policy().gates())
         .containsExactly(
-            new Rule(
+            new GateRule(
                 List.of("dangerous", "irreversible"),
                 List.of(),
                 List.of("@owner"),
@@ -256,7 +256,7 @@ class ConfigurationReaderTest {
                 hour,
                 hour,
                 false),
-            new Rule(List.of(), List.of(), List.of("@owner"), 1, hour, hour, false));
+            new GateRule(List.of(), List.of(), List.of("@owner"), 1, hour, hour, false));
   }
 
   @Test
@@ -321,7 +321,7 @@ class ConfigurationReaderTest {
   void aClusterThatDoesNotSayItsEnvironmentIsProduction() throws IOException {
     TasukiConfiguration read = valid("clusters: { a: {} }");
     assertThat(read.clusters().values())
-        .extracting(Cluster::environment)
+        .extracting(ClusterSettings::environment)
         .containsExactly("production");
   }
 

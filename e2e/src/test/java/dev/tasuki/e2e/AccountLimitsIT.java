@@ -121,10 +121,10 @@ final class AccountLimitsIT {
     sandbox.startWorker();
     watch.approve(run);
     RunView last =
-        watch.await(run, "stops", view -> !view.held().isEmpty() || asksAt("three", view));
+        watch.await(run, "stops", view -> !view.open().held().isEmpty() || asksAt("three", view));
 
-    assertThat(last.questions()).isEmpty();
-    assertThat(last.held().getFirst().why()).contains("makes 3 targets", "allows 2");
+    assertThat(last.open().approvals()).isEmpty();
+    assertThat(last.open().held().getFirst().why()).contains("makes 3 targets", "allows 2");
     assertThat(aws.requests())
         .filteredOn(request -> request.action().equals("RebootDBInstance"))
         .hasSize(2);
@@ -146,7 +146,8 @@ final class AccountLimitsIT {
     sandbox.killWorker();
     answer.drop();
     sandbox.startWorker();
-    RunView end = watch.await(run, "ends", view -> view.state().ended() || !view.held().isEmpty());
+    RunView end =
+        watch.await(run, "ends", view -> view.state().ended() || !view.open().held().isEmpty());
 
     assertThat(end.state()).as("%s", end).isEqualTo(RunState.DONE);
     assertThat(end.changes()).hasSize(1);
@@ -154,6 +155,6 @@ final class AccountLimitsIT {
   }
 
   private static boolean asksAt(String gate, RunView view) {
-    return view.questions().stream().anyMatch(question -> question.gate().equals(gate));
+    return view.open().approvals().stream().anyMatch(approval -> approval.gate().equals(gate));
   }
 }

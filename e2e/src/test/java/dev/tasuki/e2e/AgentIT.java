@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.nimbusds.jwt.JWTClaimsSet;
 import dev.tasuki.e2e.documents.ShownConfiguration;
+import dev.tasuki.harness.TestTools;
 import dev.tasuki.incidents.model.IncidentOpening;
 import dev.tasuki.incidents.rule.IncidentSeverity;
 import dev.tasuki.journal.bundle.EvidenceBundle;
@@ -17,6 +18,7 @@ import dev.tasuki.runs.signed.FixOrigin;
 import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
@@ -120,9 +122,9 @@ final class AgentIT {
         .isTrue();
     assertThat(slack()).contains("AI agent", HOLMES.name(), "&lt;!channel&gt;");
 
-    for (RunView view = recovery.awaitQuestion(run);
+    for (RunView view = recovery.awaitApprovalRequest(run);
         !view.state().ended();
-        view = recovery.awaitQuestion(run)) {
+        view = recovery.awaitApprovalRequest(run)) {
       recovery.approve(run);
     }
 
@@ -146,7 +148,7 @@ final class AgentIT {
     String run = first.path("run").asText();
     assertThat(again.path("run").asText()).isEqualTo(run);
     assertThat(again.path("joined").asBoolean()).isTrue();
-    RunView.Question asked = recovery.awaitQuestion(run).questions().getFirst();
+    OpenApproval asked = recovery.awaitApprovalRequest(run).open().approvals().getFirst();
     assertThat(asked.ask()).isEqualTo("Cordon the node");
     recovery.assertUntouched();
     assertThat(approve(run, asked, sandbox.person(DemoPerson.HANAKO)).body())
@@ -307,7 +309,7 @@ final class AgentIT {
   void fromASymptomAloneItFindsTheRunOfAnAlertAndTheEffectsThatAwaitApproval() {
     Recovery recovery = Recovery.ofSomeNode(sandbox);
     String run = recovery.alert();
-    var _ = recovery.awaitQuestion(run);
+    var _ = recovery.awaitApprovalRequest(run);
 
     assertThat(
             Await.until(
@@ -360,7 +362,7 @@ final class AgentIT {
             Map.of("node", recovery.node(), "patience", "5s"));
     Cli hanako = new Cli(sandbox, DemoPerson.HANAKO);
     String ofAgent = call(HOLMES, "diagnose", start).at("/structuredContent/run").asText();
-    assertThat(recovery.awaitEnd(ofAgent).now()).startsWith("done");
+    assertThat(recovery.awaitEnd(ofAgent).progress().now()).startsWith("done");
     assertThat(
             call(HOLMES, "get_run", Map.of("run", ofAgent))
                 .at("/structuredContent/untrusted/next/0/runbook")
@@ -383,7 +385,8 @@ final class AgentIT {
     String said = hanako.say("fix", diagnosis, "--output", "json");
     String fix = Json.read(said, FixAnswer.class).started().orElseThrow().id();
 
-    assertThat(recovery.awaitQuestion(fix).origin().map(FixOrigin::diagnosis)).contains(diagnosis);
+    assertThat(recovery.awaitApprovalRequest(fix).start().origin().map(FixOrigin::diagnosis))
+        .contains(diagnosis);
     recovery.assertUntouched();
     end(recovery, fix);
   }
@@ -456,7 +459,7 @@ final class AgentIT {
             .asText();
     var _ =
         Recovery.watching(sandbox)
-            .await(run, "stops", view -> view.state().ended() || !view.held().isEmpty());
+            .await(run, "stops", view -> view.state().ended() || !view.open().held().isEmpty());
     return call(READER, "get_run", Map.of("run", run)).path("structuredContent");
   }
 
@@ -488,7 +491,7 @@ final class AgentIT {
     return result.at("/content/0/text").asText();
   }
 
-  private static StarterApi.Answer approve(String run, RunView.Question asked, DemoPerson person) {
+  private static StarterApi.Answer approve(String run, OpenApproval asked, DemoPerson person) {
     return sandbox.api().decide(run, person, DecisionRequest.on(asked, Verdict.APPROVE, ""));
   }
 
@@ -537,7 +540,7 @@ final class AgentIT {
   }
 
   private static JsonNode python(String... arguments) {
-    Path python = SharedSandbox.tools().fetchMcpClient();
+    Path python = TestTools.fetchMcpClient(SharedSandbox.tools());
     ProcessBuilder program =
         new ProcessBuilder(
             Stream.concat(Stream.of(python.toString(), SCRIPT.toString()), Stream.of(arguments))
@@ -549,7 +552,7 @@ final class AgentIT {
 
   @Test
   void theScriptPassesTheLinter() {
-    Path ruff = SharedSandbox.tools().fetchMcpClient().resolveSibling("ruff");
+    Path ruff = TestTools.fetchMcpClient(SharedSandbox.tools()).resolveSibling("ruff");
     ProgramOutput check =
         ProgramOutput.of(List.of(ruff.toString(), "check", "--no-cache", SCRIPT.toString()));
     assertThat(check.code()).as(check.text()).isZero();

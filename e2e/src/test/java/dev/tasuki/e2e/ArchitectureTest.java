@@ -95,7 +95,7 @@ final class ArchitectureTest {
                   WORKFLOWS
                       .or(ACTIVITIES)
                       .or(APPLICATIONS)
-                      .or(in("journal.store", "journal.aws", "bench"))));
+                      .or(in("journal.store", "journal.aws", "bench", "harness"))));
 
   /** The calls that make a client or a connection, and the only classes that may have them. */
   private static final Map<String, Set<String>> CLIENT_MAKERS =
@@ -265,7 +265,7 @@ final class ArchitectureTest {
 
   /** The sandbox and the bench call only their own servers. */
   private static Stream<JavaCodeUnitAccess<?>> callsOfTheProduct() {
-    return MAIN.that(not(in("sandbox", "bench"))).stream()
+    return MAIN.that(not(in("sandbox", "bench", "harness"))).stream()
         .flatMap(type -> type.getCodeUnitAccessesFromSelf().stream());
   }
 

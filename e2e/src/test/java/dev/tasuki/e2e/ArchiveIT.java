@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.catalogue.aws.operation.SdkJars;
 import dev.tasuki.configuration.installation.Release;
 import dev.tasuki.e2e.documents.OtherPrograms;
+import dev.tasuki.harness.TestTools;
 import dev.tasuki.sandbox.process.ProgramOutput;
-import dev.tasuki.sandbox.tools.ToolsCache;
 import dev.tasuki.testing.MarkdownPage;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -179,7 +179,7 @@ final class ArchiveIT {
   @Test
   void systemdTakesItsUnitsWithoutAComplaint() throws Exception {
     Path place = Files.createSymbolicLink(folder.resolve("opt"), installed);
-    String analyze = OtherPrograms.fetch(ToolsCache::fetchSystemdAnalyze).toString();
+    String analyze = OtherPrograms.fetch(TestTools::fetchSystemdAnalyze).toString();
     for (String unit : List.of("tasuki-worker.service", "tasuki-starter.service")) {
       String text = Files.readString(installed.resolve("systemd").resolve(unit));
       Path here =

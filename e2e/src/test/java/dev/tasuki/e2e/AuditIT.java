@@ -8,7 +8,7 @@ import dev.tasuki.journal.bundle.EvidenceBundle;
 import dev.tasuki.journal.chain.JournalNames;
 import dev.tasuki.protocol.api.DecisionRequest;
 import dev.tasuki.runs.signed.Verdict;
-import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.process.ProgramOutput;
 import java.io.IOException;
@@ -54,7 +54,7 @@ final class AuditIT {
       throws IOException {
     Recovery recovery = Recovery.ofSomeNode(sandbox);
     String run = recovery.alert();
-    RunView.Question asked = recovery.awaitQuestion(run).questions().getFirst();
+    OpenApproval asked = recovery.awaitApprovalRequest(run).open().approvals().getFirst();
     recovery.approve(run);
     DecisionRequest late = DecisionRequest.on(asked, Verdict.DENY, "too late");
     assertThat(sandbox.api().decide(run, sandbox.person("taro"), late).status()).isNotEqualTo(200);

@@ -7,8 +7,8 @@ import dev.tasuki.protocol.api.StartAnswer;
 import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.sandbox.DemoPerson;
-import dev.tasuki.sandbox.SampleAlert;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.StarterApi;
@@ -16,6 +16,7 @@ import dev.tasuki.sandbox.fake.Barrier;
 import dev.tasuki.sandbox.fake.LoopbackHttp;
 import dev.tasuki.sandbox.fake.Moment;
 import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.testing.SampleAlert;
 import dev.tasuki.values.json.Json;
 import io.temporal.client.WorkflowStub;
 import java.io.IOException;
@@ -113,8 +114,10 @@ final class CausesIT {
     eventually(() -> api("runs/" + terminated), "(outcome): kubernetes.cordon: changed");
     RunView view = recovery.page(terminated).view();
     assertThat(view.state()).isEqualTo(RunState.TERMINATED);
-    assertThat(view.now()).contains("Terminated in Temporal", "hand").doesNotContain("\u001b");
-    assertThat(view.wrong())
+    assertThat(view.progress().now())
+        .contains("Terminated in Temporal", "hand")
+        .doesNotContain("\u001b");
+    assertThat(view.progress().wrong())
         .contains("Left changed, and not undone: cordon")
         .doesNotContain("Not known");
     assertThat(view.changes().getFirst().approvedBy()).containsExactly(DemoPerson.HANAKO);
@@ -201,7 +204,7 @@ final class CausesIT {
   void afterARestoreADenialStaysAndALostRunIsNamedWithItsChange() throws Exception {
     Recovery denied = Recovery.ofSomeNode(sandbox);
     String setBack = denied.alert();
-    RunView.Question asked = denied.awaitQuestion(setBack).questions().getFirst();
+    OpenApproval asked = denied.awaitApprovalRequest(setBack).open().approvals().getFirst();
     TemporalDatabase database = new TemporalDatabase(sandbox);
     database.backUp();
     Recovery.done(
@@ -250,7 +253,7 @@ final class CausesIT {
     String ended = nobody.alert();
     RunView byWorker = nobody.awaitEnd(ended);
     String waiting = Recovery.ofSomeNode(sandbox).alert();
-    nobody.awaitQuestion(waiting);
+    nobody.awaitApprovalRequest(waiting);
 
     sandbox.killWorker();
     RunView replayed = nobody.page(ended).view();

@@ -29,34 +29,35 @@ final class ClicksIT {
       throws InterruptedException {
     Recovery recovery = Recovery.ofSomeNode(sandbox);
     String run = recovery.alert();
-    recovery.awaitQuestion(run);
-    ChannelMessage question = question(sandbox, run);
+    recovery.awaitApprovalRequest(run);
+    ChannelMessage request = question(sandbox, run);
     String hanako = sandbox.person(DemoPerson.HANAKO).slackUser();
     String taro = sandbox.person(DemoPerson.TARO).slackUser();
     String jiro = sandbox.person(DemoPerson.JIRO).slackUser();
     FakeSlack slack = sandbox.slack().fake();
 
     for (Signing bad : List.of(Signing.WRONG_SECRET, Signing.TOO_OLD, Signing.NONE)) {
-      assertThat(slack.clickAs(hanako, question.ts(), ApprovalReference.APPROVE, bad).status())
+      assertThat(slack.clickAs(hanako, request.ts(), ApprovalReference.APPROVE, bad).status())
           .as("signature %s", bad)
           .isEqualTo(401);
       assertTold(slack, hanako, "nothing was changed");
     }
-    slack.clickAs(jiro, question.ts(), ApprovalReference.APPROVE);
+    slack.clickAs(jiro, request.ts(), ApprovalReference.APPROVE);
     assertTold(slack, jiro, "TSK312");
-    assertThat(recovery.awaitQuestion(run).questions().getFirst().approved()).isEmpty();
+    assertThat(recovery.awaitApprovalRequest(run).open().approvals().getFirst().approved())
+        .isEmpty();
     recovery.assertUntouched();
 
     int before = told(slack, hanako).size();
-    assertThat(slack.clickAs(hanako, question.ts(), ApprovalReference.APPROVE).status())
+    assertThat(slack.clickAs(hanako, request.ts(), ApprovalReference.APPROVE).status())
         .isEqualTo(200);
-    slack.clickStale(hanako, question, ApprovalReference.APPROVE);
+    slack.clickStale(hanako, request, ApprovalReference.APPROVE);
     assertThat(Await.until(SOON, () -> told(slack, hanako).size() >= before + 2)).isTrue();
     RunView end = recovery.awaitEnd(run);
     recovery.assertReplacedOnce(end);
     assertThat(end.changes()).allMatch(change -> change.approvedBy().equals(List.of("hanako")));
 
-    slack.clickStale(taro, question, ApprovalReference.APPROVE);
+    slack.clickStale(taro, request, ApprovalReference.APPROVE);
     assertTold(slack, taro, "TSK314");
   }
 
@@ -71,7 +72,7 @@ final class ClicksIT {
     slack.command(hanako, command);
     slack.command(hanako, command + " " + confirmation(slack, hanako) + sandbox.clusterName());
     String run = started(slack, hanako);
-    recovery.awaitQuestion(run);
+    recovery.awaitApprovalRequest(run);
     slack.clickAs(hanako, question(sandbox, run).ts(), ApprovalReference.APPROVE);
     assertTold(slack, hanako, "TSK313");
     recovery.assertUntouched();

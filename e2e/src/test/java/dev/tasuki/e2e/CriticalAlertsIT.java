@@ -56,14 +56,14 @@ final class CriticalAlertsIT {
 
   private static String findingOf(String run) {
     RunView end = new Recovery(sandbox, "", "", List.of(), Instant.EPOCH).awaitEnd(run);
-    assertThat(end.state()).as(end.now()).isEqualTo(RunState.HANDED_OVER);
-    return end.now();
+    assertThat(end.state()).as(end.progress().now()).isEqualTo(RunState.HANDED_OVER);
+    return end.progress().now();
   }
 
   private static String endOf(String run) {
     RunView end = new Recovery(sandbox, "", "", List.of(), Instant.EPOCH).awaitEnd(run);
-    assertThat(end.state()).as(end.now()).isEqualTo(RunState.DONE);
-    return end.now();
+    assertThat(end.state()).as(end.progress().now()).isEqualTo(RunState.DONE);
+    return end.progress().now();
   }
 
   private static String group(String version, String name, String service) {

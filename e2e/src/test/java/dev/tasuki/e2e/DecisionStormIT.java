@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.protocol.api.DecisionRequest;
 import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.GivenAnswer;
+import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.StarterApi;
 import java.util.ArrayList;
@@ -77,13 +79,13 @@ final class DecisionStormIT {
   void exactlyTheRightOneCountsAndEachOfTheOthersGetsItsReason(Sandbox sandbox) throws Exception {
     Recovery recovery = Recovery.ofSomeNode(sandbox);
     String run = recovery.alert();
-    RunView.Question question = recovery.awaitQuestion(run).questions().getFirst();
+    OpenApproval request = recovery.awaitApprovalRequest(run).open().approvals().getFirst();
     String click = UUID.randomUUID().toString();
     List<Told> all = new ArrayList<>();
     try (ExecutorService threads = Executors.newFixedThreadPool(THREADS)) {
       List<Future<Told>> posts =
           storm().stream()
-              .map(sent -> threads.submit(() -> send(sandbox, run, question, click, sent)))
+              .map(sent -> threads.submit(() -> send(sandbox, run, request, click, sent)))
               .toList();
       for (Future<Told> post : posts) {
         all.add(post.get());
@@ -96,7 +98,7 @@ final class DecisionStormIT {
         .hasSizeBetween(all.stream().anyMatch(Told::deferred) ? 0 : 1, 1);
     RunView end = recovery.awaitEnd(run);
     recovery.assertReplacedOnce(end);
-    assertThat(end.answers()).extracting(RunView.Answered::person).containsExactly("hanako");
+    assertThat(end.answers()).extracting(GivenAnswer::person).containsExactly("hanako");
     try (Frontend temporal = new Frontend(sandbox)) {
       assertThat(temporal.history(run)).hasSizeLessThan(EVENTS);
     }
@@ -122,9 +124,9 @@ final class DecisionStormIT {
   }
 
   private static Told send(
-      Sandbox sandbox, String run, RunView.Question question, String click, Sent sent) {
-    int revision = question.revision() + (sent == Sent.OTHER_REVISION ? 1 : 0);
-    String digest = sent == Sent.OTHER_DIGEST ? "sha256:" + "0".repeat(64) : question.digest();
+      Sandbox sandbox, String run, OpenApproval request, String click, Sent sent) {
+    int revision = request.revision() + (sent == Sent.OTHER_REVISION ? 1 : 0);
+    String digest = sent == Sent.OTHER_DIGEST ? "sha256:" + "0".repeat(64) : request.digest();
     String id = sent == Sent.DOUBLED ? click : UUID.randomUUID().toString();
     return new Told(
         sent,
@@ -134,6 +136,6 @@ final class DecisionStormIT {
             .decide(
                 run,
                 sandbox.person(sent == Sent.STRANGER ? "jiro" : "hanako"),
-                new DecisionRequest(question.gate(), revision, digest, Verdict.APPROVE, "", id)));
+                new DecisionRequest(request.gate(), revision, digest, Verdict.APPROVE, "", id)));
   }
 }

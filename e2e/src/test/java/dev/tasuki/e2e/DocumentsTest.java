@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.runbook.library.Library;
+import dev.tasuki.runbook.library.SingleFiles;
 import dev.tasuki.values.yaml.SourceText;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +36,7 @@ final class DocumentsTest {
             .map(file -> new SourceText(file.group(2) + ".yaml", file.group(1)))
             .toList();
     assertThat(files).hasSizeGreaterThan(1);
-    assertThat(Library.check(files, List.of(), StandardCatalogue.get(), Optional.empty()))
+    assertThat(SingleFiles.check(files, List.of(), StandardCatalogue.get(), Optional.empty()))
         .isEmpty();
   }
 
@@ -54,7 +55,7 @@ final class DocumentsTest {
         List.of(
             new SourceText("node-drain.yaml", runbook),
             new SourceText("node-drain.test.yaml", blocks.getLast()));
-    assertThat(Library.check(files, List.of(), StandardCatalogue.get(), Optional.empty()))
+    assertThat(SingleFiles.check(files, List.of(), StandardCatalogue.get(), Optional.empty()))
         .isEmpty();
   }
 

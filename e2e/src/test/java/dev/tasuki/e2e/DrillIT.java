@@ -123,6 +123,7 @@ final class DrillIT {
                         .api()
                         .run(run, sandbox.person("taro"))
                         .view()
+                        .progress()
                         .wrong()
                         .contains("not marked for drills")))
         .isTrue();
@@ -158,10 +159,24 @@ final class DrillIT {
     assertThat(
             Await.until(
                 Duration.ofMinutes(2),
-                () -> !sandbox.api().run(run, sandbox.person("jiro")).view().questions().isEmpty()))
+                () ->
+                    !sandbox
+                        .api()
+                        .run(run, sandbox.person("jiro"))
+                        .view()
+                        .open()
+                        .approvals()
+                        .isEmpty()))
         .isTrue();
     String digest =
-        sandbox.api().run(run, sandbox.person("jiro")).view().questions().getFirst().digest();
+        sandbox
+            .api()
+            .run(run, sandbox.person("jiro"))
+            .view()
+            .open()
+            .approvals()
+            .getFirst()
+            .digest();
     assertThat(
             new Cli(sandbox, "jiro")
                 .say("approve", run, "--digest", digest, "--confirm", "prod", "--reason", "drill"))
@@ -250,7 +265,7 @@ final class DrillIT {
             .waits()
             .getFirst();
     awaitPosted(sandbox, incident, "Approval needed");
-    assertThat(sandbox.api().run(run, sandbox.person("hanako")).view().drill()).isTrue();
+    assertThat(sandbox.api().run(run, sandbox.person("hanako")).view().start().drill()).isTrue();
     assertThat(
             absent.say(
                 "approve", run, "--digest", gate.digest(), "--confirm", "prod", "--reason", "r"))

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.protocol.api.FreezeRequest;
 import dev.tasuki.runs.signed.WayOn;
-import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
@@ -64,15 +64,16 @@ final class FirstResponseIT {
               "first-response",
               Map.of("web", sandbox.ports().starterManagement(), "database", postgres.port),
               "the shop fails");
-      watch.awaitQuestion(run);
+      watch.awaitApprovalRequest(run);
       watch.approve(run);
       for (String step : List.of("lost", "lostMail")) {
-        RunView.Held held =
+        HeldStep held =
             watch
                 .await(
                     run,
                     "asks about " + step,
-                    view -> view.held().stream().anyMatch(one -> one.path().endsWith(step)))
+                    view -> view.open().held().stream().anyMatch(one -> one.path().endsWith(step)))
+                .open()
                 .held()
                 .getFirst();
         assertThat(held.unknown()).as(held.toString()).isTrue();

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.runs.signature.SigningKeys;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.process.ChildProcess;
@@ -102,7 +103,7 @@ final class ForgeryIT {
   void aStartThatTheStarterDidNotSignChangesNothing(Sandbox sandbox) {
     Recovery recovery = Recovery.ofSomeNode(sandbox);
     String genuine = recovery.alert();
-    recovery.awaitQuestion(genuine);
+    recovery.awaitApprovalRequest(genuine);
     try (Frontend temporal = new Frontend(sandbox)) {
       ObjectNode input = tree(temporal.startInput(genuine));
 
@@ -135,9 +136,9 @@ final class ForgeryIT {
   void aForgedDecisionChangesNothingOnEitherWay(Sandbox sandbox) {
     Recovery recovery = Recovery.ofSomeNode(sandbox);
     String run = recovery.alert();
-    RunView.Question question = recovery.awaitQuestion(run).questions().getFirst();
+    OpenApproval request = recovery.awaitApprovalRequest(run).open().approvals().getFirst();
     try (Frontend temporal = new Frontend(sandbox)) {
-      ObjectNode decision = forged(temporal, run, question);
+      ObjectNode decision = forged(temporal, run, request);
       ProgramOutput update =
           temporal.temporal(
               decision, "workflow", "update", "execute", "--name", "decide", "--workflow-id", run);
@@ -148,16 +149,17 @@ final class ForgeryIT {
               decision, "workflow", "signal", "--name", "decideLater", "--workflow-id", run);
       assertThat(signal.code()).as(signal.text()).isZero();
       RunView noted =
-          recovery.await(run, "notes the forged decision", view -> !view.notes().isEmpty());
-      assertThat(noted.notes()).anyMatch(note -> note.contains("TSK321"));
-      assertThat(noted.questions().getFirst().approved()).isEmpty();
+          recovery.await(
+              run, "notes the forged decision", view -> !view.progress().notes().isEmpty());
+      assertThat(noted.progress().notes()).anyMatch(note -> note.contains("TSK321"));
+      assertThat(noted.open().approvals().getFirst().approved()).isEmpty();
     }
     assertRecorded(sandbox, "TSK321", run);
     recovery.assertUntouched();
     deny(recovery, run);
   }
 
-  private static ObjectNode forged(Frontend temporal, String run, RunView.Question question) {
+  private static ObjectNode forged(Frontend temporal, String run, OpenApproval request) {
     ObjectNode decision = Json.mapper().createObjectNode();
     ObjectNode body = decision.putObject("body");
     body.put("workflowId", run);
@@ -168,9 +170,9 @@ final class ForgeryIT {
             .getFirst()
             .getWorkflowExecutionStartedEventAttributes()
             .getFirstExecutionRunId());
-    body.put("gate", question.gate());
-    body.put("revision", question.revision());
-    body.put("digest", question.digest());
+    body.put("gate", request.gate());
+    body.put("revision", request.revision());
+    body.put("digest", request.digest());
     body.putObject("person").put("name", "hanako").putArray("groups").add("@sre-oncall");
     body.put("verdict", "approve");
     body.put("reason", "");

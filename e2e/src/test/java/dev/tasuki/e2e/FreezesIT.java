@@ -6,7 +6,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.api.FreezeRequest;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunState;
-import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.StarterApi;
@@ -47,28 +47,31 @@ final class FreezesIT {
                     UUID.randomUUID().toString())));
   }
 
-  private static RunView.Held awaitFrozen(Recovery recovery, String run, int revision) {
+  private static HeldStep awaitFrozen(Recovery recovery, String run, int revision) {
     return recovery
         .await(
             run,
             "is held by a freeze",
             view ->
-                view.held().stream().anyMatch(held -> frozen(held) && held.revision() >= revision))
+                view.open().held().stream()
+                    .anyMatch(held -> frozen(held) && held.revision() >= revision))
+        .open()
         .held()
         .getFirst();
   }
 
-  private static RunView.Held awaitUnknown(Recovery recovery, String run) {
+  private static HeldStep awaitUnknown(Recovery recovery, String run) {
     return recovery
         .await(
             run,
             "asks what the drain did",
-            view -> view.held().stream().anyMatch(held -> held.unknown() && !frozen(held)))
+            view -> view.open().held().stream().anyMatch(held -> held.unknown() && !frozen(held)))
+        .open()
         .held()
         .getFirst();
   }
 
-  private static boolean frozen(RunView.Held held) {
+  private static boolean frozen(HeldStep held) {
     return held.code().equals(RunbookError.FROZEN.id());
   }
 
@@ -77,15 +80,15 @@ final class FreezesIT {
       Sandbox sandbox) {
     Recovery recovery = Recovery.ofSomeNode(sandbox);
     String run = recovery.alert();
-    var _ = recovery.awaitQuestion(run);
+    var _ = recovery.awaitApprovalRequest(run);
     Recovery.done(turn(sandbox, "declare"));
     // What a worker knows of switches may be seconds old; one that begins knows all.
     sandbox.killWorker();
     sandbox.startWorker();
     recovery.approve(run);
-    RunView.Held first = awaitFrozen(recovery, run, 1);
+    HeldStep first = awaitFrozen(recovery, run, 1);
     assertThat(first.path()).isEqualTo("cordon");
-    assertThat(first.ways()).contains(WayOn.PASS.word());
+    assertThat(first.ways()).contains(WayOn.PASS);
     recovery.assertUntouched();
     assertShown(sandbox, run, DECLARED, "taro");
 
@@ -95,21 +98,24 @@ final class FreezesIT {
     sandbox.startTemporal();
     sandbox.startApplications();
     // Temporal asks the dead worker first, so that one look may come to nothing.
-    RunView.Held still = awaitFrozen(recovery, run, 1);
+    HeldStep still = awaitFrozen(recovery, run, 1);
     assertShown(sandbox, run, DECLARED, "taro");
     Recovery.done(recovery.order(run, "hanako", still, WayOn.RETRY));
-    RunView.Held again = awaitFrozen(recovery, run, 2);
+    HeldStep again = awaitFrozen(recovery, run, 2);
     recovery.assertUntouched();
 
     assertThat(recovery.order(run, "jiro", again, WayOn.PASS).body())
         .contains(RunbookError.NOT_APPROVER.id());
     Recovery.done(recovery.order(run, "hanako", again, WayOn.PASS));
-    RunView.Held next =
+    HeldStep next =
         recovery
             .await(
                 run,
                 "is held at the next change",
-                view -> view.held().stream().anyMatch(h -> frozen(h) && h.path().equals("drain")))
+                view ->
+                    view.open().held().stream()
+                        .anyMatch(h -> frozen(h) && h.path().equals("drain")))
+            .open()
             .held()
             .getFirst();
     assertThat(next.path()).as("a pass is of one step").isEqualTo("drain");
@@ -145,7 +151,7 @@ final class FreezesIT {
       recovery.abort(run);
       // Stopped midway it may have evicted something: a person says what, before anything is
       // undone.
-      RunView.Held midway = awaitUnknown(recovery, run);
+      HeldStep midway = awaitUnknown(recovery, run);
       Recovery.done(recovery.order(run, "hanako", midway, WayOn.SKIP));
       assertThat(recovery.awaitEnd(run).state()).isEqualTo(RunState.ABORTED);
       assertThat(recovery.schedulable()).as("the cordon is taken back").isTrue();

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
-import dev.tasuki.sandbox.SampleAlert;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.testing.SampleAlert;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
@@ -20,12 +20,12 @@ final class HealthyNodeIT {
   void aNodeThatIsReadyAgainWhenPeopleApproveIsLeftAlone(Sandbox sandbox) {
     Recovery recovery = Recovery.ofSomeNode(sandbox);
     String run = recovery.alert();
-    recovery.awaitQuestion(run);
+    recovery.awaitApprovalRequest(run);
     sandbox.kubernetes().nodeReady(recovery.node(), true);
     recovery.approve(run);
     RunView end = recovery.awaitEnd(run);
     assertThat(end.state()).isEqualTo(RunState.NO_ACTION);
-    assertThat(end.now()).contains(recovery.node() + " is Ready again");
+    assertThat(end.progress().now()).contains(recovery.node() + " is Ready again");
     recovery.assertUntouched();
   }
 
@@ -33,7 +33,7 @@ final class HealthyNodeIT {
   void aResolvedAlertEndsTheRunOfANodeThatIsReadyAgain(Sandbox sandbox) {
     Recovery recovery = Recovery.ofSomeNode(sandbox);
     String run = recovery.alert();
-    recovery.awaitQuestion(run);
+    recovery.awaitApprovalRequest(run);
     sandbox.kubernetes().nodeReady(recovery.node(), true);
     assertThat(sandbox.sendAlert(recovery.body("resolved")).status()).isEqualTo(202);
     assertThat(recovery.awaitEnd(run).state()).isEqualTo(RunState.NO_ACTION);
@@ -44,7 +44,7 @@ final class HealthyNodeIT {
   void anAlertThatStillFiresAfterItsRunEndedOnThePremiseGetsAFurtherRun(Sandbox sandbox) {
     Recovery recovery = Recovery.ofSomeNode(sandbox);
     String first = recovery.alert();
-    recovery.awaitQuestion(first);
+    recovery.awaitApprovalRequest(first);
     sandbox.kubernetes().nodeReady(recovery.node(), true);
     recovery.approve(first);
     assertThat(recovery.awaitEnd(first).state()).isEqualTo(RunState.NO_ACTION);
@@ -53,7 +53,7 @@ final class HealthyNodeIT {
     // Until Temporal has closed the first run, a repeat of the alert still joins it.
     assertThat(Await.until(Duration.ofMinutes(1), () -> !recovery.alert().equals(first))).isTrue();
     String second = recovery.alert();
-    recovery.awaitQuestion(second);
+    recovery.awaitApprovalRequest(second);
 
     sandbox.kubernetes().nodeReady(recovery.node(), true);
     assertThat(sandbox.sendAlert(recovery.body("resolved")).status()).isEqualTo(202);
@@ -66,14 +66,14 @@ final class HealthyNodeIT {
   void aResolvedAlertOfANodeThatIsStillUnhealthyChangesTheQuestion(Sandbox sandbox) {
     Recovery recovery = Recovery.ofSomeNode(sandbox);
     String run = recovery.alert();
-    int before = recovery.awaitQuestion(run).questions().getFirst().revision();
+    int before = recovery.awaitApprovalRequest(run).open().approvals().getFirst().revision();
     assertThat(sandbox.sendAlert(recovery.body("resolved")).status()).isEqualTo(202);
     RunView asked =
         recovery.await(
             run,
             "asks again",
-            view -> view.questions().stream().anyMatch(q -> q.revision() > before));
-    assertThat(asked.questions().getFirst().differences())
+            view -> view.open().approvals().stream().anyMatch(q -> q.revision() > before));
+    assertThat(asked.open().approvals().getFirst().differences())
         .singleElement()
         .asString()
         .startsWith("the alert KubeNodeNotReady is resolved since ");
@@ -86,7 +86,7 @@ final class HealthyNodeIT {
   void alertsOfANodeThatIsReplacedMeanwhileEndByThemselves(Sandbox sandbox) {
     Recovery recovery = Recovery.ofSomeNode(sandbox);
     String first = recovery.alert();
-    recovery.awaitQuestion(first);
+    recovery.awaitApprovalRequest(first);
     Recovery later =
         new Recovery(
             sandbox,
@@ -111,7 +111,9 @@ final class HealthyNodeIT {
     List<String> others = List.of(later.alert(), unreachable);
     for (String other : others) {
       recovery.await(
-          other, "waits for the lock", view -> view.locks().stream().anyMatch(l -> !l.held()));
+          other,
+          "waits for the lock",
+          view -> view.open().locks().stream().anyMatch(l -> !l.held()));
     }
     recovery.approve(first);
     recovery.assertReplacedOnce(recovery.awaitEnd(first));

@@ -79,7 +79,7 @@ final class HostileRunIT {
       write(care);
       care.sandbox().startApplications();
       String run = care.begin(Map.of("namespace", SHOP));
-      assertThat(care.watch().awaitQuestion(run).questions().getFirst().ask())
+      assertThat(care.watch().awaitApprovalRequest(run).open().approvals().getFirst().ask())
           .contains("<script>alert(1)</script>", "${params.namespace}");
 
       assertThat(

@@ -61,7 +61,7 @@ record IncidentPictures(Sandbox sandbox, Page page, String language, Path desk, 
     var _ = await(id, view -> !view.channel().isEmpty());
     Recovery recovery = Recovery.ofSomeNode(sandbox);
     String run = recovery.alert();
-    var _ = recovery.awaitQuestion(run);
+    var _ = recovery.awaitApprovalRequest(run);
     say("phase", id, "identified");
     say(
         "status-update",

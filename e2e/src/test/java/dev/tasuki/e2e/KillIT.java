@@ -88,7 +88,7 @@ final class KillIT {
     all.stream().filter(each -> !each.at().comesBeforeApproval()).forEach(Standing::approve);
     all.stream()
         .filter(each -> each.at() == At.QUESTION_OPEN)
-        .forEach(each -> each.recovery().awaitQuestion(each.run()));
+        .forEach(each -> each.recovery().awaitApprovalRequest(each.run()));
     all.forEach(each -> each.barrier().ifPresent(barrier -> barrier.awaitReached(PATIENCE)));
 
     kill.accept(sandbox);

@@ -24,7 +24,7 @@ final class LargeClusterIT {
         sandbox.kubernetes().addNode(Manifests.node("more-" + i, "ap-northeast-1a", "i-more" + i));
       }
       String run = recovery.alert();
-      recovery.awaitQuestion(run);
+      recovery.awaitApprovalRequest(run);
       recovery.approve(run);
       recovery.assertReplacedOnce(recovery.awaitEnd(run));
     }

@@ -1,6 +1,7 @@
 package dev.tasuki.e2e;
 
 import dev.tasuki.configuration.installation.Ports;
+import dev.tasuki.harness.TestTools;
 import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.sandbox.tools.ToolsCache;
 import java.io.IOException;
@@ -21,8 +22,9 @@ final class LocalMariadb implements AutoCloseable {
 
   LocalMariadb(Path folder, String tables) throws Exception {
     Path tool =
-        new ToolsCache(SharedSandbox.home(), System.getenv(), System.out::println, Locale.ENGLISH)
-            .fetchMariadb();
+        TestTools.fetchMariadb(
+            new ToolsCache(
+                SharedSandbox.home(), System.getenv(), System.out::println, Locale.ENGLISH));
     var _ = ServerCertificate.in(folder);
     Path log = folder.resolve("log");
     List<String> command =

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.protocol.api.LockSummary;
 import dev.tasuki.protocol.api.TakeRequest;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.RunLock;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.StarterApi;
 import dev.tasuki.sandbox.process.Await;
@@ -32,7 +33,7 @@ final class LocksIT {
             first.since().minus(Duration.ofHours(1)));
     String key = sandbox.clusterName() + "/node/" + first.node();
     String holder = first.alert();
-    var _ = first.awaitQuestion(holder);
+    var _ = first.awaitApprovalRequest(holder);
     StarterApi.Answer early = take(sandbox, key, "because");
     assertThat(early.status()).as(early.body()).isEqualTo(409);
     assertThat(early.body()).contains("TSK335", "nobody waits");
@@ -42,8 +43,8 @@ final class LocksIT {
         second.await(
             waiter,
             "waits for the lock",
-            view -> view.locks().stream().anyMatch(lock -> lock.place() == 1));
-    assertThat(waits.locks().getFirst().holder()).contains(holder);
+            view -> view.open().locks().stream().anyMatch(lock -> lock.place() == 1));
+    assertThat(waits.open().locks().getFirst().holder()).contains(holder);
     LockSummary lock = lock(sandbox, key).orElseThrow();
     assertThat(lock.holder().orElseThrow().run()).isEqualTo(holder);
     assertThat(lock.holder().orElseThrow().now()).contains("waits for");
@@ -60,15 +61,16 @@ final class LocksIT {
     assertThat(take(sandbox, key, "").body()).contains("TSK318");
     StarterApi.Answer taken = take(sandbox, key, "the other one is urgent");
     assertThat(taken.status()).as(taken.body()).isEqualTo(200);
-    assertThat(second.awaitQuestion(waiter).locks().getFirst().held()).isTrue();
-    RunView loser = first.await(holder, "has lost it", view -> view.questions().isEmpty());
-    assertThat(loser.locks()).extracting(RunView.Lock::held).containsExactly(false);
-    assertThat(String.join("\n", loser.notes())).contains("hanako", "urgent");
+    assertThat(second.awaitApprovalRequest(waiter).open().locks().getFirst().held()).isTrue();
+    RunView loser = first.await(holder, "has lost it", view -> view.open().approvals().isEmpty());
+    assertThat(loser.open().locks()).extracting(RunLock::held).containsExactly(false);
+    assertThat(String.join("\n", loser.progress().notes())).contains("hanako", "urgent");
 
     second.abort(waiter);
-    RunView again = first.awaitQuestion(holder);
-    assertThat(again.questions().getFirst().revision()).isEqualTo(2);
-    assertThat(String.join("\n", again.questions().getFirst().differences())).contains("taken");
+    RunView again = first.awaitApprovalRequest(holder);
+    assertThat(again.open().approvals().getFirst().revision()).isEqualTo(2);
+    assertThat(String.join("\n", again.open().approvals().getFirst().differences()))
+        .contains("taken");
     first.abort(holder);
     var _ = first.awaitEnd(holder);
     first.assertUntouched();

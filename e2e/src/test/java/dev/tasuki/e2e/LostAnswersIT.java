@@ -68,7 +68,7 @@ final class LostAnswersIT {
               Integer.MAX_VALUE,
               new Fault.Cut(true));
       String run = care.begin(Map.of("node", node));
-      var _ = care.watch().awaitQuestion(run);
+      var _ = care.watch().awaitApprovalRequest(run);
       Barrier second = holdPod(cluster, SUSPECTS.getLast());
       care.watch().approve(run);
       killWhile(care, second);

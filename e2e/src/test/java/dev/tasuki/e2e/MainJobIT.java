@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.journal.bundle.EvidenceBundle;
 import dev.tasuki.runs.signed.ApprovalReference;
-import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
@@ -67,7 +67,7 @@ final class MainJobIT {
     Barrier terminated = recovery.holdTermination(Moment.AFTER_EFFECT);
 
     String run = recovery.alert();
-    RunView.Question asked = recovery.awaitQuestion(run).questions().getFirst();
+    OpenApproval asked = recovery.awaitApprovalRequest(run).open().approvals().getFirst();
     recovery.assertUntouched();
     SeenInSlack slack = new SeenInSlack(sandbox);
     String hanako = sandbox.person(DemoPerson.HANAKO).slackUser();

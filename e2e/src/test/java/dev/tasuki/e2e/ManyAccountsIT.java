@@ -117,8 +117,8 @@ final class ManyAccountsIT {
     String run = ManualStart.execute(sandbox, "a10", runbook, parameters, "an audit");
     RunView view =
         Recovery.watching(sandbox)
-            .await(run, "ends", seen -> seen.state().ended() || !seen.held().isEmpty());
-    assertThat(view.held()).isEmpty();
+            .await(run, "ends", seen -> seen.state().ended() || !seen.open().held().isEmpty());
+    assertThat(view.open().held()).isEmpty();
     return view;
   }
 
@@ -137,8 +137,8 @@ final class ManyAccountsIT {
         """);
     List<String> unread = List.of("a11", "a12", FORBIDDEN);
     RunView view = run("many-accounts", Map.of("accounts", ACCOUNTS));
-    assertThat(view.outputs().get("unread")).isEqualTo(unread);
-    assertThat(view.outputs())
+    assertThat(view.results().outputs().get("unread")).isEqualTo(unread);
+    assertThat(view.results().outputs())
         .containsEntry(
             "clusters",
             ACCOUNTS.stream()
@@ -167,7 +167,7 @@ final class ManyAccountsIT {
           - operation: cloudwatch:GetMetricData
             answer: { MetricDataResults: [{ Timestamps: ["${now}"], Values: [41.5] }] }
         """);
-    assertThat(run("waiting", Map.of()).outputs())
+    assertThat(run("waiting", Map.of()).results().outputs())
         .isEqualTo(Map.of("status", "ACTIVE", "load", 41.5));
   }
 

@@ -40,7 +40,7 @@ final class ManyHandlersIT {
       care.sandbox().startApplications();
       assertThat(Await.until(PATIENCE, () -> available(cluster) == 2)).isTrue();
       String run = care.begin(Map.of("namespace", SHOP));
-      var _ = care.watch().awaitQuestion(run);
+      var _ = care.watch().awaitApprovalRequest(run);
       Barrier scaled = holdScale(cluster);
       care.watch().approve(run);
       scaled.awaitReached(PATIENCE);

@@ -46,7 +46,7 @@ final class MonitoringIT {
     try (Sandbox sandbox = sandbox()) {
       sandbox.slack().fake().throttle("chat.postMessage", Integer.MAX_VALUE, 1);
       Recovery recovery = Recovery.ofSomeNode(sandbox);
-      var _ = recovery.awaitQuestion(recovery.alert());
+      var _ = recovery.awaitApprovalRequest(recovery.alert());
       beginNeverGood(sandbox);
       // A counter is printed once it has counted something.
       assertThat(get(sandbox.starterUrl() + "/api/v1/runs")).contains("TSK310");

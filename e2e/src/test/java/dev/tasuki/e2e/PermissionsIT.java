@@ -97,11 +97,11 @@ final class PermissionsIT {
     Recovery recovery = Recovery.ofSomeNode(sandbox);
     String run = recovery.alert();
     RunView view = recovery.await(run, "asks, is held, or ends", PermissionsIT::standsStill);
-    if (!view.questions().isEmpty() && view.held().isEmpty()) {
+    if (!view.open().approvals().isEmpty() && view.open().held().isEmpty()) {
       recovery.approve(run);
       view =
           recovery.await(
-              run, "is held, or ends", now -> !now.held().isEmpty() || now.state().ended());
+              run, "is held, or ends", now -> !now.open().held().isEmpty() || now.state().ended());
     }
     String resource = rule.resource() + (rule.group().isEmpty() ? "" : "." + rule.group());
     assertThat(view.toString())
@@ -119,6 +119,8 @@ final class PermissionsIT {
   }
 
   private static boolean standsStill(RunView view) {
-    return !view.held().isEmpty() || !view.questions().isEmpty() || view.state().ended();
+    return !view.open().held().isEmpty()
+        || !view.open().approvals().isEmpty()
+        || view.state().ended();
   }
 }

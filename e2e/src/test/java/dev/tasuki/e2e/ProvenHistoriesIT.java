@@ -9,7 +9,7 @@ import dev.tasuki.protocol.activity.ActivityNames;
 import dev.tasuki.protocol.api.DecisionRequest;
 import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.view.RunState;
-import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
@@ -141,11 +141,11 @@ final class ProvenHistoriesIT {
   }
 
   private void awaitParked(String run) {
-    assertThat(other.awaitQuestion(run).questions()).isNotEmpty();
+    assertThat(other.awaitApprovalRequest(run).open().approvals()).isNotEmpty();
   }
 
   private DecisionRequest decision(String run, Verdict verdict) {
-    RunView.Question asked = other.awaitQuestion(run).questions().getFirst();
+    OpenApproval asked = other.awaitApprovalRequest(run).open().approvals().getFirst();
     return DecisionRequest.on(asked, verdict, "so");
   }
 
@@ -266,7 +266,8 @@ final class ProvenHistoriesIT {
   void aDenialThatIsEditedInTheDatabaseApprovesNothing() {
     files.awaitLine("logs", "TSK339", editedDecision);
     files.awaitLine("journal", editedDecision, "deny", "hanako");
-    assertThat(other.awaitQuestion(editedDecision).questions().getFirst().approved()).isEmpty();
+    assertThat(other.awaitApprovalRequest(editedDecision).open().approvals().getFirst().approved())
+        .isEmpty();
   }
 
   @Test
@@ -284,7 +285,7 @@ final class ProvenHistoriesIT {
     Recovery recovery = Recovery.ofSomeNode(sandbox);
     String run = recovery.alert();
     awaitParked(run);
-    var news =
+    var update =
         temporal.history(run).stream()
             .map(HistoryEvent::getWorkflowExecutionSignaledEventAttributes)
             .filter(signal -> signal.getSignalName().equals(LockWorkflow.NEWS))
@@ -293,11 +294,11 @@ final class ProvenHistoriesIT {
     Payload provenText = temporal.history(run).getFirst().getUserMetadata().getSummary();
 
     temporal.client().newUntypedWorkflowStub(run).signal(RunOperations.LEAVE, "go");
-    temporal.signal(run, LockWorkflow.NEWS, news);
+    temporal.signal(run, LockWorkflow.NEWS, update);
     temporal.signal(
         run,
         RunOperations.LEAVE,
-        news.toBuilder().setInput(Payloads.newBuilder().addPayloads(provenText)).build());
+        update.toBuilder().setInput(Payloads.newBuilder().addPayloads(provenText)).build());
     recovery.approve(run);
 
     recovery.assertReplacedOnce(recovery.awaitEnd(run));

@@ -95,7 +95,8 @@ final class RealClusterIT {
       }
       sandbox.startWorker();
     }
-    recovery.await(run, "tells its progress", view -> view.now().contains("pods are gone"));
+    recovery.await(
+        run, "tells its progress", view -> view.progress().now().contains("pods are gone"));
 
     recovery.assertReplacedOnce(recovery.awaitEnd(run));
   }

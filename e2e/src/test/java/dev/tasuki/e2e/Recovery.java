@@ -11,8 +11,9 @@ import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.HeldStep;
+import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.sandbox.DemoPerson;
-import dev.tasuki.sandbox.SampleAlert;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.StarterApi;
 import dev.tasuki.sandbox.fake.Barrier;
@@ -20,6 +21,7 @@ import dev.tasuki.sandbox.fake.Effect;
 import dev.tasuki.sandbox.fake.Moment;
 import dev.tasuki.sandbox.kubernetes.KubernetesRequest;
 import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.testing.SampleAlert;
 import dev.tasuki.values.json.Json;
 import java.time.Duration;
 import java.time.Instant;
@@ -193,8 +195,8 @@ public record Recovery(
     }
   }
 
-  public RunView awaitQuestion(String run) {
-    return await(run, "asks", view -> !view.questions().isEmpty() || view.state().ended());
+  public RunView awaitApprovalRequest(String run) {
+    return await(run, "asks", view -> !view.open().approvals().isEmpty() || view.state().ended());
   }
 
   public RunView awaitEnd(String run) {
@@ -203,8 +205,8 @@ public record Recovery(
 
   /** Approves what is asked, as Hanako, until it is confirmed. */
   public void approve(String run) {
-    RunView.Question question = awaitQuestion(run).questions().getFirst();
-    DecisionRequest decision = DecisionRequest.on(question, Verdict.APPROVE, "");
+    OpenApproval approval = awaitApprovalRequest(run).open().approvals().getFirst();
+    DecisionRequest decision = DecisionRequest.on(approval, Verdict.APPROVE, "");
     boolean confirmed =
         Await.until(
             PATIENCE,
@@ -225,7 +227,7 @@ public record Recovery(
   }
 
   /** What a person orders for a held step; an abort takes everything back. */
-  public StarterApi.Answer order(String run, String person, RunView.Held held, WayOn way) {
+  public StarterApi.Answer order(String run, String person, HeldStep held, WayOn way) {
     return order(run, person, held.path(), held.revision(), way);
   }
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.protocol.api.DecisionRequest;
 import dev.tasuki.protocol.api.SwitchRequest;
 import dev.tasuki.runs.signed.Verdict;
-import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
@@ -124,7 +124,7 @@ final class ReloadIT {
     DemoPerson taro = sandbox.person("taro");
     Recovery recovery = Recovery.ofSomeNode(sandbox);
     String run = recovery.alert();
-    RunView.Question asked = recovery.awaitQuestion(run).questions().getFirst();
+    OpenApproval asked = recovery.awaitApprovalRequest(run).open().approvals().getFirst();
     turn("pause", run);
     Recovery.done(sandbox.api().decide(run, taro, DecisionRequest.on(asked, Verdict.APPROVE, "")));
 
@@ -137,7 +137,9 @@ final class ReloadIT {
         recovery.await(
             run,
             "asks again",
-            view -> view.questions().stream().anyMatch(one -> one.revision() > asked.revision()));
+            view ->
+                view.open().approvals().stream()
+                    .anyMatch(one -> one.revision() > asked.revision()));
     recovery.assertUntouched();
   }
 

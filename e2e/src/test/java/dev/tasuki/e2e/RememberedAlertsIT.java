@@ -2,10 +2,10 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.sandbox.SampleAlert;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.StarterApi;
 import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.testing.SampleAlert;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.temporal.api.common.v1.WorkflowExecution;

@@ -15,7 +15,7 @@ final class ReplacedNodeIT {
   void anApprovalOfANodeDoesNotCoverAnotherOneOfTheSameName(Sandbox sandbox) {
     Recovery recovery = Recovery.ofSomeNode(sandbox);
     String run = recovery.alert();
-    var _ = recovery.awaitQuestion(run);
+    var _ = recovery.awaitApprovalRequest(run);
     ObjectNode approved = sandbox.kubernetes().node(recovery.node()).orElseThrow().deepCopy();
     String uid = approved.at("/metadata/uid").asText();
     sandbox.kubernetes().removeNode(recovery.node());
@@ -27,9 +27,9 @@ final class ReplacedNodeIT {
         recovery.await(
             run,
             "asks again",
-            view -> view.questions().stream().anyMatch(asked -> asked.revision() == 2));
+            view -> view.open().approvals().stream().anyMatch(asked -> asked.revision() == 2));
     assertThat(again.changes()).isEmpty();
-    assertThat(again.questions().getFirst().differenceTexts().getFirst().in(Locale.JAPANESE))
+    assertThat(again.open().approvals().getFirst().differenceTexts().getFirst().in(Locale.JAPANESE))
         .contains("nodeUid: 承認時は \"" + uid + "\"");
     recovery.abort(run);
     var _ = recovery.awaitEnd(run);

@@ -7,6 +7,7 @@ import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.aws.AwsRequest;
@@ -161,27 +162,27 @@ final class RingIT {
         .orElseThrow(() -> new AssertionError(said));
   }
 
-  private RunView.Question asked(String run, String gate) {
+  private OpenApproval asked(String run, String gate) {
     RunView view =
         runs.await(
             run,
             "asks " + gate,
             seen ->
                 seen.state().ended()
-                    || !seen.held().isEmpty()
-                    || seen.questions().stream().anyMatch(one -> one.gate().equals(gate)));
-    assertThat(view.questions()).as("%s", view).hasSize(1);
-    return view.questions().getFirst();
+                    || !seen.open().held().isEmpty()
+                    || seen.open().approvals().stream().anyMatch(one -> one.gate().equals(gate)));
+    assertThat(view.open().approvals()).as("%s", view).hasSize(1);
+    return view.open().approvals().getFirst();
   }
 
-  private RunView.Question approve(String run, String gate) {
-    RunView.Question question = asked(run, gate);
+  private OpenApproval approve(String run, String gate) {
+    OpenApproval approval = asked(run, gate);
     runs.approve(run);
-    return question;
+    return approval;
   }
 
-  private static long hoursOpen(RunView.Question question) {
-    return Duration.between(question.asked(), question.expires()).toHours();
+  private static long hoursOpen(OpenApproval approval) {
+    return Duration.between(approval.asked(), approval.expires()).toHours();
   }
 
   private static List<String> changedAccounts() {
@@ -199,7 +200,9 @@ final class RingIT {
     assertThat(approve(run, "wave1").ask())
         .contains("on a13?", "Workloads/Test", "does not name: 999999999999");
     assertThat(approve(run, "wave2").ask()).contains("on a11?");
-    assertThat(Json.write(runs.await(run, "is held", view -> !view.held().isEmpty()).held()))
+    assertThat(
+            Json.write(
+                runs.await(run, "is held", view -> !view.open().held().isEmpty()).open().held()))
         .contains("a11 has moved");
     assertThat(changedAccounts()).isEmpty();
     runs.abort(run);
@@ -244,23 +247,23 @@ final class RingIT {
     approve(run, "wave1");
     asked(run + ":target1", "restore");
     runs.abort(run + ":target1");
-    RunView held = runs.await(run, "is held", view -> !view.held().isEmpty());
-    assertThat(held.questions()).isEmpty();
-    Recovery.done(runs.order(run, "hanako", held.held().getFirst(), WayOn.RETRY));
+    RunView held = runs.await(run, "is held", view -> !view.open().held().isEmpty());
+    assertThat(held.open().approvals()).isEmpty();
+    Recovery.done(runs.order(run, "hanako", held.open().held().getFirst(), WayOn.RETRY));
     asked(run + ":target1.2", "restore");
     runs.abort(run);
     assertThat(runs.awaitEnd(run).state()).isEqualTo(RunState.ABORTED);
 
     String handed = idIn(start("fleet", "execute", "-p trail=well"));
     approve(handed, "wave1");
-    RunView.Question goOn = asked(handed, "target1HandedOver");
+    OpenApproval goOn = asked(handed, "target1HandedOver");
     assertThat(goOn.ask()).contains("on a11");
     Recovery.done(
         sandbox
             .api()
             .decide(
                 handed, sandbox.person("hanako"), DecisionRequest.on(goOn, Verdict.DENY, "wait")));
-    runs.await(handed, "is held", view -> !view.held().isEmpty());
+    runs.await(handed, "is held", view -> !view.open().held().isEmpty());
     new Cli(sandbox, "hanako").say("abort", handed, "--leave", "--reason", "enough");
     assertThat(runs.awaitEnd(handed).state()).isEqualTo(RunState.ABORTED);
     assertThat(sandbox.aws().requests())
@@ -286,9 +289,9 @@ final class RingIT {
     String run = idIn(start("fleet", "execute", "-p bucket=logs -p trail=one"));
     approve(run, "wave1");
     approve(run + ":target1", "restore");
-    RunView held = runs.await(run, "is held", view -> !view.held().isEmpty());
-    assertThat(held.questions()).isEmpty();
-    assertThat(Json.write(held.held()))
+    RunView held = runs.await(run, "is held", view -> !view.open().held().isEmpty());
+    assertThat(held.open().approvals()).isEmpty();
+    assertThat(Json.write(held.open().held()))
         .contains("a11 does worse than before its wave. New alerts or alarms: checkout-errors");
     new Cli(sandbox, "hanako").say("abort", run, "--leave", "--reason", "it does harm");
     assertThat(runs.awaitEnd(run).state()).isEqualTo(RunState.ABORTED);

@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.harness.ConsoleVisitor;
 import dev.tasuki.journal.bundle.EvidenceBundle;
 import dev.tasuki.protocol.api.PlanAnswer;
 import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
-import dev.tasuki.sandbox.ConsoleVisitor;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
@@ -160,7 +160,7 @@ final class RunbookSettingsIT {
     PlanAnswer plan =
         Json.read(post("plans", request("prod-a", "execute")).body(), PlanAnswer.class);
     String run = first.alert();
-    assertThat(first.awaitQuestion(run).questions()).isNotEmpty();
+    assertThat(first.awaitApprovalRequest(run).open().approvals()).isNotEmpty();
 
     upgradeAndSetMore();
 
@@ -241,7 +241,7 @@ final class RunbookSettingsIT {
     String run =
         ManualStart.execute(sandbox, "prod-c", RUNBOOK, Map.of("node", second.node()), "down");
 
-    RunView asking = second.awaitQuestion(run);
+    RunView asking = second.awaitApprovalRequest(run);
     assertThat(asking.title()).startsWith("v2 ");
     assertThat(sandbox.kubernetes().node(second.node()).toString()).contains("example.com/leaving");
     second.approve(run);

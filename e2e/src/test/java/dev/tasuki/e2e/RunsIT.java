@@ -6,10 +6,11 @@ import dev.tasuki.protocol.api.DecisionRequest;
 import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
-import dev.tasuki.sandbox.SampleAlert;
+import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.StarterApi;
 import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.testing.SampleAlert;
 import dev.tasuki.values.json.Json;
 import java.time.Duration;
 import java.time.Instant;
@@ -45,7 +46,7 @@ final class RunsIT {
     assertThat(answers).allMatch(answer -> answer.status() == 202);
     assertThat(answers.stream().map(Recovery::runs).distinct()).hasSize(1);
     String run = Recovery.runs(answers.getFirst()).getFirst();
-    recovery.awaitQuestion(run);
+    recovery.awaitApprovalRequest(run);
     assertThat(Recovery.runs(sandbox.sendAlert(body))).containsExactly(run);
     recovery.approve(run);
     recovery.assertReplacedOnce(recovery.awaitEnd(run));
@@ -109,7 +110,8 @@ final class RunsIT {
     recovery.await(run, "has begun", view -> !view.steps().isEmpty());
     sandbox.kubernetes().nodeReady(recovery.node(), true);
     RunView end =
-        recovery.await(run, "ends or asks", v -> v.state().ended() || !v.questions().isEmpty());
+        recovery.await(
+            run, "ends or asks", v -> v.state().ended() || !v.open().approvals().isEmpty());
     if (end.state().ended()) {
       assertThat(end.state()).isEqualTo(RunState.NO_ACTION);
     }
@@ -120,14 +122,13 @@ final class RunsIT {
   void aDecisionByAStrangerOnAnOldRevisionOrWithAnotherDigestChangesNothing(Sandbox sandbox) {
     Recovery recovery = Recovery.ofSomeNode(sandbox);
     String run = recovery.alert();
-    RunView.Question question = recovery.awaitQuestion(run).questions().getFirst();
-    assertThat(decide(sandbox, run, "jiro", question, question.revision(), question.digest()))
+    OpenApproval request = recovery.awaitApprovalRequest(run).open().approvals().getFirst();
+    assertThat(decide(sandbox, run, "jiro", request, request.revision(), request.digest()))
         .contains("TSK312");
-    assertThat(decide(sandbox, run, "hanako", question, question.revision() + 1, question.digest()))
+    assertThat(decide(sandbox, run, "hanako", request, request.revision() + 1, request.digest()))
         .contains("TSK315");
     assertThat(
-            decide(
-                sandbox, run, "hanako", question, question.revision(), "sha256:" + "0".repeat(64)))
+            decide(sandbox, run, "hanako", request, request.revision(), "sha256:" + "0".repeat(64)))
         .contains("TSK315");
     recovery.assertUntouched();
 
@@ -137,11 +138,11 @@ final class RunsIT {
             .decide(
                 run,
                 sandbox.person("hanako"),
-                DecisionRequest.on(question, Verdict.DENY, "not tonight"));
+                DecisionRequest.on(request, Verdict.DENY, "not tonight"));
     assertThat(denied.status()).as(denied.body()).isEqualTo(200);
     RunView end = recovery.awaitEnd(run);
     assertThat(end.state()).isEqualTo(RunState.DENIED);
-    assertThat(decide(sandbox, run, "taro", question, question.revision(), question.digest()))
+    assertThat(decide(sandbox, run, "taro", request, request.revision(), request.digest()))
         .contains("TSK314");
     recovery.assertUntouched();
   }
@@ -150,7 +151,7 @@ final class RunsIT {
       Sandbox sandbox,
       String run,
       String person,
-      RunView.Question question,
+      OpenApproval request,
       int revision,
       String digest) {
     StarterApi.Answer answer =
@@ -160,7 +161,7 @@ final class RunsIT {
                 run,
                 sandbox.person(person),
                 new DecisionRequest(
-                    question.gate(),
+                    request.gate(),
                     revision,
                     digest,
                     Verdict.APPROVE,

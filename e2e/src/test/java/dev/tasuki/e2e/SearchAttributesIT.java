@@ -119,7 +119,7 @@ final class SearchAttributesIT {
   private static String waitingRun(Sandbox sandbox) {
     Recovery recovery = Recovery.ofSomeNode(sandbox);
     String run = recovery.alert();
-    assertThat(recovery.awaitQuestion(run).state()).isEqualTo(RunState.WAITING);
+    assertThat(recovery.awaitApprovalRequest(run).state()).isEqualTo(RunState.WAITING);
     return run;
   }
 

@@ -35,7 +35,7 @@ final class SecretsIT {
     Recovery recovery = Recovery.ofSomeNode(sandbox);
     IntStream.range(0, MORE_NODES).forEach(i -> sandbox.kubernetes().addNode(talkative(i)));
     String run = recovery.alert();
-    recovery.awaitQuestion(run);
+    recovery.awaitApprovalRequest(run);
     String body = recovery.body("firing");
     String refusedAlert = sandbox.api().postAlert("alertmanager", planted(sandbox), body).body();
     String refusedPerson =

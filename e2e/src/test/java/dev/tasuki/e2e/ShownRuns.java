@@ -4,12 +4,13 @@ import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepState;
+import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.sandbox.DemoPerson;
-import dev.tasuki.sandbox.SampleAlert;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.SandboxPorts;
 import dev.tasuki.sandbox.StarterApi;
+import dev.tasuki.testing.SampleAlert;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -83,7 +84,7 @@ final class ShownRuns implements AutoCloseable {
     StarterApi.Answer answer =
         sandbox.sendAlert(body.replace(Json.write("Node is not ready."), Json.write(summary)));
     String run = Recovery.runs(answer).getFirst();
-    recovery.awaitQuestion(run);
+    recovery.awaitApprovalRequest(run);
     return new Shown(recovery, run);
   }
 
@@ -140,7 +141,7 @@ final class ShownRuns implements AutoCloseable {
 
     /** Has what it changed taken back. */
     void undo() {
-      RunView.Held held = awaitHeld().held().getFirst();
+      HeldStep held = awaitHeld().open().held().getFirst();
       Recovery.done(recovery.order(run, DemoPerson.HANAKO, held, WayOn.UNDO));
     }
   }

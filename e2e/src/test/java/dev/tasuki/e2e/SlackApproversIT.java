@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.runs.signed.ApprovalReference;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.RunChange;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
@@ -44,22 +45,20 @@ final class SlackApproversIT {
       jiro.awaitWindow("has to list you");
       type(hanako, last, "prod-b");
       hanako.awaitWindow("Refused");
-      assertThat(seen.watch().awaitQuestion(run).answers()).hasSize(1);
+      assertThat(seen.watch().awaitApprovalRequest(run).answers()).hasSize(1);
       type(hanako, last, "ｐｒｏｄーａ");
 
       RunView end = seen.watch().awaitEnd(run);
       assertThat(end.state()).isEqualTo(RunState.DONE);
-      assertThat(end.changes())
-          .flatMap(RunView.Change::approvedBy)
-          .containsExactly("jiro", "hanako");
+      assertThat(end.changes()).flatMap(RunChange::approvedBy).containsExactly("jiro", "hanako");
       seen.message(run, "Approved · Say something?");
       seen.message(run, "Approved · Say the last word?");
     }
   }
 
-  private static void type(Gestures who, ChannelMessage question, String name)
+  private static void type(Gestures who, ChannelMessage request, String name)
       throws InterruptedException {
-    who.click(question, ApprovalReference.APPROVE_TYPED);
+    who.click(request, ApprovalReference.APPROVE_TYPED);
     who.awaitWindow("Type the name");
     who.fill("text", name).submit();
   }

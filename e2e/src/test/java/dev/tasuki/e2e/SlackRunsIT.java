@@ -7,14 +7,16 @@ import dev.tasuki.runs.signed.ApprovalReference;
 import dev.tasuki.runs.view.ChatNotes;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.GivenAnswer;
+import dev.tasuki.runs.view.parts.RunChange;
 import dev.tasuki.sandbox.DemoPerson;
-import dev.tasuki.sandbox.SampleAlert;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.StarterApi;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.slack.ChannelMessage;
 import dev.tasuki.sandbox.slack.Gestures;
 import dev.tasuki.slack.run.RunButtons;
+import dev.tasuki.testing.SampleAlert;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -68,11 +70,11 @@ final class SlackRunsIT {
 
     sandbox.blockEvictions();
     String run = recovery.alert();
-    ChannelMessage question = seen.message(run, ApprovalReference.APPROVE);
+    ChannelMessage approval = seen.message(run, ApprovalReference.APPROVE);
     // A click is acknowledged before it is carried out, so these two overlap.
-    taro.click(question, ApprovalReference.APPROVE);
-    hanako.click(question, ApprovalReference.APPROVE);
-    List<RunView.Answered> answers =
+    taro.click(approval, ApprovalReference.APPROVE);
+    hanako.click(approval, ApprovalReference.APPROVE);
+    List<GivenAnswer> answers =
         recovery.await(run, "changes", view -> !view.changes().isEmpty()).answers();
     assertThat(answers).hasSize(1);
     String winner = answers.getFirst().person();
@@ -98,7 +100,7 @@ final class SlackRunsIT {
     String own = hanako.awaitTold("node-report:").text().split("`", -1)[1];
     seen.click(hanako, own, ApprovalReference.APPROVE);
     hanako.awaitTold("TSK313");
-    assertThat(seen.watch().awaitQuestion(own).answers()).isEmpty();
+    assertThat(seen.watch().awaitApprovalRequest(own).answers()).isEmpty();
     Gestures taro = seen.as(DemoPerson.TARO);
     taro.click(first, RunButtons.FIX);
     assertThat(taro.awaitWindow(ApprovalReference.APPROVE).json().toString())
@@ -133,7 +135,7 @@ final class SlackRunsIT {
               .workflowId();
       RunView end = seen.watch().awaitEnd(fix);
       assertThat(end.state()).isEqualTo(RunState.DONE);
-      assertThat(end.changes()).flatMap(RunView.Change::approvedBy).containsExactly("hanako");
+      assertThat(end.changes()).flatMap(RunChange::approvedBy).containsExactly("hanako");
     } finally {
       reload(sandbox, usual);
     }

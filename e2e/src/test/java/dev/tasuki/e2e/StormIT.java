@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.protocol.api.CloseRequest;
-import dev.tasuki.sandbox.SampleAlert;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.StarterApi;
 import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.testing.SampleAlert;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -96,7 +96,7 @@ final class SystemsIT {
       sandbox.startWorker();
 
       RunView end =
-          watch.await(run, "ends", view -> view.state().ended() || !view.held().isEmpty());
+          watch.await(run, "ends", view -> view.state().ended() || !view.open().held().isEmpty());
       assertThat(end.state()).as("%s", end).isEqualTo(RunState.DONE);
       assertThat(systems.effects().effects())
           .extracting(Effect::verb)

@@ -3,11 +3,11 @@ package dev.tasuki.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.configuration.console.ConsoleLinks;
+import dev.tasuki.harness.ConsoleVisitor;
 import dev.tasuki.incidents.model.IncidentRun;
 import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.record.Mode;
 import dev.tasuki.runs.view.RunView;
-import dev.tasuki.sandbox.ConsoleVisitor;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
@@ -124,7 +124,7 @@ final class TriageDiagnosesIT {
   void theExecutionOfADiagnosisWaitsAsLongAsTheRunbookSaysAndNamesTheIncident()
       throws InterruptedException {
     String diagnosis = run("node-replace", it -> !it.open()).id();
-    assertThat(sandbox.api().run(diagnosis, hanako).view().parameters())
+    assertThat(sandbox.api().run(diagnosis, hanako).view().start().parameters())
         .containsEntry("patience", "PT5S");
     FakeSlack slack = sandbox.slack().fake();
     ChannelMessage offer =
@@ -141,8 +141,8 @@ final class TriageDiagnosesIT {
 
     String id = run("node-replace", it -> it.mode().equals(Mode.EXECUTE.word())).id();
     RunView execution = sandbox.api().run(id, hanako).view();
-    assertThat(execution.parameters()).containsEntry("patience", "PT5M");
-    assertThat(execution.reason()).isEqualTo(incident + ": Lookups fail");
+    assertThat(execution.start().parameters()).containsEntry("patience", "PT5M");
+    assertThat(execution.start().reason()).isEqualTo(incident + ": Lookups fail");
   }
 
   @Test

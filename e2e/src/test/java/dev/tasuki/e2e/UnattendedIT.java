@@ -111,9 +111,9 @@ final class UnattendedIT {
   @Order(2)
   void whoWritesToTheNamespaceGetsOnlyTheRunThatIsDueAndThatOnce() {
     String run = here.wake(here.in("Etc/UTC").id());
-    assertThat(here.view(run).parameters()).containsEntry("word", "due");
-    assertThat(here.view(run).mode()).isEqualTo(Mode.DIAGNOSE);
-    assertThat(here.view(run).alert().orElseThrow().proposed()).isTrue();
+    assertThat(here.view(run).start().parameters()).containsEntry("word", "due");
+    assertThat(here.view(run).start().mode()).isEqualTo(Mode.DIAGNOSE);
+    assertThat(here.view(run).start().alert().orElseThrow().proposed()).isTrue();
     assertThat(here.wake(here.in("Etc/UTC").id())).isEqualTo(run);
 
     assertThat(here.wake(here.in("GMT").id())).as("beyond its catch-up").isEmpty();
@@ -242,7 +242,7 @@ final class UnattendedIT {
   @Test
   @Order(6)
   void theClockStartsARunThatAsksPeopleAndNoSecondOneBesideIt() {
-    assertThat(here.view(scheduledRun()).mode()).isEqualTo(Mode.EXECUTE);
+    assertThat(here.view(scheduledRun()).start().mode()).isEqualTo(Mode.EXECUTE);
     handle(here.in("Asia/Tokyo").id()).trigger();
     var _ = await(() -> here.in("Asia/Tokyo"), one -> one.skipped() > 0);
     assertThat(here.runsOf("schedule:aside")).hasSize(1);
@@ -250,7 +250,7 @@ final class UnattendedIT {
 
   private String scheduledRun() {
     String run = await(() -> here.runsOf("schedule:aside"), all -> !all.isEmpty()).getFirst().id();
-    return await(() -> here.view(run), view -> !view.questions().isEmpty()).id();
+    return await(() -> here.view(run), view -> !view.open().approvals().isEmpty()).id();
   }
 
   @Test

@@ -12,8 +12,10 @@ import dev.tasuki.protocol.api.DecisionRequest;
 import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.process.ChildProcess;
+import dev.tasuki.testing.SampleAlert;
 import dev.tasuki.values.json.Json;
 import io.temporal.api.workflowservice.v1.DescribeNamespaceRequest;
 import io.temporal.serviceclient.WorkflowServiceStubs;
@@ -118,9 +120,9 @@ class SandboxIT {
     DemoPerson approver = sandbox.person(DemoPerson.TARO);
     try {
       RunView view = sandbox.api().run(run, approver).view();
-      for (RunView.Question question : view.questions()) {
+      for (OpenApproval request : view.open().approvals()) {
         var _ =
-            sandbox.api().decide(run, approver, DecisionRequest.on(question, Verdict.APPROVE, ""));
+            sandbox.api().decide(run, approver, DecisionRequest.on(request, Verdict.APPROVE, ""));
       }
       return view.state() == RunState.DONE;
     } catch (RunbookException notYet) {

@@ -179,10 +179,11 @@ final class AlertsTest {
   @Test
   void anIntegrationStartsAtMostWhatItMay() {
     String body = AlertPost.firing("KubeNodeNotReady", "prod-a", "node-mode").body();
-    assertThat(view(run(post("am", body)).path("id").asText()).mode()).isEqualTo(Mode.EXECUTE);
-    assertThat(view(run(post("am-careful", body)).path("id").asText()).mode())
+    assertThat(view(run(post("am", body)).path("id").asText()).start().mode())
+        .isEqualTo(Mode.EXECUTE);
+    assertThat(view(run(post("am-careful", body)).path("id").asText()).start().mode())
         .isEqualTo(Mode.DIAGNOSE);
-    assertThat(view(run(post("am-without-rule", body)).path("id").asText()).mode())
+    assertThat(view(run(post("am-without-rule", body)).path("id").asText()).start().mode())
         .as("no rule of policy.may names it")
         .isEqualTo(Mode.DIAGNOSE);
   }
@@ -194,7 +195,7 @@ final class AlertsTest {
         run(post("am", AlertPost.firing("KubeNodeNotReady", "prod-a", evil).body()))
             .path("id")
             .asText();
-    assertThat(view(id).parameters()).containsEntry("node", evil);
+    assertThat(view(id).start().parameters()).containsEntry("node", evil);
     WorkflowExecutionDescription run = starter.client.newUntypedWorkflowStub(id).describe();
     assertThat(String.valueOf(run.getStaticDetails()))
         .contains("\\[x\\]\\(http\\://evil\\)")

@@ -14,6 +14,12 @@ import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.UndoState;
+import dev.tasuki.runs.view.parts.OpenApproval;
+import dev.tasuki.runs.view.parts.OpenItems;
+import dev.tasuki.runs.view.parts.RunChange;
+import dev.tasuki.runs.view.parts.RunProgress;
+import dev.tasuki.runs.view.parts.RunResults;
+import dev.tasuki.runs.view.parts.StartDetails;
 import dev.tasuki.testing.SampleRequest;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.run.RunInput;
@@ -115,8 +121,8 @@ public final class RecordingRun implements DynamicWorkflow {
     }
 
     @Override
-    public void lockNews(LockUpdate news) {
-      now = "has the lock " + news.key();
+    public void lockNews(LockUpdate update) {
+      now = "has the lock " + update.key();
     }
 
     @Override
@@ -157,10 +163,10 @@ public final class RecordingRun implements DynamicWorkflow {
     public void leave(String reason) {}
 
     /** A run for a node whose name begins so has changed something in 1970, and goes on. */
-    private static List<RunView.Change> changes(StartRecord start) {
+    private static List<RunChange> changes(StartRecord start) {
       return String.valueOf(start.parameters().get("node")).startsWith("changed")
           ? List.of(
-              new RunView.Change(
+              new RunChange(
                   "drain",
                   "a.b",
                   "drained",
@@ -175,44 +181,48 @@ public final class RecordingRun implements DynamicWorkflow {
     @Override
     public RunView view() {
       StartRecord start = input.orElseThrow().start().body();
-      RunView.Question question =
+      OpenApproval request =
           new SampleRequest(GATE, REVISION, DIGEST, "Replace the node?", "@sre", Instant.EPOCH)
-              .as(RunView.Question.class, List.of());
+              .as(OpenApproval.class, List.of());
       return new RunView(
           start.workflowId(),
-          Workflow.getInfo().getFirstExecutionRunId(),
           input.orElseThrow().runbook().definition().id(),
           "Replace a node",
-          start.definitionDigest(),
           start.target(),
-          start.requester(),
-          start.mode(),
-          start.reason(),
-          new TreeMap<>(start.parameters()),
-          start.alert(),
-          start.at(),
-          Optional.empty(),
-          RunState.WAITING,
-          "",
+          new StartDetails(
+              Workflow.getInfo().getFirstExecutionRunId(),
+              start.definitionDigest(),
+              start.requester(),
+              start.mode(),
+              start.reason(),
+              new TreeMap<>(start.parameters()),
+              start.alert(),
+              start.at(),
+              Optional.empty(),
+              Optional.empty(),
+              Optional.empty(),
+              false,
+              Optional.empty()),
+          new RunProgress(
+              RunState.WAITING,
+              Optional.empty(),
+              "",
+              now,
+              List.of(),
+              Text.EMPTY,
+              Text.EMPTY,
+              List.of()),
+          new OpenItems(List.of(request), List.of(), List.of(), List.of()),
           changes(start),
-          now,
-          List.of(question),
           List.of(),
           List.of(),
-          List.of(),
-          List.of(),
-          List.of(),
-          List.of(),
-          List.of(),
-          new TreeMap<>(),
-          Optional.empty(),
-          List.of(),
-          Optional.empty(),
-          Optional.empty(),
-          false,
-          Text.EMPTY,
-          Text.EMPTY,
-          List.of());
+          new RunResults(
+              List.of(),
+              List.of(),
+              new TreeMap<>(),
+              Optional.empty(),
+              Optional.empty(),
+              Optional.empty()));
     }
   }
 }

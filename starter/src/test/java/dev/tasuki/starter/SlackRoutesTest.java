@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.TasukiConfiguration.Slack;
+import dev.tasuki.configuration.policy.SlackConfiguration;
 import dev.tasuki.configuration.policy.SlackRouting;
 import dev.tasuki.configuration.secret.SecretReference;
 import dev.tasuki.configuration.secret.Secrets;
@@ -30,8 +30,8 @@ class SlackRoutesTest {
 
   private static TasukiConfiguration configuration() {
 
-    Slack slack =
-        new Slack(
+    SlackConfiguration slack =
+        new SlackConfiguration(
             "http://127.0.0.1:1/api/",
             "C0",
             "T0",

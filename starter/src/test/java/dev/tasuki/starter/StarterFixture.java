@@ -3,14 +3,21 @@ package dev.tasuki.starter;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.configuration.EvidenceSettings;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.TasukiConfiguration.Slack;
 import dev.tasuki.configuration.TelemetrySettings;
 import dev.tasuki.configuration.WorkerSettings;
 import dev.tasuki.configuration.alert.AlertSettings;
+import dev.tasuki.configuration.alert.Integration;
 import dev.tasuki.configuration.incident.IncidentSettings;
 import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.configuration.outbound.OutboundSettings;
+import dev.tasuki.configuration.policy.Allowance;
 import dev.tasuki.configuration.policy.ApiSettings;
+import dev.tasuki.configuration.policy.Group;
+import dev.tasuki.configuration.policy.Member;
+import dev.tasuki.configuration.policy.People;
+import dev.tasuki.configuration.policy.Policy;
+import dev.tasuki.configuration.policy.SlackConfiguration;
+import dev.tasuki.configuration.policy.Token;
 import dev.tasuki.configuration.reload.LiveSettings;
 import dev.tasuki.configuration.secret.Keys;
 import dev.tasuki.configuration.secret.SecretReference;
@@ -18,6 +25,7 @@ import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.configuration.systems.NamedSystems;
 import dev.tasuki.configuration.systems.ProbeSettings;
 import dev.tasuki.configuration.targets.ClusterAccess;
+import dev.tasuki.configuration.targets.ClusterSettings;
 import dev.tasuki.configuration.targets.PodWork;
 import dev.tasuki.runs.breaker.StormLimits;
 import dev.tasuki.runs.breaker.Storms;
@@ -273,17 +281,17 @@ final class StarterFixture implements AutoCloseable {
     return configuration(temporalAddress, STORMS, Optional.empty());
   }
 
-  static TasukiConfiguration configuration(String temporalAddress, Slack slack) {
+  static TasukiConfiguration configuration(String temporalAddress, SlackConfiguration slack) {
     return configuration(temporalAddress, STORMS, Optional.of(slack));
   }
 
   private static TasukiConfiguration configuration(
-      String temporalAddress, Storms storms, Optional<Slack> slack) {
-    SortedMap<String, TasukiConfiguration.Cluster> clusters = new TreeMap<>();
+      String temporalAddress, Storms storms, Optional<SlackConfiguration> slack) {
+    SortedMap<String, ClusterSettings> clusters = new TreeMap<>();
     for (String name : List.of("prod-a", "prod-b")) {
       clusters.put(
           name,
-          new TasukiConfiguration.Cluster(
+          new ClusterSettings(
               name,
               "production",
               "aws-prod",
@@ -296,16 +304,16 @@ final class StarterFixture implements AutoCloseable {
               List.of(),
               Optional.empty()));
     }
-    SortedMap<String, TasukiConfiguration.Member> members = new TreeMap<>();
+    SortedMap<String, Member> members = new TreeMap<>();
     members.put("alice", member("alice", ALICE, LocalDate.of(2027, 1, 1)));
     members.put("bob", member("bob", BOB_IN_NO_GROUP, LocalDate.of(2027, 1, 1)));
     members.put("dave", member("dave", DAVE, LocalDate.of(2027, 1, 1)));
     members.put("erin", member("erin", ERIN, LocalDate.of(2027, 1, 1)));
     members.put("carol", member("carol", EXPIRED, LocalDate.of(2026, 11, 22)));
-    SortedMap<String, TasukiConfiguration.Group> groups = new TreeMap<>();
-    groups.put("@sre", new TasukiConfiguration.Group("@sre", List.of("alice", "carol", "erin")));
-    groups.put("@dev", new TasukiConfiguration.Group("@dev", List.of("dave")));
-    SortedMap<String, TasukiConfiguration.Integration> alerts = new TreeMap<>();
+    SortedMap<String, Group> groups = new TreeMap<>();
+    groups.put("@sre", new Group("@sre", List.of("alice", "carol", "erin")));
+    groups.put("@dev", new Group("@dev", List.of("dave")));
+    SortedMap<String, Integration> alerts = new TreeMap<>();
     alerts.put("am", integration("am", "execute"));
     alerts.put("am-without-rule", integration("am-without-rule", "execute"));
     alerts.put("am-careful", integration("am-careful", "diagnose"));
@@ -318,17 +326,16 @@ final class StarterFixture implements AutoCloseable {
         new TreeMap<>(),
         new LiveSettings(
             new LiveSettings.Sections(
-                new TasukiConfiguration.People(members, groups),
-                new TasukiConfiguration.Policy(
+                new People(members, groups),
+                new Policy(
                     List.of(),
                     List.of(
-                        new TasukiConfiguration.Allowance(
+                        new Allowance(
                             List.of("execute"),
                             List.of(),
                             List.of(),
                             List.of("@sre", "alert:am", "alert:am-careful")),
-                        new TasukiConfiguration.Allowance(
-                            List.of("command"), List.of(), List.of(), List.of("@sre"))),
+                        new Allowance(List.of("command"), List.of(), List.of(), List.of("@sre"))),
                     Optional.empty()),
                 ApiSettings.NONE,
                 IncidentSettings.DEFAULT,
@@ -364,8 +371,8 @@ final class StarterFixture implements AutoCloseable {
         Optional.empty());
   }
 
-  private static TasukiConfiguration.Integration integration(String name, String start) {
-    return new TasukiConfiguration.Integration(
+  private static Integration integration(String name, String start) {
+    return new Integration(
         name,
         "alertmanager",
         List.of(new SecretReference("env:ALERT_TOKEN")),
@@ -374,11 +381,9 @@ final class StarterFixture implements AutoCloseable {
         AlertSettings.NONE);
   }
 
-  private static TasukiConfiguration.Member member(String name, String token, LocalDate expires) {
-    return new TasukiConfiguration.Member(
-        name,
-        Optional.empty(),
-        List.of(new TasukiConfiguration.Token(Json.digestOfText(token), expires)));
+  private static Member member(String name, String token, LocalDate expires) {
+    return new Member(
+        name, Optional.empty(), List.of(new Token(Json.digestOfText(token), expires)));
   }
 
   private static void registerAttributes(String address) {

@@ -18,7 +18,7 @@ public record SampleRequest(
   /**
    * With these planned steps.
    *
-   * @param type {@code RunView.Question}, which this module cannot see
+   * @param type {@code OpenApproval}, which this module cannot see
    */
   public <T> T as(Class<T> type, List<?> steps) {
     return with(type, Map.of("steps", steps));

@@ -45,11 +45,11 @@ import dev.tasuki.activities.webhook.RunNotices;
 import dev.tasuki.activities.webhook.WebhookAnnouncer;
 import dev.tasuki.configuration.HistorySettings;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.TasukiConfiguration.Group;
-import dev.tasuki.configuration.TasukiConfiguration.Slack;
 import dev.tasuki.configuration.console.ConsoleLinks;
 import dev.tasuki.configuration.console.RunPageLinks;
 import dev.tasuki.configuration.outbound.Outbound;
+import dev.tasuki.configuration.policy.Group;
+import dev.tasuki.configuration.policy.SlackConfiguration;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.journal.store.JournalledSwitches;
 import dev.tasuki.journal.store.Journals;
@@ -239,7 +239,7 @@ final class HandlerFactory {
     engine.add(new ListUnitAccounts(accounts, aws, verifier, InstantSource.system()));
     engine.add(new ListChoices(clusters, verifier, InstantSource.system()));
     IncidentRouting routing = new IncidentRouting(Optional.of(incidents));
-    Optional<Slack> slack = configuration.slack();
+    Optional<SlackConfiguration> slack = configuration.slack();
     Optional<SlackApi> slackApi = Optional.empty();
     Optional<EngineActivity<Announcement, Announced>> announcer = Optional.empty();
     if (slack.isPresent()) {
@@ -339,7 +339,8 @@ final class HandlerFactory {
     };
   }
 
-  private static Announcer.Settings announcing(TasukiConfiguration configuration, Slack slack) {
+  private static Announcer.Settings announcing(
+      TasukiConfiguration configuration, SlackConfiguration slack) {
     return new Announcer.Settings(
         view -> slack.routing().of(view.runbook(), view.target(), slack.channel()),
         channel -> slack.routing().language(channel).orElse(configuration.language()),
@@ -348,7 +349,7 @@ final class HandlerFactory {
                 && configuration
                     .worker()
                     .restoredAt()
-                    .filter(announcement.view().started()::isBefore)
+                    .filter(announcement.view().start().at()::isBefore)
                     .isEmpty(),
         InstantSource.system());
   }

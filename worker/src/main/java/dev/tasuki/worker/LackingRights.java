@@ -6,6 +6,7 @@ import dev.tasuki.activities.dispatch.EngineActivity;
 import dev.tasuki.activities.kubernetes.access.ClusterCheckup;
 import dev.tasuki.activities.kubernetes.access.ConfiguredClusters;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.targets.Account;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.TargetRequest;
@@ -54,7 +55,7 @@ record LackingRights(
             .toList());
   }
 
-  private Stream<String> inAccount(TasukiConfiguration.Account account, PinnedRunbook runbook) {
+  private Stream<String> inAccount(Account account, PinnedRunbook runbook) {
     LeastRights rights = new LeastRights(configuration, account, List.of(runbook));
     if (rights.read().runbooks().isEmpty() && rights.change().runbooks().isEmpty()) {
       return Stream.empty();

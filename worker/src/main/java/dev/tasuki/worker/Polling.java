@@ -129,7 +129,7 @@ final class Polling {
     Diagnosis now = TemporalCheckup.refused(configuration.temporal(), status, Locale.ENGLISH);
     // One outage can produce several status codes, so a problem is new only if its suggested fix
     // differs.
-    boolean known = outage.map(Diagnosis::mend).equals(Optional.of(now.mend()));
+    boolean known = outage.map(Diagnosis::fix).equals(Optional.of(now.fix()));
     outage = Optional.of(now);
     state = State.UNREACHABLE;
     if (!known) {

@@ -4,10 +4,10 @@ import dev.tasuki.activities.kubernetes.access.ClusterCheckup;
 import dev.tasuki.activities.kubernetes.access.ClusterCredentials;
 import dev.tasuki.activities.kubernetes.access.ConfiguredClusters;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.TasukiConfiguration.Cluster;
 import dev.tasuki.configuration.WorkerSettings;
 import dev.tasuki.configuration.reload.FileState;
 import dev.tasuki.configuration.secret.Secrets;
+import dev.tasuki.configuration.targets.ClusterSettings;
 import dev.tasuki.journal.store.JournalCheckup;
 import dev.tasuki.journal.store.PayloadStores;
 import dev.tasuki.protocol.doctor.Checkup;
@@ -101,7 +101,7 @@ final class WorkerCheckups {
     this.missed = new CheckupRounds(checkups, others, WorkerCheckups::warn);
   }
 
-  private static boolean served(WorkerSettings worker, Cluster cluster) {
+  private static boolean served(WorkerSettings worker, ClusterSettings cluster) {
     return worker.pools().contains(cluster.pool().orElse(WorkerSettings.DEFAULT_POOL));
   }
 

@@ -7,10 +7,10 @@ import dev.tasuki.activities.aws.limit.ChangeLimits;
 import dev.tasuki.activities.aws.limit.GlobalServices;
 import dev.tasuki.activities.aws.limit.TargetCounts;
 import dev.tasuki.activity.Attempt;
-import dev.tasuki.configuration.TasukiConfiguration.Account;
-import dev.tasuki.configuration.TasukiConfiguration.Cluster;
+import dev.tasuki.configuration.targets.Account;
 import dev.tasuki.configuration.targets.AccountRole;
 import dev.tasuki.configuration.targets.AwsPartitions;
+import dev.tasuki.configuration.targets.ClusterSettings;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Mode;
@@ -36,11 +36,11 @@ public final class AccountAccess implements AwsAccess {
   private static final Set<String> MESSAGES = Set.of("sesv2", "connect");
 
   private final ConfiguredAccounts accounts;
-  private final List<Cluster> clusters;
+  private final List<ClusterSettings> clusters;
   private final ChangeLimits limits;
 
   public AccountAccess(
-      ConfiguredAccounts accounts, Collection<Cluster> clusters, TargetCounts counts) {
+      ConfiguredAccounts accounts, Collection<ClusterSettings> clusters, TargetCounts counts) {
     this.accounts = accounts;
     this.clusters = List.copyOf(clusters);
     this.limits = new ChangeLimits(accounts.all(), counts);

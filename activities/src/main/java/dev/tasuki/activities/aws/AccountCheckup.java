@@ -3,7 +3,7 @@ package dev.tasuki.activities.aws;
 import dev.tasuki.activities.aws.PolicySimulation.MissingRight;
 import dev.tasuki.activities.aws.call.AwsError;
 import dev.tasuki.activities.aws.call.NoAwsAnswer;
-import dev.tasuki.configuration.TasukiConfiguration.Account;
+import dev.tasuki.configuration.targets.Account;
 import dev.tasuki.configuration.targets.AccountRole;
 import dev.tasuki.configuration.targets.AccountRole.Narrowing;
 import dev.tasuki.problem.RunbookException;

@@ -5,7 +5,7 @@ import dev.tasuki.activities.aws.call.AwsAnswer;
 import dev.tasuki.activities.aws.call.AwsCall;
 import dev.tasuki.activities.aws.sdk.SdkCalls;
 import dev.tasuki.activities.dispatch.EngineActivity;
-import dev.tasuki.configuration.TasukiConfiguration.Account;
+import dev.tasuki.configuration.targets.Account;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.UnitsRequest;

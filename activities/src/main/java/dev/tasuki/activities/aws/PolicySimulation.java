@@ -6,7 +6,7 @@ import dev.tasuki.activities.aws.call.AwsCall;
 import dev.tasuki.activities.aws.sdk.SdkCalls;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.attempt.ActionCall;
-import dev.tasuki.configuration.TasukiConfiguration.Account;
+import dev.tasuki.configuration.targets.Account;
 import dev.tasuki.runbook.iam.IamStatement;
 import dev.tasuki.runbook.iam.IdentityRights;
 import java.net.URI;

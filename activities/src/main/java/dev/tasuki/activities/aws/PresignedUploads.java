@@ -2,7 +2,7 @@ package dev.tasuki.activities.aws;
 
 import dev.tasuki.activities.aws.limit.ChangeLimits;
 import dev.tasuki.activities.kubernetes.node.Uploads;
-import dev.tasuki.configuration.TasukiConfiguration.Account;
+import dev.tasuki.configuration.targets.Account;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.iam.SessionPolicies;

@@ -16,7 +16,7 @@ public record AddActionItemHandler(IncidentAccess incidents)
     return CommandOfStep.of(
         incidents,
         input.id(),
-        new IncidentCommand.Todo(input.what(), input.owner(), input.due(), ""),
+        new IncidentCommand.ActionItem(input.what(), input.owner(), input.due(), ""),
         attempt);
   }
 }

@@ -13,8 +13,8 @@ import dev.tasuki.incidents.report.ReportedChange;
 import dev.tasuki.incidents.text.Bookkeeping;
 import dev.tasuki.protocol.incident.IncidentAccess;
 import dev.tasuki.runs.view.CleanUp;
-import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.UndoState;
+import dev.tasuki.runs.view.parts.RunChange;
 import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.message.ShortText;
 import java.time.DayOfWeek;
@@ -58,7 +58,7 @@ public record GetIncidentHandler(
         changing.stream().map(IncidentRun::target).distinct().sorted().limit(100).toList(),
         changing.stream()
             .flatMap(run -> run.changes().stream())
-            .map(RunView.Change::action)
+            .map(RunChange::action)
             .distinct()
             .sorted()
             .limit(100)

@@ -27,7 +27,7 @@ public record UpdateIncidentHandler(IncidentAccess incidents)
     String text = input.text();
     return switch (input.op()) {
       case "fact" -> new IncidentCommand.Fact(text, Optional.empty());
-      case "news" -> new IncidentCommand.News(text, false);
+      case "news" -> new IncidentCommand.StatusUpdate(text, false);
       case "severity" ->
           new IncidentCommand.SetSeverity(
               IncidentSeverity.of(subject).orElseThrow(() -> wrong(input, "SEV2")), text);
@@ -40,7 +40,7 @@ public record UpdateIncidentHandler(IncidentAccess incidents)
       case "join" -> new IncidentCommand.Join(subject);
       case "field" -> new IncidentCommand.Field(subject, text);
       case "aware" -> new IncidentCommand.Aware(subject, Optional.empty(), text);
-      case "todo-ticket" -> new IncidentCommand.TodoTicket(number(input), text);
+      case "todo-ticket" -> new IncidentCommand.ActionItemTicket(number(input), text);
       case "close" -> new IncidentCommand.Close(text);
       default -> throw new IllegalArgumentException("the contract has no op " + input.op());
     };

@@ -6,7 +6,7 @@ import dev.tasuki.activities.recipient.Audience;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.catalogue.systems.CallPhone;
 import dev.tasuki.catalogue.systems.SendMail;
-import dev.tasuki.configuration.TasukiConfiguration.Member;
+import dev.tasuki.configuration.policy.Member;
 import dev.tasuki.protocol.incident.IncidentDelivery;
 import dev.tasuki.protocol.incident.IncidentTold;
 import dev.tasuki.values.message.Text;

@@ -6,7 +6,7 @@ import dev.tasuki.activities.outbound.Systems;
 import dev.tasuki.activities.systems.pager.PagerDutyIncidents;
 import dev.tasuki.activities.systems.pager.PagerDutyIncidents.User;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.TasukiConfiguration.Member;
+import dev.tasuki.configuration.policy.Member;
 import dev.tasuki.configuration.systems.NamedSystem;
 import dev.tasuki.configuration.systems.SystemKind;
 import dev.tasuki.configuration.targets.TargetLookup;

@@ -1,7 +1,7 @@
 package dev.tasuki.activities.recipient;
 
-import dev.tasuki.configuration.TasukiConfiguration.Member;
-import dev.tasuki.configuration.TasukiConfiguration.People;
+import dev.tasuki.configuration.policy.Member;
+import dev.tasuki.configuration.policy.People;
 import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;

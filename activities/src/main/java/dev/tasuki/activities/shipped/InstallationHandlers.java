@@ -30,6 +30,7 @@ import dev.tasuki.activity.ActionHandler;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.policy.Freeze;
+import dev.tasuki.configuration.policy.SlackConfiguration;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.configuration.systems.DeclaredDatabase;
 import dev.tasuki.configuration.systems.ProbeSettings;
@@ -100,7 +101,7 @@ public record InstallationHandlers(
         freezes,
         places,
         slack,
-        configuration.slack().map(TasukiConfiguration.Slack::channel).orElse(""),
+        configuration.slack().map(SlackConfiguration::channel).orElse(""),
         routing);
   }
 

@@ -1,14 +1,14 @@
 package dev.tasuki.activities.slack;
 
-import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.OpenApproval;
 import java.util.Optional;
 
 /** Which approval request a message is about; as text the key {@code gate:PATH:REVISION}. */
 record ApprovalRequestKey(String gate, int revision) {
   private static final String PREFIX = "gate:";
 
-  static ApprovalRequestKey of(RunView.Question question) {
-    return new ApprovalRequestKey(question.gate(), question.revision());
+  static ApprovalRequestKey of(OpenApproval request) {
+    return new ApprovalRequestKey(request.gate(), request.revision());
   }
 
   String text() {

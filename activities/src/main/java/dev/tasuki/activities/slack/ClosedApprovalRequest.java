@@ -9,6 +9,7 @@ import com.slack.api.util.json.GsonFactory;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runs.view.EarlierViews;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.GivenAnswer;
 import dev.tasuki.slack.blockkit.Block;
 import dev.tasuki.slack.blockkit.SlackMessage;
 import dev.tasuki.slack.blockkit.SlackText;
@@ -102,25 +103,24 @@ final class ClosedApprovalRequest {
     return String.join("\n", lines);
   }
 
-  private static List<RunView.Answered> answers(RunView view, ApprovalRequestKey key) {
+  private static List<GivenAnswer> answers(RunView view, ApprovalRequestKey key) {
     return view.answers().stream()
         .filter(answer -> answer.path().equals(key.gate()))
         .filter(answer -> answer.revision() == key.revision())
-        .filter(RunView.Answered::atGate)
+        .filter(GivenAnswer::atGate)
         .limit(MOST_ANSWERS)
         .toList();
   }
 
   /** What approvers said decides; what became of the step since is another matter. */
   private static String outcome(RunView view, ApprovalRequestKey key) {
-    List<RunView.Answered> settled =
-        answers(view, key).stream().filter(RunView.Answered::settled).toList();
+    List<GivenAnswer> settled = answers(view, key).stream().filter(GivenAnswer::settled).toList();
     if (!settled.isEmpty()) {
-      boolean denied = settled.stream().anyMatch(a -> a.what().equals(RunView.Answered.DENY));
+      boolean denied = settled.stream().anyMatch(a -> a.what().equals(GivenAnswer.DENY));
       return denied ? "denied" : "approved";
     }
     boolean askedAgain =
-        view.questions().stream()
+        view.open().approvals().stream()
                 .anyMatch(q -> q.gate().equals(key.gate()) && q.revision() > key.revision())
             || view.answers().stream()
                 .anyMatch(
@@ -130,7 +130,7 @@ final class ClosedApprovalRequest {
       return "asked-again";
     }
     boolean expired =
-        view.held().stream()
+        view.open().held().stream()
             .filter(
                 held -> held.path().equals(key.gate()) || held.path().startsWith(key.gate() + "/"))
             .anyMatch(held -> held.code().equals(RunbookError.QUESTION_CLOSED.id()));

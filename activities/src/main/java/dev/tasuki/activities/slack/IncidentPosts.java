@@ -3,7 +3,7 @@ package dev.tasuki.activities.slack;
 import dev.tasuki.activities.recipient.Addressees;
 import dev.tasuki.activities.recipient.Audience;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.TasukiConfiguration.Member;
+import dev.tasuki.configuration.policy.Member;
 import dev.tasuki.incidents.model.IncidentNotice;
 import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.problem.RunbookError;

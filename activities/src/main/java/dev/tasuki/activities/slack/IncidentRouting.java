@@ -46,8 +46,8 @@ public record IncidentRouting(Optional<IncidentAccess> incidents) {
   /** The incident commander, if an open approval request is addressed to that role. */
   Optional<String> askedCommander(Announcement announcement) {
     boolean asked =
-        announcement.view().questions().stream()
-            .flatMap(question -> question.approvals().stream())
+        announcement.view().open().approvals().stream()
+            .flatMap(request -> request.approvals().stream())
             .anyMatch(groups -> groups.contains(IncidentView.COMMANDER));
     try {
       return incident(announcement.occasion())

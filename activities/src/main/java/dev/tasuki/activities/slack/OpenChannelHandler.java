@@ -8,7 +8,7 @@ import dev.tasuki.activity.PreparingHandler;
 import dev.tasuki.catalogue.slack.OpenChannel;
 import dev.tasuki.catalogue.slack.OpenChannel.Input;
 import dev.tasuki.catalogue.slack.OpenChannel.Output;
-import dev.tasuki.configuration.TasukiConfiguration.Member;
+import dev.tasuki.configuration.policy.Member;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.slack.blockkit.SlackText;

@@ -8,6 +8,7 @@ import dev.tasuki.protocol.notice.PageRequest;
 import dev.tasuki.protocol.notice.Paged;
 import dev.tasuki.runs.signed.Occasion;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.slack.run.DrillMark;
 import dev.tasuki.slack.run.MessageContext;
 import dev.tasuki.slack.run.Wait;
@@ -98,10 +99,10 @@ final class PagerFallback {
   private static List<Need> unposted(Announcement announcement) {
     RunView view = announcement.view();
     List<Need> needs = new ArrayList<>();
-    for (RunView.Question question : view.questions()) {
-      String key = ApprovalRequestKey.of(question).text();
+    for (OpenApproval request : view.open().approvals()) {
+      String key = ApprovalRequestKey.of(request).text();
       if (!announcement.messages().containsKey(key)) {
-        needs.add(new Need(key, question.asked(), question.awaited()));
+        needs.add(new Need(key, request.asked(), request.awaited()));
       }
     }
     // A paused run needs no page: the user who paused it already knows.

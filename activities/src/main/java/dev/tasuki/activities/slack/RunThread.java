@@ -3,6 +3,7 @@ package dev.tasuki.activities.slack;
 import dev.tasuki.protocol.activity.Announced;
 import dev.tasuki.protocol.activity.Announcement;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.slack.blockkit.SlackMessage;
 import dev.tasuki.slack.run.ApprovalRequestMessage;
 import dev.tasuki.slack.run.DrillMark;
@@ -66,21 +67,21 @@ final class RunThread {
             RUN,
             "",
             new RunMessage(texts, texts.language(), around.pages()).of(view),
-            view.started()));
-    for (RunView.Question question : view.questions()) {
+            view.start().at()));
+    for (OpenApproval request : view.open().approvals()) {
       all.add(
           new PostedMessages.Wanted(
-              ApprovalRequestKey.of(question).text(),
-              question.gate(),
-              new ApprovalRequestMessage(texts, around).of(view, question),
-              question.asked()));
-      if (question.reminders() > 0 || question.escalated()) {
+              ApprovalRequestKey.of(request).text(),
+              request.gate(),
+              new ApprovalRequestMessage(texts, around).of(view, request),
+              request.asked()));
+      if (request.reminders() > 0 || request.escalated()) {
         all.add(
             new PostedMessages.Wanted(
-                ReminderMessage.key(question),
-                question.gate(),
-                new ReminderMessage(texts, around).of(view, question),
-                question.asked()));
+                ReminderMessage.key(request),
+                request.gate(),
+                new ReminderMessage(texts, around).of(view, request),
+                request.asked()));
       }
     }
     for (Waits.Due due : new Waits(texts, waitMessage, around).of(announcement)) {
@@ -89,7 +90,7 @@ final class RunThread {
               due.key().text(),
               due.about().step(),
               due.message(),
-              due.about().since().orElse(view.started())));
+              due.about().since().orElse(view.start().at())));
     }
     return all.stream()
         .map(it -> new PostedMessages.Wanted(it.key(), it.step(), marked(it.message()), it.since()))
@@ -101,18 +102,19 @@ final class RunThread {
   }
 
   private void close() throws SlackTurns.NotYet {
-    List<ApprovalRequestKey> asked = view.questions().stream().map(ApprovalRequestKey::of).toList();
+    List<ApprovalRequestKey> asked =
+        view.open().approvals().stream().map(ApprovalRequestKey::of).toList();
     List<String> waits = Wait.of(view, announcement.paused()).stream().map(Wait::key).toList();
     for (String key : posted.open()) {
-      Optional<ApprovalRequestKey> question =
+      Optional<ApprovalRequestKey> request =
           ApprovalRequestKey.parse(key).filter(one -> !asked.contains(one));
-      if (question.isPresent()) {
+      if (request.isPresent()) {
         posted.close(
             key,
-            question.get().gate(),
+            request.get().gate(),
             () ->
                 marked(
-                    new ClosedApprovalRequest(texts).of(view, question.get(), posted.shown(key))));
+                    new ClosedApprovalRequest(texts).of(view, request.get(), posted.shown(key))));
       }
       Optional<WaitKey> wait = WaitKey.parse(key).filter(one -> !waits.contains(one.about()));
       if (wait.isPresent()) {

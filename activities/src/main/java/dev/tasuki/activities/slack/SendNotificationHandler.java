@@ -8,7 +8,7 @@ import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.catalogue.slack.PostMessage;
 import dev.tasuki.catalogue.slack.PostMessage.Output;
 import dev.tasuki.catalogue.systems.SendNotification.Input;
-import dev.tasuki.configuration.TasukiConfiguration.Member;
+import dev.tasuki.configuration.policy.Member;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.slack.blockkit.Block;

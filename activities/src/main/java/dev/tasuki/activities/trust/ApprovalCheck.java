@@ -96,7 +96,7 @@ final class ApprovalCheck {
       return List.of();
     }
     GateProof proof = call.approval().get();
-    checkQuestion(call, action, proof, start);
+    checkApprovalRequest(call, action, proof, start);
     GateRequest asked = request(call, proof.question(), risk, start);
     Optional<String> now =
         start
@@ -168,17 +168,17 @@ final class ApprovalCheck {
     return names(current);
   }
 
-  private static void checkQuestion(
+  private static void checkApprovalRequest(
       ActionCall call, String action, GateProof proof, StartRecord start) {
-    ApprovalRequest question = proof.question();
-    if (!question.definition().equals(start.definitionDigest())
-        || !question.firstRunId().equals(call.run().firstRunId())) {
+    ApprovalRequest approvalRequest = proof.question();
+    if (!approvalRequest.definition().equals(start.definitionDigest())
+        || !approvalRequest.firstRunId().equals(call.run().firstRunId())) {
       throw unproven(call, Text.of("approval.other-run"));
     }
     if (proof.aside()) {
       checkAside(call, action, proof);
     } else if (!covers(proof, step(call, action, proof))) {
-      throw unproven(call, Text.of("approval.other-change", question.gate()));
+      throw unproven(call, Text.of("approval.other-change", approvalRequest.gate()));
     }
   }
 
@@ -248,13 +248,13 @@ final class ApprovalCheck {
   }
 
   private GateRequest request(
-      ActionCall call, ApprovalRequest question, Risk risk, StartRecord start) {
+      ActionCall call, ApprovalRequest approvalRequest, Risk risk, StartRecord start) {
     return new GateRequest(
         call.run().runbook(),
-        question.gate(),
+        approvalRequest.gate(),
         risk,
-        judged(call, question),
-        question.approvers(),
+        judged(call, approvalRequest),
+        approvalRequest.approvers(),
         start.occasion().flatMap(Occasion::severity));
   }
 
@@ -338,9 +338,9 @@ final class ApprovalCheck {
   }
 
   /** The owner is that of the place the gate asks about; the environment that of the step's own. */
-  private Target judged(ActionCall call, ApprovalRequest question) {
+  private Target judged(ActionCall call, ApprovalRequest approvalRequest) {
     Target own = own(call.target());
-    Target asked = own(question.target());
+    Target asked = own(approvalRequest.target());
     return new Target(
         asked.name(),
         asked.kind(),

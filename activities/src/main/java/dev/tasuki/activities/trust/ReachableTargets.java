@@ -4,6 +4,8 @@ import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.ValueForms;
 import dev.tasuki.configuration.policy.Verb;
+import dev.tasuki.configuration.targets.Account;
+import dev.tasuki.configuration.targets.ClusterSettings;
 import dev.tasuki.configuration.targets.TargetLookup;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -108,9 +110,8 @@ public final class ReachableTargets implements Trust.TargetRule {
     Optional<String> known =
         cluster
             ? Optional.ofNullable(configuration.clusters().get(name))
-                .map(TasukiConfiguration.Cluster::environment)
-            : Optional.ofNullable(configuration.accounts().get(name))
-                .map(TasukiConfiguration.Account::environment);
+                .map(ClusterSettings::environment)
+            : Optional.ofNullable(configuration.accounts().get(name)).map(Account::environment);
     return known.orElseThrow(
         () ->
             new RunbookException(

@@ -8,6 +8,9 @@ import dev.tasuki.runs.view.asked.AskedChange;
 import dev.tasuki.runs.view.asked.CardRow;
 import dev.tasuki.runs.view.asked.FormCard;
 import dev.tasuki.runs.view.asked.HeldCard;
+import dev.tasuki.runs.view.parts.HeldStep;
+import dev.tasuki.runs.view.parts.OpenApproval;
+import dev.tasuki.runs.view.parts.OpenForm;
 import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.ShortText;
 import java.time.ZoneId;
@@ -24,8 +27,8 @@ record AskedNotice(RunView view, Locale language, ZoneId zone) {
    *
    * @param why the lines that say what is wrong
    */
-  List<String> of(RunView.Question question, List<String> why) {
-    ApprovalCard card = ApprovalCard.of(view, question, language, this::local);
+  List<String> of(OpenApproval request, List<String> why) {
+    ApprovalCard card = ApprovalCard.of(view, request, language, this::local);
     List<String> lines = new ArrayList<>(List.of(card.headline()));
     why.stream().filter(line -> !line.isBlank()).forEach(lines::add);
     lines.addAll(rows(card, CardRow.Place.WARNING, CardRow.Place.SUBJECT));
@@ -39,12 +42,12 @@ record AskedNotice(RunView view, Locale language, ZoneId zone) {
     return lines;
   }
 
-  List<String> of(RunView.Form form) {
+  List<String> of(OpenForm form) {
     FormCard card = FormCard.of(form, language, this::local);
     return withRows(card.headline(), card);
   }
 
-  List<String> of(RunView.Held held) {
+  List<String> of(HeldStep held) {
     HeldCard card = HeldCard.of(view, held, language, this::local);
     return withRows(card.headline() + ": " + card.why(), card);
   }

@@ -6,6 +6,7 @@ import dev.tasuki.record.Mode;
 import dev.tasuki.runs.view.FindingCard;
 import dev.tasuki.runs.view.LocalTimes;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.run.RunCard;
 import dev.tasuki.slack.run.DrillMark;
 import dev.tasuki.slack.run.FindingLines;
@@ -38,13 +39,13 @@ public record RunNotices(Locale language, ZoneId zone, Function<RunView, String>
     RunView view = announcement.view();
     AskedNotice asked = new AskedNotice(view, language, zone);
     List<WebhookNotice> due = new ArrayList<>();
-    for (RunView.Question question : view.questions()) {
+    for (OpenApproval request : view.open().approvals()) {
       due.add(
           notice(
               announcement,
-              ReminderMessage.key(question),
+              ReminderMessage.key(request),
               "approval",
-              asked.of(question, why(view))));
+              asked.of(request, why(view))));
     }
     for (Wait wait : Wait.of(view, Optional.empty())) {
       String key = wait.key() + ":" + wait.reminder(announcement.at());
@@ -56,7 +57,7 @@ public record RunNotices(Locale language, ZoneId zone, Function<RunView, String>
       }
     }
     boolean matters =
-        view.mode() == Mode.EXECUTE
+        view.start().mode() == Mode.EXECUTE
             && (!view.state().good()
                 || view.changes().stream().anyMatch(it -> Bookkeeping.changesSystem(it.action())));
     if (view.state().ended() && (known || matters || hasFinding(view))) {
@@ -68,7 +69,7 @@ public record RunNotices(Locale language, ZoneId zone, Function<RunView, String>
   /** A diagnosis that was not started by an alert is announced only if it names a cause. */
   private boolean hasFinding(RunView view) {
     return FindingCard.of(view, language)
-        .filter(card -> card.named() || view.alert().isPresent())
+        .filter(card -> card.named() || view.start().alert().isPresent())
         .isPresent();
   }
 

@@ -88,6 +88,7 @@ public record WebhookAnnouncer(
     boolean givenUp =
         announcement
             .view()
+            .progress()
             .ended()
             .filter(end -> end.plus(GIVEN_UP).isBefore(Instant.now()))
             .isPresent();

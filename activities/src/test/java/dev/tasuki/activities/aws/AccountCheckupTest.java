@@ -6,7 +6,7 @@ import com.sun.net.httpserver.HttpExchange;
 import dev.tasuki.activities.dispatch.LoopbackServer;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.TasukiConfiguration.Account;
+import dev.tasuki.configuration.targets.Account;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.runbook.iam.LeastRights;
 import java.io.IOException;

@@ -2,6 +2,7 @@ package dev.tasuki.bench.installation;
 
 import dev.tasuki.bench.Measurements;
 import dev.tasuki.configuration.installation.Release;
+import dev.tasuki.harness.TestTools;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.tools.ToolsCache;
@@ -41,7 +42,8 @@ public final class Commands {
   public static void print(Path home, Sandbox sandbox, int rounds, PrintStream out)
       throws IOException, InterruptedException {
     String commit = Files.readAllLines(home.resolve("tools/released/commit")).getLast();
-    Path release = new ToolsCache(home, System.getenv(), _ -> {}, Locale.ROOT).fetchRelease(commit);
+    Path release =
+        TestTools.fetchRelease(new ToolsCache(home, System.getenv(), _ -> {}, Locale.ROOT), commit);
     String script =
         Timed.process(List.of("git", "-C", home.toString(), "show", commit + ":" + SCRIPT)).once();
     Commands commands =

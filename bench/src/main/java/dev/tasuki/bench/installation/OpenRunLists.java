@@ -1,7 +1,7 @@
 package dev.tasuki.bench.installation;
 
 import dev.tasuki.bench.Measurements;
-import dev.tasuki.sandbox.ConsoleVisitor;
+import dev.tasuki.harness.ConsoleVisitor;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.process.Await;

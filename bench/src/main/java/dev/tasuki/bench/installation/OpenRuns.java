@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.StarterApi;
@@ -124,11 +125,11 @@ final class OpenRuns implements AutoCloseable {
   }
 
   /** The approval request of a run, as soon as it has one. */
-  RunView.Question request(String id) {
-    if (!Await.until(PATIENCE, () -> !view(id).questions().isEmpty())) {
-      throw new IllegalStateException(id + " does not ask: " + view(id).now());
+  OpenApproval request(String id) {
+    if (!Await.until(PATIENCE, () -> !view(id).open().approvals().isEmpty())) {
+      throw new IllegalStateException(id + " does not ask: " + view(id).progress().now());
     }
-    return view(id).questions().getFirst();
+    return view(id).open().approvals().getFirst();
   }
 
   RunView view(String id) {

@@ -1,10 +1,10 @@
 package dev.tasuki.bench.installation;
 
 import dev.tasuki.bench.JournalYear;
+import dev.tasuki.harness.ConsoleVisitor;
 import dev.tasuki.protocol.api.DecisionRequest;
 import dev.tasuki.runs.signed.Verdict;
-import dev.tasuki.runs.view.RunView;
-import dev.tasuki.sandbox.ConsoleVisitor;
+import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.process.Await;
@@ -139,7 +139,7 @@ public final class Sizes {
     Timed approval =
         () -> {
           String run = runs.takeOldest();
-          RunView.Question request = runs.request(run);
+          OpenApproval request = runs.request(run);
           var _ =
               sandbox.api().decide(run, approver, DecisionRequest.on(request, Verdict.APPROVE, ""));
           var _ = Await.until(IDLE, () -> runs.view(run).state().ended());

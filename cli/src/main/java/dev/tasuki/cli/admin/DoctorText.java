@@ -52,7 +52,6 @@ final class DoctorText {
         .append(": ")
         .append(TerminalText.line(one.text()))
         .append('\n');
-    one.mend()
-        .ifPresent(mend -> text.append("    -> ").append(TerminalText.line(mend)).append('\n'));
+    one.fix().ifPresent(fix -> text.append("    -> ").append(TerminalText.line(fix)).append('\n'));
   }
 }

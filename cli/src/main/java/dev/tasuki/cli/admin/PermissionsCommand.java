@@ -8,7 +8,7 @@ import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.Output;
 import dev.tasuki.cli.author.LibraryCommand;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.TasukiConfiguration.Account;
+import dev.tasuki.configuration.targets.Account;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.iam.FurtherRights;

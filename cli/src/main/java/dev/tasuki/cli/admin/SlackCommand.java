@@ -7,6 +7,7 @@ import dev.tasuki.cli.Output;
 import dev.tasuki.cli.TerminalCommand;
 import dev.tasuki.cli.install.SlackConnectCommand;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.policy.SlackConfiguration;
 import dev.tasuki.slack.app.SlackApp;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.yaml.YamlWriter;
@@ -66,7 +67,7 @@ public final class SlackCommand extends CommandGroup {
               || (url.isEmpty()
                   && configuration
                       .flatMap(TasukiConfiguration::slack)
-                      .flatMap(TasukiConfiguration.Slack::appToken)
+                      .flatMap(SlackConfiguration::appToken)
                       .isPresent());
       Optional<String> starter =
           socket

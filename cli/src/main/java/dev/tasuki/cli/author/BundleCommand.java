@@ -14,7 +14,7 @@ import dev.tasuki.runbook.library.Bundle;
 import dev.tasuki.runbook.library.BundleFile;
 import dev.tasuki.runbook.library.BundleOrigin;
 import dev.tasuki.runbook.library.BundledFiles;
-import dev.tasuki.runbook.library.Library;
+import dev.tasuki.runbook.library.SingleFiles;
 import dev.tasuki.runs.signature.Signer;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.terminal.TerminalText;
@@ -110,7 +110,8 @@ public final class BundleCommand extends LibraryCommand {
     Problems problems = new Problems();
     BundledFiles packing = BundledFiles.of(folders, problems);
     List<SourceText> sources = List.copyOf(packing.files().values());
-    problems.addAll(Library.check(sources, List.of(), StandardCatalogue.get(), configuration()));
+    problems.addAll(
+        SingleFiles.check(sources, List.of(), StandardCatalogue.get(), configuration()));
     List<Problem> all = problems.sorted();
     long errors = all.stream().filter(p -> p.severity() == Severity.ERROR).count();
     if (!all.isEmpty()) {

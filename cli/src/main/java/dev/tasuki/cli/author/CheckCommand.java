@@ -11,7 +11,9 @@ import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.copy.CopyCheck;
 import dev.tasuki.runbook.library.Library;
+import dev.tasuki.runbook.library.RunbookFolders;
 import dev.tasuki.runbook.library.ServiceTiers;
+import dev.tasuki.runbook.library.SingleFiles;
 import dev.tasuki.runbook.parse.FileKind;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problem;
@@ -81,7 +83,7 @@ public final class CheckCommand extends OutputCommand {
   /** If the settings name a file that has errors, those errors are shown too. */
   private List<Problem> checkWith(List<Path> folders, Optional<TasukiConfiguration> around)
       throws IOException {
-    List<Problem> found = Library.check(files, folders, StandardCatalogue.get(), around);
+    List<Problem> found = SingleFiles.check(files, folders, StandardCatalogue.get(), around);
     if (!files.isEmpty()
         || found.stream().noneMatch(one -> one.code() == RunbookError.FILE_NOT_SOUND)) {
       return found;
@@ -91,7 +93,7 @@ public final class CheckCommand extends OutputCommand {
         folder(folder);
       }
     }
-    return Library.check(files, folders, StandardCatalogue.get(), around);
+    return SingleFiles.check(files, folders, StandardCatalogue.get(), around);
   }
 
   /** Then the blocks that they name are in the bundle, and in no folder. */
@@ -105,7 +107,7 @@ public final class CheckCommand extends OutputCommand {
     files.forEach(file -> runbooks.add(Path.of(file.file())));
     for (Path folder : files.isEmpty() ? folders : List.<Path>of()) {
       if (Files.isDirectory(folder)) {
-        runbooks.addAll(Library.files(folder, new Problems()));
+        runbooks.addAll(RunbookFolders.files(folder, new Problems()));
       }
     }
     for (Path runbook : runbooks) {
@@ -158,8 +160,8 @@ public final class CheckCommand extends OutputCommand {
   /** A file's first key says what it is. */
   private void folder(Path folder) throws IOException {
     try (Stream<Path> found = Files.walk(folder)) {
-      for (Path file : found.filter(Library::isYaml).sorted().toList()) {
-        file(file, Library::isOfTheLanguage);
+      for (Path file : found.filter(RunbookFolders::isYaml).sorted().toList()) {
+        file(file, RunbookFolders::isOfTheLanguage);
       }
     }
   }
@@ -203,7 +205,7 @@ public final class CheckCommand extends OutputCommand {
   private String good() {
     SortedMap<FileKind, Integer> counts = new TreeMap<>();
     files.forEach(
-        file -> counts.merge(Library.kind(file).orElse(FileKind.RUNBOOK), 1, Integer::sum));
+        file -> counts.merge(RunbookFolders.kind(file).orElse(FileKind.RUNBOOK), 1, Integer::sum));
     if (counts.isEmpty()) {
       return text("check.nothing");
     }

@@ -11,6 +11,7 @@ import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.copy.Origin;
 import dev.tasuki.runbook.format.Differences;
 import dev.tasuki.runbook.library.Library;
+import dev.tasuki.runbook.library.SingleFiles;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.problem.Problems;
 import dev.tasuki.values.yaml.SourceText;
@@ -107,7 +108,7 @@ public final class DiffCommand extends LibraryCommand {
     Optional<CheckedRunbook> found =
         Files.isRegularFile(file)
             ? SourceText.read(file, new Problems())
-                .flatMap(source -> Library.runbook(source, folders(), catalogue))
+                .flatMap(source -> SingleFiles.runbook(source, folders(), catalogue))
             : library().find(name);
     return found.orElseThrow(() -> new CliException(ExitCode.NO, text("diff.unsound", name)));
   }

@@ -4,7 +4,7 @@ import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.TerminalCommand;
 import dev.tasuki.runbook.format.Formatter;
-import dev.tasuki.runbook.library.Library;
+import dev.tasuki.runbook.library.RunbookFolders;
 import dev.tasuki.runbook.parse.FileKind;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.ProblemRenderer;
@@ -89,7 +89,7 @@ public final class FmtCommand extends TerminalCommand {
   }
 
   private static boolean isOfTheLanguage(Path file) {
-    if (!Library.isYaml(file)) {
+    if (!RunbookFolders.isYaml(file)) {
       return false;
     }
     return SourceText.read(file, new Problems()).stream()

@@ -46,7 +46,7 @@ final class IncidentLeading {
       if (customer && outside) {
         throw wrongUsage("incident.customer-twice");
       }
-      return send(new IncidentCommand.News(joined(words), customer || outside));
+      return send(new IncidentCommand.StatusUpdate(joined(words), customer || outside));
     }
   }
 

@@ -183,7 +183,8 @@ final class IncidentRecording {
 
     @Override
     public ExitCode execute() {
-      return send(new IncidentCommand.Todo(joined(words), owner, moments().future(due), ticket));
+      return send(
+          new IncidentCommand.ActionItem(joined(words), owner, moments().future(due), ticket));
     }
   }
 
@@ -197,7 +198,7 @@ final class IncidentRecording {
 
     @Override
     public ExitCode execute() {
-      return send(new IncidentCommand.TodoTicket(number, ticket));
+      return send(new IncidentCommand.ActionItemTicket(number, ticket));
     }
   }
 
@@ -211,7 +212,7 @@ final class IncidentRecording {
 
     @Override
     public ExitCode execute() {
-      return send(new IncidentCommand.TodoDone(number, joined(words)));
+      return send(new IncidentCommand.ActionItemDone(number, joined(words)));
     }
   }
 

@@ -9,8 +9,9 @@ import dev.tasuki.cli.author.LibraryCommand;
 import dev.tasuki.cli.settings.EditedYaml;
 import dev.tasuki.cli.settings.SettingsFile;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.TasukiConfiguration.Cluster;
+import dev.tasuki.configuration.policy.Allowance;
 import dev.tasuki.configuration.targets.ClusterAccess;
+import dev.tasuki.configuration.targets.ClusterSettings;
 import dev.tasuki.runbook.library.Library;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -53,7 +54,7 @@ public final class AllowCommand extends LibraryCommand {
             .toAbsolutePath()
             .normalize();
     TasukiConfiguration configuration = terminal().configuration(file);
-    Cluster target = target(configuration);
+    ClusterSettings target = target(configuration);
     Path token = file.resolveSibling("secrets/" + target.name() + ".changes.token");
     if (!(target.access().login() instanceof ClusterAccess.Login.Kubeconfig login)
         || target.owner().isEmpty()
@@ -105,8 +106,8 @@ public final class AllowCommand extends LibraryCommand {
     return ExitCode.DONE;
   }
 
-  private Cluster target(TasukiConfiguration configuration) {
-    List<Cluster> meant =
+  private ClusterSettings target(TasukiConfiguration configuration) {
+    List<ClusterSettings> meant =
         configuration.clusters().values().stream()
             .filter(one -> cluster.map(one.name()::equals).orElse(true))
             .toList();
@@ -117,7 +118,7 @@ public final class AllowCommand extends LibraryCommand {
   }
 
   private EditedYaml edited(
-      EditedYaml before, TasukiConfiguration configuration, Cluster target, Path token) {
+      EditedYaml before, TasukiConfiguration configuration, ClusterSettings target, Path token) {
     List<String> fresh =
         runbooks.stream()
             .distinct()
@@ -144,8 +145,7 @@ public final class AllowCommand extends LibraryCommand {
                 List.of(target.owner())));
   }
 
-  private static boolean allows(
-      TasukiConfiguration.Allowance rule, String runbook, Cluster target) {
+  private static boolean allows(Allowance rule, String runbook, ClusterSettings target) {
     return rule.verbs().contains("execute")
         && rule.runbooks().contains(runbook)
         && rule.environments().contains(target.environment())

@@ -7,6 +7,8 @@ import dev.tasuki.cli.SecretFile;
 import dev.tasuki.cli.settings.EditedYaml;
 import dev.tasuki.cli.settings.SettingsFile;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.policy.Member;
+import dev.tasuki.configuration.policy.SlackConfiguration;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.slack.app.SlackApp;
@@ -75,7 +77,7 @@ public final class SlackConnectCommand extends ConfiguredCommand {
   public ExitCode execute() throws IOException, InterruptedException {
     TasukiConfiguration configuration = terminal().configuration(file());
     Secrets secrets = Secrets.of(terminal().environment());
-    Optional<TasukiConfiguration.Slack> present = configuration.slack();
+    Optional<SlackConfiguration> present = configuration.slack();
     if (present.isPresent()
         && Stream.of(botFile, appFile, channel, api).anyMatch(Optional::isPresent)) {
       throw wrongUsage("slack.connected", file());
@@ -88,8 +90,8 @@ public final class SlackConnectCommand extends ConfiguredCommand {
       throw wrongUsage("slack.api");
     }
     String address =
-        present.map(TasukiConfiguration.Slack::api).or(() -> api).orElse("https://slack.com/api");
-    TasukiConfiguration.Member member = member(configuration);
+        present.map(SlackConfiguration::api).or(() -> api).orElse("https://slack.com/api");
+    Member member = member(configuration);
     try (SlackChecks slack = new SlackChecks(address, configuration, this)) {
       if (present.isEmpty()) {
         connect(slack, configuration, member);
@@ -112,8 +114,7 @@ public final class SlackConnectCommand extends ConfiguredCommand {
   }
 
   /** Nothing is written before Slack has taken all of it. */
-  private void connect(
-      SlackChecks slack, TasukiConfiguration configuration, TasukiConfiguration.Member member)
+  private void connect(SlackChecks slack, TasukiConfiguration configuration, Member member)
       throws IOException, InterruptedException {
     if (botFile.isEmpty()) {
       String manifest =
@@ -164,13 +165,12 @@ public final class SlackConnectCommand extends ConfiguredCommand {
     edit.write();
   }
 
-  private static EditedYaml withUser(
-      EditedYaml text, TasukiConfiguration.Member member, String id) {
+  private static EditedYaml withUser(EditedYaml text, Member member, String id) {
     return text.putIfAbsent(List.of("people", "members", member.name(), "slack-user"), id);
   }
 
-  private TasukiConfiguration.Member member(TasukiConfiguration configuration) {
-    SortedMap<String, TasukiConfiguration.Member> members = configuration.people().members();
+  private Member member(TasukiConfiguration configuration) {
+    SortedMap<String, Member> members = configuration.people().members();
     String name =
         user.orElseGet(
             () -> members.size() == 1 ? members.firstKey() : answer("--user", "init.ask.user"));
@@ -183,7 +183,7 @@ public final class SlackConnectCommand extends ConfiguredCommand {
                     String.join(", ", ShortList.of(List.copyOf(members.keySet()), 10))));
   }
 
-  private String idOf(TasukiConfiguration.Member member) {
+  private String idOf(Member member) {
     String id =
         idIn(
             slackUser

@@ -6,7 +6,7 @@ import dev.tasuki.protocol.api.CommandRequest;
 import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.protocol.command.UserCommand;
 import dev.tasuki.runs.signed.WayOn;
-import dev.tasuki.runs.view.RunView.Held;
+import dev.tasuki.runs.view.parts.HeldStep;
 import java.util.UUID;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -38,7 +38,7 @@ public final class AbortCommand extends HeldStepCommand {
     String path = "";
     int revision = 0;
     if (step != null) {
-      Held held = held(page);
+      HeldStep held = held(page);
       path = held.path();
       revision = held.revision();
     }

@@ -5,7 +5,7 @@ import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.protocol.api.AnswerRequest;
 import dev.tasuki.protocol.api.RunPage;
-import dev.tasuki.runs.view.RunView.Form;
+import dev.tasuki.runs.view.parts.OpenForm;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.UUID;
@@ -35,7 +35,7 @@ public final class AnswerCommand extends OneRunCommand {
     SortedMap<String, Object> values = values(fields);
     Api api = api();
     RunPage page = page(api);
-    Form form = form(page);
+    OpenForm form = form(page);
     List<Integer> ticked =
         checked ? IntStream.rangeClosed(1, form.checklist().size()).boxed().toList() : List.of();
     AnswerRequest request =
@@ -44,8 +44,8 @@ public final class AnswerCommand extends OneRunCommand {
     return order(api, "runs/" + Api.encoded(page.view().id()) + "/answers", request);
   }
 
-  private Form form(RunPage page) {
-    List<Form> open = page.view().forms();
+  private OpenForm form(RunPage page) {
+    List<OpenForm> open = page.view().open().forms();
     return open.stream()
         .filter(form -> form.path().equals(step))
         .findFirst()
@@ -58,6 +58,6 @@ public final class AnswerCommand extends OneRunCommand {
                         step,
                         open.isEmpty()
                             ? "-"
-                            : String.join(", ", open.stream().map(Form::path).toList()))));
+                            : String.join(", ", open.stream().map(OpenForm::path).toList()))));
   }
 }

@@ -3,7 +3,7 @@ package dev.tasuki.cli.run;
 import dev.tasuki.protocol.api.CommandRequest;
 import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.runs.signed.WayOn;
-import dev.tasuki.runs.view.RunView.Held;
+import dev.tasuki.runs.view.parts.HeldStep;
 import java.util.List;
 import picocli.CommandLine.Command;
 
@@ -19,8 +19,8 @@ public final class CloseCommand extends HeldStepCommand {
   /** It is about the whole run, so any held step will do. */
   @Override
   CommandRequest request(RunPage page) {
-    List<Held> all = page.view().held();
-    Held held = step == null && !all.isEmpty() ? all.getFirst() : held(page);
+    List<HeldStep> all = page.view().open().held();
+    HeldStep held = step == null && !all.isEmpty() ? all.getFirst() : held(page);
     return request(held.path(), held.revision(), "");
   }
 }

@@ -8,7 +8,7 @@ import dev.tasuki.protocol.api.DecisionRequest;
 import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.view.RunText;
-import dev.tasuki.runs.view.RunView.Question;
+import dev.tasuki.runs.view.parts.OpenApproval;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -55,25 +55,25 @@ abstract class DecisionCommand extends OneRunCommand {
     String digits = digits();
     Api api = api();
     RunPage page = page(api);
-    Question question = question(page);
+    OpenApproval approval = question(page);
     if (output == Output.text) {
       RunText text = new RunText(terminal().runStyle(false));
-      terminal().show(text.question(page.view(), question) + "\n");
+      terminal().show(text.question(page.view(), approval) + "\n");
     }
-    boolean toType = verdict() == Verdict.APPROVE && !question.confirm().isEmpty();
+    boolean toType = verdict() == Verdict.APPROVE && !approval.confirm().isEmpty();
     String confirmation = toType ? typed() : "";
     if (digits.isEmpty()) {
       if (toType) {
-        confirmation = type(page, question);
+        confirmation = type(page, approval);
       } else {
-        confirm(page, question);
+        confirm(page, approval);
       }
     }
     DecisionRequest request =
         new DecisionRequest(
-            question.gate(),
-            question.revision(),
-            digits.isEmpty() ? question.digest() : digits,
+            approval.gate(),
+            approval.revision(),
+            digits.isEmpty() ? approval.digest() : digits,
             verdict(),
             reason(),
             UUID.randomUUID().toString(),
@@ -94,17 +94,17 @@ abstract class DecisionCommand extends OneRunCommand {
   }
 
   /** Instead of a yes: what cannot be taken back is not approved by habit. */
-  private String type(RunPage page, Question question) {
+  private String type(RunPage page, OpenApproval approval) {
     if (!terminal().interactive()) {
-      throw unreadable(page, question);
+      throw unreadable(page, approval);
     }
-    return terminal().ask().apply(text("confirm.type", question.confirm())).orElse("").strip();
+    return terminal().ask().apply(text("confirm.type", approval.confirm())).orElse("").strip();
   }
 
-  private void confirm(RunPage page, Question question) {
+  private void confirm(RunPage page, OpenApproval approval) {
     String verb = verdict() == Verdict.APPROVE ? "approve" : "deny";
     if (!terminal().interactive()) {
-      throw unreadable(page, question);
+      throw unreadable(page, approval);
     }
     String typed = terminal().ask().apply(text("confirm." + verb)).orElse("").strip();
     if (!typed.equalsIgnoreCase("y") && !typed.equalsIgnoreCase("yes")) {
@@ -112,18 +112,18 @@ abstract class DecisionCommand extends OneRunCommand {
     }
   }
 
-  private CliException unreadable(RunPage page, Question question) {
-    String all = question.digest().substring(question.digest().indexOf(':') + 1);
+  private CliException unreadable(RunPage page, OpenApproval approval) {
+    String all = approval.digest().substring(approval.digest().indexOf(':') + 1);
     return wrongUsage(
         "digest.missing",
         verdict() == Verdict.APPROVE ? "approve" : "deny",
         page.view().id(),
-        question.gate(),
+        approval.gate(),
         all.substring(0, Math.min(SHOWN_DIGITS, all.length())));
   }
 
-  private Question question(RunPage page) {
-    List<Question> open = page.view().questions();
+  private OpenApproval question(RunPage page) {
+    List<OpenApproval> open = page.view().open().approvals();
     if (open.isEmpty()) {
       throw new CliException(
           ExitCode.NO, text("question.none", page.view().id(), page.view().state().word()));
@@ -131,21 +131,21 @@ abstract class DecisionCommand extends OneRunCommand {
     if (step != null) {
       String wanted = step;
       return open.stream()
-          .filter(question -> question.gate().equals(wanted))
+          .filter(approval -> approval.gate().equals(wanted))
           .findFirst()
           .orElseThrow(
               () -> new CliException(ExitCode.NO, text("question.not", wanted, names(open))));
     }
-    List<Question> yours =
-        open.stream().filter(question -> page.yours().contains(question.gate())).toList();
-    List<Question> candidates = yours.isEmpty() ? open : yours;
+    List<OpenApproval> yours =
+        open.stream().filter(approval -> page.yours().contains(approval.gate())).toList();
+    List<OpenApproval> candidates = yours.isEmpty() ? open : yours;
     if (candidates.size() > 1) {
       throw wrongUsage("question.many", names(candidates));
     }
     return candidates.getFirst();
   }
 
-  private static String names(List<Question> questions) {
-    return String.join(", ", questions.stream().map(Question::gate).toList());
+  private static String names(List<OpenApproval> requests) {
+    return String.join(", ", requests.stream().map(OpenApproval::gate).toList());
   }
 }

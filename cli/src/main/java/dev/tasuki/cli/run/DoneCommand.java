@@ -2,7 +2,7 @@ package dev.tasuki.cli.run;
 
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.runs.signed.WayOn;
-import dev.tasuki.runs.view.RunView.Held;
+import dev.tasuki.runs.view.parts.HeldStep;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -53,7 +53,7 @@ public final class DoneCommand extends HeldStepCommand {
   }
 
   @Override
-  String proof(Held held) {
+  String proof(HeldStep held) {
     if (held.proof() && proof.isBlank()) {
       throw wrongUsage("proof.missing", held.path());
     }

@@ -56,7 +56,7 @@ public final class FixCommand extends OneRunCommand {
                 request.reason().orElse(""))
             + request.incident().map(id -> " --incident " + StartCommandLine.quoted(id)).orElse("")
             + (request.drill().orElse(false) ? " --drill" : "");
-    return text(found.agent().isPresent() ? "fix.of-agent" : "fix.needs-plan")
+    return text(found.start().agent().isPresent() ? "fix.of-agent" : "fix.needs-plan")
         + "\n"
         + text("fix.plan")
         + "\n  "

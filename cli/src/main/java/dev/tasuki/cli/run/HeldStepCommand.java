@@ -7,7 +7,7 @@ import dev.tasuki.protocol.api.CommandRequest;
 import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.protocol.command.UserCommand;
 import dev.tasuki.runs.signed.WayOn;
-import dev.tasuki.runs.view.RunView.Held;
+import dev.tasuki.runs.view.parts.HeldStep;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -43,7 +43,7 @@ abstract class HeldStepCommand extends OneRunCommand {
   }
 
   CommandRequest request(RunPage page) {
-    Held held = held(page);
+    HeldStep held = held(page);
     return request(held.path(), held.revision(), proof(held));
   }
 
@@ -58,12 +58,12 @@ abstract class HeldStepCommand extends OneRunCommand {
   }
 
   /** Where it can be seen; empty for nothing. */
-  String proof(Held held) {
+  String proof(HeldStep held) {
     return "";
   }
 
-  final Held held(RunPage page) {
-    List<Held> all = page.view().held();
+  final HeldStep held(RunPage page) {
+    List<HeldStep> all = page.view().open().held();
     if (step != null) {
       String wanted = step;
       return all.stream()
@@ -79,8 +79,8 @@ abstract class HeldStepCommand extends OneRunCommand {
         : wrongUsage("held.many", names(all));
   }
 
-  private static String names(List<Held> all) {
-    return all.isEmpty() ? "-" : String.join(", ", all.stream().map(Held::path).toList());
+  private static String names(List<HeldStep> all) {
+    return all.isEmpty() ? "-" : String.join(", ", all.stream().map(HeldStep::path).toList());
   }
 
   final ExitCode send(Api api, String id, CommandRequest request) {

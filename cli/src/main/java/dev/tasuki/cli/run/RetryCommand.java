@@ -30,11 +30,11 @@ public final class RetryCommand extends HeldStepCommand {
 
   @Override
   CommandRequest request(RunPage page) {
-    return page.view().questions().stream()
-        .filter(question -> question.gate().equals(step))
-        .filter(_ -> page.view().held().stream().noneMatch(held -> held.path().equals(step)))
+    return page.view().open().approvals().stream()
+        .filter(approval -> approval.gate().equals(step))
+        .filter(_ -> page.view().open().held().stream().noneMatch(held -> held.path().equals(step)))
         .findFirst()
-        .map(question -> request(question.gate(), question.revision(), ""))
+        .map(approval -> request(approval.gate(), approval.revision(), ""))
         .orElseGet(() -> super.request(page));
   }
 

@@ -112,12 +112,12 @@ public final class StartCommand extends NewRunCommand {
   /** In production a yes is too quick: the name says that the person knows where. */
   private void confirm(Target where) {
     boolean named = where.isPlace() && where.environment().equals(PRODUCTION);
-    String question =
+    String approval =
         named
             ? text("start.confirm.name", where.kind(), where.name())
             : text("start.confirm.yes", runbook);
     String wanted = named ? where.name() : "yes";
-    String typed = terminal().ask().apply(question).map(String::strip).orElse("");
+    String typed = terminal().ask().apply(approval).map(String::strip).orElse("");
     if (!typed.equals(wanted)) {
       throw new CliException(ExitCode.NO, text("start.unconfirmed", wanted));
     }

@@ -153,7 +153,7 @@ class DocumentStructureTest {
         .extracting(Importer.Imported::id)
         .containsExactly("draft", "draft-1", "draft-2");
     assertThat(drafts.getLast().draft().decisions().values())
-        .anyMatch(todo -> todo.contains("draft.yaml"));
+        .anyMatch(actionItem -> actionItem.contains("draft.yaml"));
   }
 
   @Test

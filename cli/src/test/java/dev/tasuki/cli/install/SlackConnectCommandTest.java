@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.cli.CommandRun;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.policy.SlackConfiguration;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.sandbox.slack.FakeSlack;
 import dev.tasuki.sandbox.slack.SlackUser;
@@ -62,7 +63,7 @@ final class SlackConnectCommandTest {
   private void assertConnected() {
     TasukiConfiguration written =
         ConfigurationReader.read(file, new TreeMap<>()).configuration().orElseThrow();
-    TasukiConfiguration.Slack section = written.slack().orElseThrow();
+    SlackConfiguration section = written.slack().orElseThrow();
     assertThat(
             List.of(
                 section.team(), section.channel(), Secrets.of(Map.of()).find(section.botToken())))

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.cli.CommandRun;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.alert.Integration;
 import dev.tasuki.configuration.secret.Keys;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.values.json.Json;
@@ -79,7 +80,7 @@ final class WriteOptionTest {
     assertThat(atATerminal("token", "new", "alert:main").err).isEmpty();
 
     assertThat(written().api().clients().firstEntry().getValue().runbooks()).isEmpty();
-    TasukiConfiguration.Integration main = written().alerts().firstEntry().getValue();
+    Integration main = written().alerts().firstEntry().getValue();
     assertThat(main.targets()).isEmpty();
     assertThat(Secrets.of(Map.of()).find(main.tokens().getFirst())).startsWith("tsk_");
   }

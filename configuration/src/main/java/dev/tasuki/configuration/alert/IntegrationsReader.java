@@ -2,7 +2,6 @@ package dev.tasuki.configuration.alert;
 
 import dev.tasuki.configuration.Binder;
 import dev.tasuki.configuration.CrossReferences.Kind;
-import dev.tasuki.configuration.TasukiConfiguration.Integration;
 import dev.tasuki.configuration.ValueForm;
 import dev.tasuki.configuration.ValueForms;
 import dev.tasuki.configuration.alert.AlertSettings.Hmac;

@@ -12,7 +12,7 @@ public record RunPageLinks(ConsoleLinks console, WebUi webUi) {
 
   /** For a run of which only the first execution is known. */
   public String page(RunView view) {
-    return page(view, view.firstRunId());
+    return page(view, view.start().firstRunId());
   }
 
   /** The execution is Temporal's run id. */

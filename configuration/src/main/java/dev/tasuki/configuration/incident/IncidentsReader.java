@@ -2,11 +2,11 @@ package dev.tasuki.configuration.incident;
 
 import dev.tasuki.configuration.Binder;
 import dev.tasuki.configuration.CrossReferences.Kind;
-import dev.tasuki.configuration.TasukiConfiguration.Group;
-import dev.tasuki.configuration.TasukiConfiguration.People;
 import dev.tasuki.configuration.ValueForm;
 import dev.tasuki.configuration.ValueForms;
 import dev.tasuki.configuration.incident.IncidentSettings.SummaryModel;
+import dev.tasuki.configuration.policy.Group;
+import dev.tasuki.configuration.policy.People;
 import dev.tasuki.incidents.rule.CalendarDays;
 import dev.tasuki.incidents.rule.IncidentRules;
 import dev.tasuki.incidents.rule.IncidentSeverity;
@@ -143,7 +143,7 @@ public final class IncidentsReader {
 
   private static List<NotificationRule> reporting(Binder in, List<NotificationRule> shipped) {
     SortedMap<String, NotificationRule> duties = new TreeMap<>();
-    shipped.forEach(duty -> duties.put(duty.name(), duty));
+    shipped.forEach(notification -> duties.put(notification.name(), notification));
     for (Entry entry : in.yaml().entries("reporting")) {
       String name =
           ValueForms.name(Text.of("noun.regulatory-notification"))
@@ -155,8 +155,8 @@ public final class IncidentsReader {
         in.bind(
                 entry.value(),
                 Text.of("subject.regulatory-notification", name),
-                duty -> duty(name, duty, before))
-            .ifPresent(duty -> duties.put(name, duty));
+                notification -> duty(name, notification, before))
+            .ifPresent(notification -> duties.put(name, notification));
       }
     }
     return List.copyOf(duties.values());

@@ -1,6 +1,6 @@
 package dev.tasuki.configuration.incident;
 
-import dev.tasuki.configuration.TasukiConfiguration.People;
+import dev.tasuki.configuration.policy.People;
 import dev.tasuki.configuration.systems.NamedSystem;
 import dev.tasuki.configuration.systems.NamedSystems;
 import dev.tasuki.configuration.systems.SystemKind;

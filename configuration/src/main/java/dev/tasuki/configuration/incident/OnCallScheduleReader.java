@@ -2,15 +2,15 @@ package dev.tasuki.configuration.incident;
 
 import dev.tasuki.configuration.Binder;
 import dev.tasuki.configuration.CrossReferences.Kind;
-import dev.tasuki.configuration.TasukiConfiguration.Group;
-import dev.tasuki.configuration.TasukiConfiguration.People;
 import dev.tasuki.configuration.ValueForm;
 import dev.tasuki.configuration.ValueForms;
 import dev.tasuki.configuration.incident.OnCallSchedule.InPagerDuty;
 import dev.tasuki.configuration.incident.OnCallSchedule.Swap;
 import dev.tasuki.configuration.incident.OnCallSchedule.Term;
 import dev.tasuki.configuration.policy.FreezesReader;
+import dev.tasuki.configuration.policy.Group;
 import dev.tasuki.configuration.policy.MembersReader;
+import dev.tasuki.configuration.policy.People;
 import dev.tasuki.configuration.systems.NamedSystems;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.values.message.Text;

@@ -1,8 +1,8 @@
 package dev.tasuki.configuration.incident;
 
-import dev.tasuki.configuration.TasukiConfiguration.Group;
-import dev.tasuki.configuration.TasukiConfiguration.Member;
-import dev.tasuki.configuration.TasukiConfiguration.People;
+import dev.tasuki.configuration.policy.Group;
+import dev.tasuki.configuration.policy.Member;
+import dev.tasuki.configuration.policy.People;
 import dev.tasuki.runs.oncall.OnCallBoard;
 import dev.tasuki.runs.oncall.PagerShifts;
 import dev.tasuki.runs.oncall.Shift;

@@ -1,7 +1,6 @@
 package dev.tasuki.configuration.policy;
 
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.TasukiConfiguration.Token;
 import dev.tasuki.configuration.secret.SecretReference;
 import java.time.Duration;
 import java.util.List;

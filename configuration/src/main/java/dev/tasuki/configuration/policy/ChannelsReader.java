@@ -2,10 +2,9 @@ package dev.tasuki.configuration.policy;
 
 import dev.tasuki.configuration.Binder;
 import dev.tasuki.configuration.CrossReferences.Kind;
-import dev.tasuki.configuration.TasukiConfiguration.Integration;
-import dev.tasuki.configuration.TasukiConfiguration.Slack;
 import dev.tasuki.configuration.ValueForm;
 import dev.tasuki.configuration.ValueForms;
+import dev.tasuki.configuration.alert.Integration;
 import dev.tasuki.configuration.alert.IntegrationsReader;
 import dev.tasuki.configuration.secret.SecretReference;
 import dev.tasuki.values.message.Text;
@@ -23,8 +22,8 @@ public final class ChannelsReader {
 
   private ChannelsReader() {}
 
-  public static Slack slack(Binder in) {
-    return new Slack(
+  public static SlackConfiguration slack(Binder in) {
+    return new SlackConfiguration(
         in.value("api", ValueForms::baseUrl).orElse("https://slack.com/api") + "/",
         in.required("channel", CHANNEL).orElse(""),
         in.required("team", TEAM).orElse(""),

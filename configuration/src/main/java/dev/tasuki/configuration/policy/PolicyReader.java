@@ -7,9 +7,6 @@ import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.configuration.Binder;
 import dev.tasuki.configuration.CrossReferences;
 import dev.tasuki.configuration.CrossReferences.Kind;
-import dev.tasuki.configuration.TasukiConfiguration.Allowance;
-import dev.tasuki.configuration.TasukiConfiguration.Policy;
-import dev.tasuki.configuration.TasukiConfiguration.Rule;
 import dev.tasuki.configuration.ValueForm;
 import dev.tasuki.configuration.ValueForms;
 import dev.tasuki.incidents.rule.IncidentSeverity;
@@ -42,8 +39,8 @@ public final class PolicyReader {
 
   private PolicyReader() {}
 
-  private static Rule byOwner(int number, String... risks) {
-    return new Rule(
+  private static GateRule byOwner(int number, String... risks) {
+    return new GateRule(
         List.of(risks), List.of(), List.of(CrossReferences.OWNER), number, HOUR, HOUR, false);
   }
 
@@ -57,7 +54,7 @@ public final class PolicyReader {
     if (may.isEmpty() && breakGlass.isEmpty() && contain.isEmpty() && alertIsRequester.isEmpty()) {
       in.yaml().require("gates");
     }
-    List<Rule> gates = in.list("gates", Text.of("subject.rule"), PolicyReader::rule);
+    List<GateRule> gates = in.list("gates", Text.of("subject.rule"), PolicyReader::rule);
     return new Policy(
         in.has("gates") ? gates : SHIPPED.gates(),
         may,
@@ -123,7 +120,7 @@ public final class PolicyReader {
     return in.isBlank(key, NOTHING) ? List.of(NOTHING) : names;
   }
 
-  private static Rule rule(Binder in) {
+  private static GateRule rule(Binder in) {
     List<String> approvers = in.requiredValues("approvers", Kind.APPROVER);
     in.refuseEmpty("approvers", Text.of("policy.no-approver"), Text.of("policy.no-approver.hint"));
     boolean each = in.yaml().bool("each").orElse(false);
@@ -131,7 +128,7 @@ public final class PolicyReader {
       in.refuse(
           "number", Text.of("policy.each-with-number"), Text.of("policy.each-with-number.hint"));
     }
-    return new Rule(
+    return new GateRule(
         in.values("risks", ValueForm.oneOf(RISKS, Text.of("noun.risk"), Text.of("known.risks"))),
         in.texts("environments"),
         approvers,

@@ -1,13 +1,13 @@
 package dev.tasuki.configuration.reload;
 
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.TasukiConfiguration.Integration;
-import dev.tasuki.configuration.TasukiConfiguration.People;
-import dev.tasuki.configuration.TasukiConfiguration.Policy;
+import dev.tasuki.configuration.alert.Integration;
 import dev.tasuki.configuration.customise.RunbookSettings;
 import dev.tasuki.configuration.incident.IncidentSettings;
 import dev.tasuki.configuration.incident.OutsideShifts;
 import dev.tasuki.configuration.policy.ApiSettings;
+import dev.tasuki.configuration.policy.People;
+import dev.tasuki.configuration.policy.Policy;
 import dev.tasuki.runs.oncall.OnCallBoard;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;

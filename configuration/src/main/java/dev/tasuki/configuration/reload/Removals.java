@@ -1,8 +1,8 @@
 package dev.tasuki.configuration.reload;
 
-import dev.tasuki.configuration.TasukiConfiguration.Group;
-import dev.tasuki.configuration.TasukiConfiguration.Member;
-import dev.tasuki.configuration.TasukiConfiguration.People;
+import dev.tasuki.configuration.policy.Group;
+import dev.tasuki.configuration.policy.Member;
+import dev.tasuki.configuration.policy.People;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;

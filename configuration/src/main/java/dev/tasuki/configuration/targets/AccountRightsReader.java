@@ -1,7 +1,6 @@
 package dev.tasuki.configuration.targets;
 
 import dev.tasuki.configuration.Binder;
-import dev.tasuki.configuration.TasukiConfiguration.Account;
 import dev.tasuki.configuration.ValueForm;
 import dev.tasuki.configuration.ValueForms;
 import dev.tasuki.configuration.targets.AccountRole.Narrowing;

@@ -1,7 +1,5 @@
 package dev.tasuki.configuration.targets;
 
-import dev.tasuki.configuration.TasukiConfiguration.Account;
-import dev.tasuki.configuration.TasukiConfiguration.Cluster;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -22,7 +20,7 @@ public final class RingMembers {
   }
 
   public RingMembers(
-      Collection<Account> accounts, Collection<Cluster> clusters, List<String> except) {
+      Collection<Account> accounts, Collection<ClusterSettings> clusters, List<String> except) {
     accounts.forEach(one -> left.add(new Member(one.name(), one.name(), one.environment())));
     clusters.forEach(one -> left.add(new Member(one.name(), one.account(), one.environment())));
     left.removeIf(one -> except.stream().anyMatch(one::isOrIsIn));

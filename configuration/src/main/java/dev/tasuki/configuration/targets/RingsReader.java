@@ -2,8 +2,6 @@ package dev.tasuki.configuration.targets;
 
 import dev.tasuki.configuration.Binder;
 import dev.tasuki.configuration.CrossReferences.Kind;
-import dev.tasuki.configuration.TasukiConfiguration.Account;
-import dev.tasuki.configuration.TasukiConfiguration.Cluster;
 import dev.tasuki.configuration.ValueForm;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.yaml.YamlNode.Scalar;
@@ -26,7 +24,7 @@ public final class RingsReader {
   private static final Duration LONGEST_SOAK = Duration.ofDays(400);
 
   private final SortedMap<String, Account> accounts;
-  private final SortedMap<String, Cluster> clusters;
+  private final SortedMap<String, ClusterSettings> clusters;
   private final SortedMap<String, String> units;
 
   /**
@@ -36,7 +34,7 @@ public final class RingsReader {
    */
   public RingsReader(
       SortedMap<String, Account> accounts,
-      SortedMap<String, Cluster> clusters,
+      SortedMap<String, ClusterSettings> clusters,
       SortedMap<String, String> units) {
     this.accounts = accounts;
     this.clusters = clusters;

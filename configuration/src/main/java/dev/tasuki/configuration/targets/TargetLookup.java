@@ -1,8 +1,6 @@
 package dev.tasuki.configuration.targets;
 
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.TasukiConfiguration.Account;
-import dev.tasuki.configuration.TasukiConfiguration.Cluster;
 import dev.tasuki.record.Target;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +29,7 @@ public final class TargetLookup {
         .toList();
   }
 
-  public Target of(Cluster cluster) {
+  public Target of(ClusterSettings cluster) {
     Optional<Account> account = account(cluster.account());
     return new Target(
         cluster.name(),

@@ -2,8 +2,6 @@ package dev.tasuki.configuration.targets;
 
 import dev.tasuki.configuration.Binder;
 import dev.tasuki.configuration.CrossReferences.Kind;
-import dev.tasuki.configuration.TasukiConfiguration.Account;
-import dev.tasuki.configuration.TasukiConfiguration.Cluster;
 import dev.tasuki.configuration.ValueForm;
 import dev.tasuki.configuration.ValueForms;
 import dev.tasuki.configuration.WorkerSettings;
@@ -76,7 +74,8 @@ public final class TargetsReader {
     return account;
   }
 
-  public SortedMap<String, Cluster> clusters(Binder root, SortedMap<String, Account> accounts) {
+  public SortedMap<String, ClusterSettings> clusters(
+      Binder root, SortedMap<String, Account> accounts) {
     for (Entry entry : root.yaml().entries("clusters")) {
       if (root.references().declared(Kind.ACCOUNT, entry.name())) {
         root.refuse(
@@ -93,7 +92,7 @@ public final class TargetsReader {
         (name, in) -> cluster(name, in, accounts));
   }
 
-  private Cluster cluster(String name, Binder in, SortedMap<String, Account> accounts) {
+  private ClusterSettings cluster(String name, Binder in, SortedMap<String, Account> accounts) {
     String account = in.value("account", Kind.ACCOUNT).orElse("");
     Optional<String> ofAccount =
         Optional.ofNullable(accounts.get(account))
@@ -107,7 +106,7 @@ public final class TargetsReader {
           Text.of("drills.cluster-unmarked", account, name),
           Text.of("drills.cluster-unmarked.hint"));
     }
-    return new Cluster(
+    return new ClusterSettings(
         name,
         environment,
         account,

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.TasukiConfiguration.People;
+import dev.tasuki.configuration.policy.People;
 import dev.tasuki.incidents.rule.IncidentRules;
 import dev.tasuki.incidents.rule.IncidentSeverity;
 import dev.tasuki.incidents.rule.PagingMethod;
@@ -218,8 +218,10 @@ class IncidentSettingsTest {
             .rules();
     assertThat(rules.triggers())
         .containsExactly("essential-service", "eu-personal-data", "personal-data");
-    assertThat(rules.dutiesOf("personal-data"))
-        .extracting(duty -> duty.recipient(Locale.JAPANESE), duty -> duty.within().toDays())
+    assertThat(rules.notificationsOf("personal-data"))
+        .extracting(
+            notification -> notification.recipient(Locale.JAPANESE),
+            notification -> notification.within().toDays())
         .contains(tuple("個人情報保護委員会（確報）", 60L), tuple("個人情報保護委員会（速報）", 3L));
   }
 
@@ -242,8 +244,9 @@ class IncidentSettingsTest {
                 .incidents()
                 .rules()
                 .reporting())
-        .filteredOn(duty -> duty.name().equals(name))
-        .extracting(duty -> duty.deadline(Instant.parse("2026-12-22T15:00:00+09:00")))
+        .filteredOn(notification -> notification.name().equals(name))
+        .extracting(
+            notification -> notification.deadline(Instant.parse("2026-12-22T15:00:00+09:00")))
         .containsExactly(due.toInstant());
   }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
-import dev.tasuki.configuration.TasukiConfiguration.People;
+import dev.tasuki.configuration.policy.People;
 import dev.tasuki.runs.oncall.OnCallBoard;
 import dev.tasuki.runs.oncall.PagerShifts;
 import dev.tasuki.runs.oncall.ShiftRecord;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
-import dev.tasuki.configuration.TasukiConfiguration.Cluster;
 import dev.tasuki.configuration.targets.ClusterAccess.Authority;
 import dev.tasuki.configuration.targets.ClusterAccess.Login;
 import java.io.IOException;
@@ -20,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 class AccessReaderTest {
   @TempDir Path folder;
 
-  private Cluster cluster(String keys, Map<String, String> environment) throws IOException {
+  private ClusterSettings cluster(String keys, Map<String, String> environment) throws IOException {
     Path file = folder.resolve("tasuki.yml");
     Files.writeString(file, "clusters:\n  prod-a:\n" + keys.indent(4));
     Loaded loaded = ConfigurationReader.read(file, new TreeMap<>(environment));
@@ -28,7 +27,7 @@ class AccessReaderTest {
     return Objects.requireNonNull(loaded.configuration().orElseThrow().clusters().get("prod-a"));
   }
 
-  private Cluster cluster(String keys) throws IOException {
+  private ClusterSettings cluster(String keys) throws IOException {
     return cluster(keys, Map.of());
   }
 
@@ -39,7 +38,8 @@ class AccessReaderTest {
 
   @Test
   void whoChangesIsAnotherContextOfTheSameKubeconfig() throws IOException {
-    Cluster cluster = cluster("kubeconfig: k.yml\ncontext: reads\nchange: { context: changes }");
+    ClusterSettings cluster =
+        cluster("kubeconfig: k.yml\ncontext: reads\nchange: { context: changes }");
 
     assertThat(cluster.access().login())
         .isEqualTo(
@@ -61,7 +61,7 @@ class AccessReaderTest {
 
   @Test
   void whoChangesFromWithinTheClusterHasAnotherTokenThere() throws IOException {
-    Cluster cluster =
+    ClusterSettings cluster =
         cluster("in-cluster: true\nproxy: http://proxy:3128/\nchange: { token-file: /var/token }");
 
     assertThat(cluster.access())
@@ -84,7 +84,7 @@ class AccessReaderTest {
 
   @Test
   void whoChangesOnEksIsAnotherRoleAtTheSameEndpoint() throws IOException {
-    Cluster cluster =
+    ClusterSettings cluster =
         cluster(
             """
             region: eu-west-1

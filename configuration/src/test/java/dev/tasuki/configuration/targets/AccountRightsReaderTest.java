@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
-import dev.tasuki.configuration.TasukiConfiguration.Account;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

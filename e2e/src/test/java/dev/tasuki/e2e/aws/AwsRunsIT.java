@@ -152,17 +152,20 @@ final class AwsRunsIT {
     RunView asking =
         world
             .watch()
-            .await(run, "asks", view -> !view.questions().isEmpty() || !view.held().isEmpty());
-    assertThat(asking.held()).isEmpty();
+            .await(
+                run,
+                "asks",
+                view -> !view.open().approvals().isEmpty() || !view.open().held().isEmpty());
+    assertThat(asking.open().held()).isEmpty();
     // The approval request is searched while it stands: the message is rewritten once it is
     // answered.
     Supplier<String> chat = () -> Json.write(world.sandbox().slack().fake().messages());
     var _ = Await.until(Duration.ofMinutes(3), () -> chat.get().contains("visible-family"));
-    String question = chat.get();
+    String request = chat.get();
     world.watch().approve(run);
-    RunView refused = world.watch().await(run, "is held", view -> !view.held().isEmpty());
-    assertThat(refused.held().getFirst().why()).contains("InvalidParameterValue");
-    world.order(run, refused.held().getFirst(), WayOn.RETRY);
+    RunView refused = world.watch().await(run, "is held", view -> !view.open().held().isEmpty());
+    assertThat(refused.open().held().getFirst().why()).contains("InvalidParameterValue");
+    world.order(run, refused.open().held().getFirst(), WayOn.RETRY);
     RunView end = world.watch().awaitEnd(run);
     assertThat(end.state()).as("%s", end).isEqualTo(RunState.DONE);
 
@@ -175,7 +178,7 @@ final class AwsRunsIT {
     world.aws().sessionSecrets().forEach(secret -> secrets.put("of a session: " + secret, secret));
     secrets.put("planted", "planted-");
     SortedMap<String, String> places = SecretSearch.places(world.sandbox());
-    places.merge("slack", question, String::concat);
+    places.merge("slack", request, String::concat);
     places.put("answers", Json.write(List.of(asking, refused, end)));
     SecretSearch.assertNowhere(secrets, places);
     Map.of(

@@ -7,7 +7,7 @@ import dev.tasuki.e2e.Recovery;
 import dev.tasuki.protocol.api.CommandRequest;
 import dev.tasuki.protocol.api.SwitchRequest;
 import dev.tasuki.runs.signed.WayOn;
-import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
@@ -144,7 +144,7 @@ record AwsRunsSandbox(Sandbox sandbox, FakeAws aws) implements AutoCloseable {
   }
 
   /** Gives an order, and waits until the run has followed it. */
-  void order(String run, RunView.Held held, WayOn way) {
+  void order(String run, HeldStep held, WayOn way) {
     String order =
         Json.write(
             new CommandRequest(
@@ -161,7 +161,7 @@ record AwsRunsSandbox(Sandbox sandbox, FakeAws aws) implements AutoCloseable {
                 run,
                 "follows " + way,
                 view ->
-                    view.held().stream()
+                    view.open().held().stream()
                         .noneMatch(
                             now ->
                                 now.path().equals(held.path())

@@ -9,6 +9,8 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.HeldStep;
+import dev.tasuki.runs.view.parts.RunChange;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -45,8 +47,10 @@ final class InterruptedAwsRun {
 
   void awaitGate() {
     RunView view =
-        world.watch().await(id, "asks", now -> !now.questions().isEmpty() || standsStill(now));
-    assertThat(view.questions()).as("%s: %s", plan, view).hasSize(1);
+        world
+            .watch()
+            .await(id, "asks", now -> !now.open().approvals().isEmpty() || standsStill(now));
+    assertThat(view.open().approvals()).as("%s: %s", plan, view).hasSize(1);
     assertThat(effects()).as("%s before its approval", plan).isEmpty();
   }
 
@@ -56,36 +60,38 @@ final class InterruptedAwsRun {
 
   /** Sees the change through, up to the last order before its undo is sent. */
   void finishChange() {
-    RunView view = answerQuestions(plan.change());
-    assertThat(view.held())
+    RunView view = answerApprovalRequests(plan.change());
+    assertThat(view.open().held())
         .as("%s: %s", plan, view)
-        .extracting(RunView.Held::path)
+        .extracting(HeldStep::path)
         .containsExactly("stop");
     assertThat(effects()).as("%s", plan).containsExactly(plan.change().operation());
     if (undoNeedsAnOrder()) {
-      world.order(id, view.held().getFirst(), WayOn.UNDO);
+      world.order(id, view.open().held().getFirst(), WayOn.UNDO);
       RunView asking = awaitStandstill();
-      assertThat(asking.held())
+      assertThat(asking.open().held())
           .as("%s: %s", plan, asking)
-          .extracting(RunView.Held::code)
+          .extracting(HeldStep::code)
           .containsExactly(RunbookError.UNDO_ASKED.id());
     }
   }
 
   void undo() {
     world.order(
-        id, awaitStandstill().held().getFirst(), undoNeedsAnOrder() ? WayOn.RETRY : WayOn.UNDO);
+        id,
+        awaitStandstill().open().held().getFirst(),
+        undoNeedsAnOrder() ? WayOn.RETRY : WayOn.UNDO);
   }
 
   void finishUndo() {
-    RunView end = answerQuestions(plan.change().undo().orElse(plan.change()));
+    RunView end = answerApprovalRequests(plan.change().undo().orElse(plan.change()));
     assertThat(end.state()).as("%s: %s", plan, end).isEqualTo(RunState.FAILED);
     List<AwsChangeCase> steps =
         Stream.concat(Stream.of(plan.change()), plan.change().undo().stream()).toList();
     assertThat(effects())
         .as("%s: %s", plan, end)
         .isEqualTo(steps.stream().map(AwsChangeCase::operation).toList());
-    assertThat(end.changes()).as("%s", plan).isNotEmpty().allMatch(RunView.Change::certain);
+    assertThat(end.changes()).as("%s", plan).isNotEmpty().allMatch(RunChange::certain);
     for (AwsChangeCase step : steps) {
       if (step.needsAPerson(plan.interruption() != AwsInterruption.KILLED_BEFORE)) {
         assertThat(askedAbout).as("%s", plan).contains(step.operation());
@@ -99,7 +105,7 @@ final class InterruptedAwsRun {
             || plan.change().undo().orElseThrow().row().risk().compareTo(Risk.DANGEROUS) >= 0);
   }
 
-  private RunView answerQuestions(AwsChangeCase step) {
+  private RunView answerApprovalRequests(AwsChangeCase step) {
     RunView view = awaitStandstill();
     while (answer(step, view)) {
       askedAbout.add(step.operation());
@@ -114,12 +120,14 @@ final class InterruptedAwsRun {
 
   /** Whether there was a question. */
   private boolean answer(AwsChangeCase step, RunView view) {
-    if (view.held().stream().noneMatch(RunView.Held::unknown)) {
+    if (view.open().held().stream().noneMatch(HeldStep::unknown)) {
       return false;
     }
     boolean happened = effects().contains(step.operation());
-    assertThat(step.needsAPerson(happened)).as("%s has to ask: %s", plan, view.held()).isTrue();
-    world.order(id, view.held().getFirst(), happened ? WayOn.DONE : WayOn.RETRY);
+    assertThat(step.needsAPerson(happened))
+        .as("%s has to ask: %s", plan, view.open().held())
+        .isTrue();
+    world.order(id, view.open().held().getFirst(), happened ? WayOn.DONE : WayOn.RETRY);
     return true;
   }
 
@@ -133,7 +141,7 @@ final class InterruptedAwsRun {
         world
             .watch()
             .await(id, "is paused", now -> now.state() == RunState.PAUSED || standsStill(now));
-    assertThat(view.held()).as("%s", plan).isEmpty();
+    assertThat(view.open().held()).as("%s", plan).isEmpty();
   }
 
   private RunView awaitStandstill() {
@@ -141,7 +149,7 @@ final class InterruptedAwsRun {
   }
 
   private static boolean standsStill(RunView view) {
-    return !view.held().isEmpty() || view.state().ended();
+    return !view.open().held().isEmpty() || view.state().ended();
   }
 
   private List<String> effects() {

@@ -9,6 +9,7 @@ import dev.tasuki.e2e.OnlyInKillMatrix;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.aws.FakeAws;
@@ -191,24 +192,29 @@ final class TypedAwsRunsIT {
         ManualStart.execute(
             world.sandbox(), "prod", one.runbookId(), Map.of("instance", instance), "a trial");
     RunView asking =
-        world.watch().await(run, "asks", view -> !view.questions().isEmpty() || standsStill(view));
-    assertThat(asking.questions()).as("%s", asking).hasSize(1);
+        world
+            .watch()
+            .await(run, "asks", view -> !view.open().approvals().isEmpty() || standsStill(view));
+    assertThat(asking.open().approvals()).as("%s", asking).hasSize(1);
     assertThat(changes()).isEmpty();
 
     world.watch().approve(run);
 
     RunView view = awaitStandstill(run);
-    assertThat(view.held()).as("%s", view).extracting(RunView.Held::path).containsExactly("stop");
+    assertThat(view.open().held())
+        .as("%s", view)
+        .extracting(HeldStep::path)
+        .containsExactly("stop");
     List<String> made = changes();
     assertThat(made).endsWith(one.last());
-    world.order(run, view.held().getFirst(), WayOn.UNDO);
+    world.order(run, view.open().held().getFirst(), WayOn.UNDO);
     view = awaitStandstill(run);
     if (!one.undone().isEmpty()) {
-      assertThat(view.held())
+      assertThat(view.open().held())
           .as("%s", view)
-          .extracting(RunView.Held::code)
+          .extracting(HeldStep::code)
           .containsExactly(RunbookError.UNDO_ASKED.id());
-      world.order(run, view.held().getFirst(), WayOn.RETRY);
+      world.order(run, view.open().held().getFirst(), WayOn.RETRY);
       view = awaitStandstill(run);
     }
     assertThat(view.state().ended()).as("%s", view).isTrue();
@@ -221,7 +227,7 @@ final class TypedAwsRunsIT {
   }
 
   private static boolean standsStill(RunView view) {
-    return !view.held().isEmpty() || view.state().ended();
+    return !view.open().held().isEmpty() || view.state().ended();
   }
 
   private static List<String> changes() {

@@ -2,9 +2,9 @@ package dev.tasuki.e2e.browser;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.e2e.documents.OtherPrograms;
+import dev.tasuki.harness.TestTools;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.process.ChildProcess;
-import dev.tasuki.sandbox.tools.ToolsCache;
 import dev.tasuki.values.json.Json;
 import java.io.File;
 import java.io.IOException;
@@ -91,7 +91,7 @@ public final class Chromium implements AutoCloseable {
 
   /** That of {@link #find}, else Debian's. Skips the test without one; in CI that is a failure. */
   public static Path needed() {
-    return find().orElseGet(() -> OtherPrograms.fetch(ToolsCache::fetchChromium));
+    return find().orElseGet(() -> OtherPrograms.fetch(TestTools::fetchChromium));
   }
 
   /** Starts it with a window of this size, in pixels. */

@@ -3,6 +3,7 @@ package dev.tasuki.e2e.build;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.configuration.installation.Release;
+import dev.tasuki.harness.TestTools;
 import dev.tasuki.sandbox.process.ProgramOutput;
 import dev.tasuki.sandbox.tools.ToolsCache;
 import dev.tasuki.values.json.Json;
@@ -92,8 +93,8 @@ final class ReleaseFilesIT {
     List<String> command =
         new ArrayList<>(
             List.of(
-                new ToolsCache(HOME, System.getenv(), System.out::println, Locale.ENGLISH)
-                    .fetchActionlint()
+                TestTools.fetchActionlint(
+                        new ToolsCache(HOME, System.getenv(), System.out::println, Locale.ENGLISH))
                     .toString()));
     try (Stream<Path> workflows = Files.list(HOME.resolve(".github/workflows"))) {
       workflows.forEach(file -> command.add(file.toString()));

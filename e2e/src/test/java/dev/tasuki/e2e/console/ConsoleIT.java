@@ -17,9 +17,9 @@ import dev.tasuki.e2e.console.Visitor.Form;
 import dev.tasuki.e2e.console.Visitor.Seen;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
-import dev.tasuki.sandbox.SampleAlert;
 import dev.tasuki.sandbox.ShownLinks;
 import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.testing.SampleAlert;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -81,7 +81,7 @@ final class ConsoleIT {
       phone.awaitText(
           "#facts",
           DateTimeFormatter.ofPattern("HH:mm")
-              .format(end.started().atZone(ZoneId.of("Asia/Kolkata"))));
+              .format(end.start().at().atZone(ZoneId.of("Asia/Kolkata"))));
       assertThat(phone.holds("window.loadedOnce")).isTrue();
       assertThat(phone.holds("document.querySelector('#facts a[href$=\"/user-metadata\"]')"))
           .isTrue();
@@ -146,7 +146,7 @@ final class ConsoleIT {
       Recovery recovery = Recovery.ofSomeNode(console.sandbox());
       String run = console.alert(recovery, "firing", MARKUP);
       ConsoleSandbox.openLink(
-          desk, new ShownLinks(console.sandbox()).of(recovery.awaitQuestion(run)));
+          desk, new ShownLinks(console.sandbox()).of(recovery.awaitApprovalRequest(run)));
       desk.leave(desk::enter);
       desk.awaitText("#finding", MARKUP);
       assertThat(desk.holds("document.querySelector('main :is(img, script, [href*=evil])')"))
@@ -162,7 +162,7 @@ final class ConsoleIT {
       desk.leave(desk::enter);
 
       desk.awaitText("main > .banner.bad", "the alert KubeNodeNotReady is resolved");
-      assertThat(recovery.awaitQuestion(run).answers()).isEmpty();
+      assertThat(recovery.awaitApprovalRequest(run).answers()).isEmpty();
       desk.tabTo("[data-order=deny] summary");
       desk.enter();
       desk.tabTo("[data-order=deny] textarea");
@@ -205,7 +205,7 @@ final class ConsoleIT {
     assertThat(
             hanako.post(page.form("approve").with("digest", "sha256:" + "0".repeat(64))).status())
         .isEqualTo(409);
-    assertThat(recovery.awaitQuestion(run).answers()).isEmpty();
+    assertThat(recovery.awaitApprovalRequest(run).answers()).isEmpty();
     assertThat(hanako.get(STATUS).text() + hanako.get("/console/incidents").text())
         .doesNotContain("by GET");
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.e2e.OnlyInKillMatrix;
+import dev.tasuki.harness.TestTools;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.containers.ContainerCluster;
 import dev.tasuki.sandbox.process.Await;
@@ -98,7 +99,7 @@ final class AlertChainIT {
     String access = ContainerCluster.of(sandbox.kubernetes()).admin().kubeconfig("chain");
     List<String> command =
         List.of(
-            TOOLS.fetchKubeStateMetrics().toString(),
+            TestTools.fetchKubeStateMetrics(TOOLS).toString(),
             "--kubeconfig=" + Files.writeString(folder.resolve("kubeconfig"), access),
             "--host=127.0.0.1",
             "--port=" + port,

@@ -103,7 +103,7 @@ final class DatabaseLockIT {
                               "web")))));
       RunView diagnosis = approveUntilItEnds(sandbox.sendAlert(alert).runs().getFirst());
       assertThat(FindingCard.of(diagnosis, Locale.ENGLISH).orElseThrow().cause())
-          .as(diagnosis.now())
+          .as(diagnosis.progress().now())
           .startsWith("Job/backfill holds a lock");
 
       String started =
@@ -120,7 +120,7 @@ final class DatabaseLockIT {
       assertThat(started).contains("db-sessions-end:");
       RunView fix = approveUntilItEnds(Json.read(started, JsonNode.class).findValue("id").asText());
 
-      assertThat(fix.state()).as(fix.now()).isEqualTo(RunState.DONE);
+      assertThat(fix.state()).as(fix.progress().now()).isEqualTo(RunState.DONE);
       assertThat(fix.answers()).hasSize(1);
       assertThat(answers().reversed().subList(0, 8))
           .anyMatch(line -> line.contains(" 201 "))
@@ -189,11 +189,13 @@ final class DatabaseLockIT {
             PATIENCE,
             () -> {
               Optional<RunView> seen = responders.look(id).map(RunPage::view);
-              seen.ifPresent(run -> run.questions().forEach(gate -> responders.approve(id, gate)));
-              return seen.filter(run -> run.state().ended() || !run.held().isEmpty()).isPresent();
+              seen.ifPresent(
+                  run -> run.open().approvals().forEach(gate -> responders.approve(id, gate)));
+              return seen.filter(run -> run.state().ended() || !run.open().held().isEmpty())
+                  .isPresent();
             });
     RunView run = responders.look(id).orElseThrow().view();
-    System.out.println(run.now());
+    System.out.println(run.progress().now());
     return run;
   }
 }

@@ -9,6 +9,7 @@ import dev.tasuki.configuration.installation.Release;
 import dev.tasuki.e2e.OnlyInKillMatrix;
 import dev.tasuki.e2e.TraceReceiver;
 import dev.tasuki.e2e.console.FirstPage;
+import dev.tasuki.harness.TestTools;
 import dev.tasuki.sandbox.containers.ContainerCluster;
 import dev.tasuki.sandbox.containers.ImageRegistry;
 import dev.tasuki.sandbox.containers.Kubectl;
@@ -107,7 +108,7 @@ final class FirstFindingIT {
                 API.formatted("v1", "mkdir /w; echo ok 1 >/w/metrics; httpd -f -p 8080 -h /w")));
     release = HelmRelease.unpack(folder);
     Files.createSymbolicLink(
-        release.resolve("lib/temporal"), NeedsContainers.TOOLS.fetchEmbeddedTemporal());
+        release.resolve("lib/temporal"), TestTools.fetchEmbeddedTemporal(NeedsContainers.TOOLS));
     namespaces.forEach(name -> kubectl.awaitCondition(name, "deployment/api", "Available"));
     namespaces.forEach(
         name ->
@@ -136,7 +137,7 @@ final class FirstFindingIT {
                 Stream.of(
                         release.resolve("bin"),
                         kubectl.program().getParent(),
-                        NeedsContainers.TOOLS.fetchHelm().getParent(),
+                        TestTools.fetchHelm(NeedsContainers.TOOLS).getParent(),
                         System.getenv("PATH"))
                     .map(Object::toString)
                     .collect(Collectors.joining(":"))));

@@ -5,6 +5,7 @@ import static dev.tasuki.e2e.documents.ShownConfiguration.yaml;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.configuration.installation.Release;
+import dev.tasuki.harness.TestTools;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.containers.ContainerCluster;
 import dev.tasuki.sandbox.containers.ImageRegistry;
@@ -121,7 +122,7 @@ final class HelmRelease {
   private String helm(String command, ObjectNode values) throws IOException {
     Path file = Files.writeString(folder.resolve("values.json"), values.toString());
     return run(
-        NeedsContainers.TOOLS.fetchHelm(),
+        TestTools.fetchHelm(NeedsContainers.TOOLS),
         command,
         "tasuki",
         release.resolve("deploy/chart/tasuki"),
@@ -146,7 +147,7 @@ final class HelmRelease {
     Path layout = release.resolveSibling("image");
     run(
         NeedsContainers.HOME.resolve("tools/buildah/image"),
-        NeedsContainers.TOOLS.fetchBuildah(),
+        TestTools.fetchBuildah(NeedsContainers.TOOLS),
         System.getProperty("java.home"),
         release,
         layout);

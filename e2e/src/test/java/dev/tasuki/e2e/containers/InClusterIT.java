@@ -10,7 +10,6 @@ import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.DemoPerson;
-import dev.tasuki.sandbox.SampleAlert;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.StarterApi;
 import dev.tasuki.sandbox.containers.ContainerCluster;
@@ -19,6 +18,7 @@ import dev.tasuki.sandbox.fake.Effect;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.sandbox.process.ProgramOutput;
+import dev.tasuki.testing.SampleAlert;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -136,7 +136,7 @@ final class InClusterIT {
     RunView end;
     try (ChildProcess _ = forward(starter)) {
       String run = alert(node);
-      await(run, view -> !view.questions().isEmpty());
+      await(run, view -> !view.open().approvals().isEmpty());
       assertThat(
               Await.until(
                   PATIENCE, () -> sandbox.slack().approve(sandbox.person(DemoPerson.HANAKO))))
@@ -148,7 +148,7 @@ final class InClusterIT {
       end = await(run, view -> view.state().ended());
     }
 
-    assertThat(end.state()).as(end.now()).isEqualTo(RunState.DONE);
+    assertThat(end.state()).as(end.progress().now()).isEqualTo(RunState.DONE);
     assertThat(terminations()).hasSize(1);
     assertThat(sandbox.kubernetes().node(node)).isEmpty();
     awaitAllPods();
@@ -168,7 +168,8 @@ final class InClusterIT {
 
   /** A run that ends or is held before it is as wanted fails the test at once. */
   private static RunView await(String run, Predicate<RunView> wanted) {
-    Predicate<RunView> stops = wanted.or(view -> view.state().ended() || !view.held().isEmpty());
+    Predicate<RunView> stops =
+        wanted.or(view -> view.state().ended() || !view.open().held().isEmpty());
     List<RunView> seen = new ArrayList<>();
     var _ =
         Await.until(
@@ -179,7 +180,9 @@ final class InClusterIT {
             });
     assertThat(seen).as("answers of a worker").isNotEmpty();
     RunView view = seen.getLast();
-    assertThat(wanted.test(view)).as("%s %s %s", view.now(), view.held(), view.steps()).isTrue();
+    assertThat(wanted.test(view))
+        .as("%s %s %s", view.progress().now(), view.open().held(), view.steps())
+        .isTrue();
     return view;
   }
 

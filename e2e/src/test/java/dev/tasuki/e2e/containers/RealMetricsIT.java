@@ -213,15 +213,15 @@ final class RealMetricsIT {
       assertThat(delivery.toPeople()).containsExactly("HighRequestLatency");
     }
 
-    assertThat(helped.state()).as(helped.now()).isEqualTo(RunState.DONE);
-    assertThat(helped.verified()).as(helped.now()).contains(true);
-    assertThat(helped.now()).contains("HighRequestLatency");
+    assertThat(helped.state()).as(helped.progress().now()).isEqualTo(RunState.DONE);
+    assertThat(helped.results().verified()).as(helped.progress().now()).contains(true);
+    assertThat(helped.progress().now()).contains("HighRequestLatency");
     assertThat(shops.alert(THROTTLED.name())).isEmpty();
     RecoveryPage.assertShowsTheRecovery(
         tasuki.sandbox(), helped.id(), SNAPSHOTS.resolve("recovery.png"));
 
-    assertThat(inVain.state()).as(inVain.now()).isEqualTo(RunState.HANDED_OVER);
-    assertThat(inVain.now()).contains("did not remove the harm", "HighRequestLatency");
+    assertThat(inVain.state()).as(inVain.progress().now()).isEqualTo(RunState.HANDED_OVER);
+    assertThat(inVain.progress().now()).contains("did not remove the harm", "HighRequestLatency");
     assertThat(shops.alert(ALWAYS_SLOW.name())).isPresent();
   }
 
@@ -318,14 +318,16 @@ final class RealMetricsIT {
               Optional<RunView> seen = responders.look(runs.getFirst()).map(RunPage::view);
               seen.ifPresent(last::set);
               seen.ifPresent(
-                  run -> run.questions().forEach(gate -> responders.approve(run.id(), gate)));
-              return seen.filter(run -> run.state().ended() || !run.held().isEmpty()).isPresent();
+                  run ->
+                      run.open().approvals().forEach(gate -> responders.approve(run.id(), gate)));
+              return seen.filter(run -> run.state().ended() || !run.open().held().isEmpty())
+                  .isPresent();
             });
     RunView run = last.get();
-    System.out.println(shop.name() + ": " + run.now());
-    assertThat(run.mode()).as(run.now()).isEqualTo(Mode.EXECUTE);
+    System.out.println(shop.name() + ": " + run.progress().now());
+    assertThat(run.start().mode()).as(run.progress().now()).isEqualTo(Mode.EXECUTE);
     assertThat(run.changes())
-        .as(run.now())
+        .as(run.progress().now())
         .isNotEmpty()
         .allSatisfy(change -> assertThat(change.approvedBy()).isNotEmpty());
     assertThat(

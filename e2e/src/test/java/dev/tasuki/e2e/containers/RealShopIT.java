@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.e2e.Cli;
 import dev.tasuki.e2e.OnlyInKillMatrix;
+import dev.tasuki.harness.TestTools;
 import dev.tasuki.sandbox.containers.ContainerCluster;
 import dev.tasuki.sandbox.containers.Kubectl;
 import dev.tasuki.sandbox.process.Await;
@@ -196,7 +197,7 @@ final class RealShopIT {
         Files.readString(resource("/shop/shop.yaml"))
             .replace("<lib64>", Files.exists(Path.of("/lib64")) ? "/lib64" : "/lib")
             .replace("<postgresql>", NeedsContainers.TOOLS.fetchPostgresql().toString())
-            .replace("<nginx>", NeedsContainers.TOOLS.fetchNginx().toString())
+            .replace("<nginx>", TestTools.fetchNginx(NeedsContainers.TOOLS).toString())
             .replace("<java>", System.getProperty("java.home"))
             .replace("<driver>", driver.toString());
     kubectl.apply(namespace, shop);

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.scenario.OnCallResponders;
@@ -51,9 +52,9 @@ final class SituationRun {
       responders.abort(id, false);
     }
     run.changes().forEach(change -> said.add("changed: " + change.what()));
-    run.held().forEach(held -> said.add("held: " + held.why()));
-    run.proposals().forEach(next -> said.add("next: " + next.runbook()));
-    said.add(run.now());
+    run.open().held().forEach(held -> said.add("held: " + held.why()));
+    run.results().proposals().forEach(next -> said.add("next: " + next.runbook()));
+    said.add(run.progress().now());
     return faults(run);
   }
 
@@ -71,12 +72,12 @@ final class SituationRun {
       return false;
     }
     last = seen;
-    for (RunView.Question question : seen.get().questions()) {
-      said.add("asks: " + question.ask());
-      question.steps().forEach(step -> step.effects().forEach(one -> said.add("effect: " + one)));
-      responders.approve(id, question);
+    for (OpenApproval request : seen.get().open().approvals()) {
+      said.add("asks: " + request.ask());
+      request.steps().forEach(step -> step.effects().forEach(one -> said.add("effect: " + one)));
+      responders.approve(id, request);
     }
-    return seen.get().state().ended() || !seen.get().held().isEmpty();
+    return seen.get().state().ended() || !seen.get().open().held().isEmpty();
   }
 
   private List<String> faults(RunView run) {

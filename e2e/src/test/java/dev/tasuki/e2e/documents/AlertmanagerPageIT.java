@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.configuration.installation.Ports;
+import dev.tasuki.harness.TestTools;
 import dev.tasuki.sandbox.fake.LoopbackHttp;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.process.MonitoringServers;
@@ -167,7 +168,7 @@ final class AlertmanagerPageIT {
   }
 
   private String lastLine(String commands) {
-    Path amtool = OtherPrograms.fetch(ToolsCache::fetchAmtool);
+    Path amtool = OtherPrograms.fetch(TestTools::fetchAmtool);
     ProcessBuilder shell = new ProcessBuilder("sh", "-ec", commands).directory(folder.toFile());
     shell.environment().put("PATH", amtool.getParent() + ":" + System.getenv("PATH"));
     return ProgramOutput.of(shell).ofSuccess().lines().toList().getLast();

@@ -11,8 +11,8 @@ import dev.tasuki.catalogue.knowledge.DescribeService;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.secret.Secrets;
+import dev.tasuki.harness.TestTools;
 import dev.tasuki.sandbox.process.ProgramOutput;
-import dev.tasuki.sandbox.tools.ToolsCache;
 import dev.tasuki.starter.alert.sender.AlertDelivery;
 import dev.tasuki.starter.alert.source.Alert;
 import dev.tasuki.starter.alert.source.AlertSources;
@@ -126,7 +126,7 @@ final class HostedServicesIT {
     workflow.setAll(
         ShownConfiguration.yaml("jobs: { a: { runs-on: ubuntu-latest, steps: [{ run: make }] } }"));
     Path file = Files.writeString(folder.resolve("deploy.yml"), workflow.toPrettyString());
-    String actionlint = OtherPrograms.fetch(ToolsCache::fetchActionlint).toString();
+    String actionlint = OtherPrograms.fetch(TestTools::fetchActionlint).toString();
 
     assertThat(ProgramOutput.of(List.of(actionlint, "-shellcheck=", file.toString())))
         .isEqualTo(new ProgramOutput(0, ""));

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.e2e.ServerCertificate;
+import dev.tasuki.harness.TestTools;
 import dev.tasuki.sandbox.fake.LoopbackHttp;
 import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.sandbox.process.Http;
-import dev.tasuki.sandbox.tools.ToolsCache;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -94,7 +94,7 @@ final class NginxPageIT {
             }
             """
                 .formatted(otherSite, shown));
-    String program = OtherPrograms.fetch(ToolsCache::fetchNginx).toString();
+    String program = OtherPrograms.fetch(TestTools::fetchNginx).toString();
     return ChildProcess.start(
         new ChildProcess.Launch(
             "nginx",

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.e2e.ServerCertificate;
 import dev.tasuki.e2e.containers.NeedsContainers;
+import dev.tasuki.harness.TestTools;
 import dev.tasuki.sandbox.containers.ContainerCluster;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.process.ChildProcess;
@@ -50,7 +51,7 @@ final class ControllerProcesses implements AutoCloseable {
     }
 
     Path built() {
-      return NeedsContainers.TOOLS.fetchController(tool);
+      return TestTools.fetchController(NeedsContainers.TOOLS, tool);
     }
   }
 
@@ -88,7 +89,7 @@ final class ControllerProcesses implements AutoCloseable {
   /** Without its API server, which Tasuki does not use. */
   private void startArgoCd(Path bin) throws IOException {
     cluster.kubectl().apply("argocd", ShopFiles.resource("argocd.yaml"));
-    Path redis = NeedsContainers.TOOLS.fetchRedis();
+    Path redis = TestTools.fetchRedis(NeedsContainers.TOOLS);
     int cache = Ports.free();
     launch(
         redis.resolve("redis-server"),

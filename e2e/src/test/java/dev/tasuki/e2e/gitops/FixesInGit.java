@@ -47,9 +47,11 @@ final class FixesInGit {
             .await(
                 asking.id(),
                 "it says that it waits for a review",
-                run -> run.questions().isEmpty() && run.now().contains("approving reviews"));
-    assertThat(waiting.state().ended() || !waiting.held().isEmpty())
-        .as("it has given up: %s", waiting.now())
+                run ->
+                    run.open().approvals().isEmpty()
+                        && run.progress().now().contains("approving reviews"));
+    assertThat(waiting.state().ended() || !waiting.open().held().isEmpty())
+        .as("it has given up: %s", waiting.progress().now())
         .isFalse();
     outage.awaitErrors();
     assertNotMerged(outage);
@@ -70,7 +72,7 @@ final class FixesInGit {
     outage.expectGone(ShopFault.SELECTOR);
     outage.commit("dana", "Take the new frontend along", Map.of("frontend", "v2"));
     outage.onCall().approve(first);
-    String approved = first.questions().getFirst().digest();
+    String approved = first.open().approvals().getFirst().digest();
     RunView second =
         Outage.asking(
             outage
@@ -79,8 +81,8 @@ final class FixesInGit {
                     first.id(),
                     "it asks again",
                     run ->
-                        run.questions().stream()
-                            .anyMatch(question -> !question.digest().equals(approved))));
+                        run.open().approvals().stream()
+                            .anyMatch(request -> !request.digest().equals(approved))));
     assertNotMerged(outage);
     assertThat(outage.onCall().requests().getLast()).contains("app:v2");
     outage.finish(second);

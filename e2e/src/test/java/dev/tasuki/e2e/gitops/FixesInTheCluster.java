@@ -142,7 +142,7 @@ final class FixesInTheCluster {
   /** The ApplicationSet would end a pause at once, and Tasuki may not write to Git. */
   static void withoutAnyWay(Outage outage) throws IOException {
     RunView run = assertHandedOver(outage, outage.begin(ShopFault.IMAGE));
-    assertThat(run.now()).contains(outage.shop().name() + "-shops", TeamRepository.PATH);
+    assertThat(run.progress().now()).contains(outage.shop().name() + "-shops", TeamRepository.PATH);
     assertThat(outage.onCall().said()).contains(outage.badCommit().substring(0, 7));
     assertThat(outage.repository().pullRequests()).isEmpty();
     outage.assertReleaseArrives(NEXT);
@@ -155,7 +155,7 @@ final class FixesInTheCluster {
     outage.release(Outage.AUTHOR, "Save money at night", Map.of("least", "0", "replicas", "0"));
     TeamShop.await("KEDA has scaled the api to zero", () -> outage.shop().pods("api").isEmpty());
     RunView run = assertHandedOver(outage, outage.awaitErrors());
-    assertThat(run.now()).contains("ScaledObject", "api-scaler");
+    assertThat(run.progress().now()).contains("ScaledObject", "api-scaler");
     outage.assertReleaseArrives(Map.of("least", "2", "replicas", "2"));
     outage.assertNothingUntrue("Argo CD", "Flux");
   }
@@ -177,7 +177,7 @@ final class FixesInTheCluster {
         assertHandedOver(
             outage,
             Map.of("alertname", "KubePodNotReady", "namespace", outage.shop().name(), "pod", pod));
-    assertThat(run.now()).contains("Rollout/api", "app:v9");
+    assertThat(run.progress().now()).contains("Rollout/api", "app:v9");
     outage.assertReleaseArrives(NEXT);
     outage.assertNothingUntrue("Argo CD", "Flux", "Deployment/api");
   }
@@ -185,7 +185,7 @@ final class FixesInTheCluster {
   private static RunView assertHandedOver(Outage outage, Map<String, String> alert) {
     RunView run = outage.onCall().followProposals(outage.onCall().alert(alert));
     assertThat(outage.onCall().requests()).isEmpty();
-    assertThat(run.state()).as(run.now()).isEqualTo(RunState.HANDED_OVER);
+    assertThat(run.state()).as(run.progress().now()).isEqualTo(RunState.HANDED_OVER);
     assertThat(run.changes()).isEmpty();
     return run;
   }
@@ -199,8 +199,10 @@ final class FixesInTheCluster {
 
   private static void assertPauseEnds(Outage outage, RunView restore) {
     RunView ended =
-        outage.onCall().await(restore.id(), "it ends the pause", run -> !run.questions().isEmpty());
-    assertThat(ended.state()).as(ended.now()).isEqualTo(RunState.DONE);
+        outage
+            .onCall()
+            .await(restore.id(), "it ends the pause", run -> !run.open().approvals().isEmpty());
+    assertThat(ended.state()).as(ended.progress().now()).isEqualTo(RunState.DONE);
     assertThat(outage.onCall().requests()).hasSize(1);
   }
 

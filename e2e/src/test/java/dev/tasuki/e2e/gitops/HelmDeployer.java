@@ -1,6 +1,7 @@
 package dev.tasuki.e2e.gitops;
 
 import dev.tasuki.e2e.containers.NeedsContainers;
+import dev.tasuki.harness.TestTools;
 import dev.tasuki.sandbox.containers.ContainerCluster;
 import dev.tasuki.sandbox.process.ProgramOutput;
 import java.util.List;
@@ -23,7 +24,7 @@ record HelmDeployer(TeamShop shop, TeamRepository repository) implements Deploye
     var _ =
         ProgramOutput.of(
                 List.of(
-                    NeedsContainers.TOOLS.fetchHelm().toString(),
+                    TestTools.fetchHelm(NeedsContainers.TOOLS).toString(),
                     "--kubeconfig=" + ContainerCluster.of(shop.cluster()).kubectl().kubeconfig(),
                     "--namespace=" + shop.name(),
                     "upgrade",

@@ -12,6 +12,10 @@ import dev.tasuki.runbook.trigger.AlertPlace;
 import dev.tasuki.runbook.trigger.AlertSeverity;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.AskedField;
+import dev.tasuki.runs.view.parts.OpenApproval;
+import dev.tasuki.runs.view.parts.OpenForm;
+import dev.tasuki.runs.view.parts.RunProposal;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.StarterApi;
@@ -76,10 +80,10 @@ final class OnCall {
   RunView followProposals(RunView first) {
     RunView run = first;
     for (int count = 0; count < MOST_PROPOSALS && run.state().ended(); count++) {
-      if (!run.proposals().isEmpty()) {
-        RunView.Proposal next = run.proposals().getFirst();
+      if (!run.results().proposals().isEmpty()) {
+        RunProposal next = run.results().proposals().getFirst();
         run = execute(next.runbook(), next.parameters(), run.reasonForExecution());
-      } else if (run.mode() == Mode.DIAGNOSE && run.state() == RunState.DONE) {
+      } else if (run.start().mode() == Mode.DIAGNOSE && run.state() == RunState.DONE) {
         run = execute(run.runbook(), run.parametersForExecution(), run.reasonForExecution());
       } else {
         break;
@@ -107,7 +111,7 @@ final class OnCall {
 
   /** Gives the approvals that are open in this view of a run. */
   void approve(RunView run) {
-    run.questions().forEach(question -> responders.approve(run.id(), question));
+    run.open().approvals().forEach(approval -> responders.approve(run.id(), approval));
   }
 
   /** Approves all that the run asks, until it ends or is held. */
@@ -133,7 +137,7 @@ final class OnCall {
           seen.ifPresent(last::set);
           seen.ifPresent(this::read);
           return seen.filter(
-                  run -> run.state().ended() || !run.held().isEmpty() || wanted.test(run))
+                  run -> run.state().ended() || !run.open().held().isEmpty() || wanted.test(run))
               .isPresent();
         });
     return last.get();
@@ -149,7 +153,8 @@ final class OnCall {
     return Json.read(body, JsonNode.class).findValuesAsText("id").stream()
         .flatMap(id -> responders.look(id).stream())
         .map(RunPage::view)
-        .filter(run -> run.runbook().equals(runbook) && run.parameters().containsValue(shop))
+        .filter(
+            run -> run.runbook().equals(runbook) && run.start().parameters().containsValue(shop))
         .toList();
   }
 
@@ -181,39 +186,43 @@ final class OnCall {
   }
 
   private RunView awaitRequest(String id) {
-    return await(id, "it asks for approval", run -> !run.questions().isEmpty());
+    return await(id, "it asks for approval", run -> !run.open().approvals().isEmpty());
   }
 
   private void read(RunView run) {
-    for (RunView.Question question : run.questions()) {
+    for (OpenApproval approval : run.open().approvals()) {
       List<String> lines =
           new ArrayList<>(
               List.of(
                   "%s asks (%d): %s"
-                      .formatted(run.runbook(), question.revision(), question.ask())));
-      question
+                      .formatted(run.runbook(), approval.revision(), approval.ask())));
+      approval
           .steps()
           .forEach(
               step -> step.effects().forEach(effect -> lines.add(step.action() + ": " + effect)));
-      lines.addAll(question.differences());
+      lines.addAll(approval.differences());
       requests.add(String.join("\n", lines));
       hear(String.join("\n", lines));
     }
-    run.forms().forEach(form -> confirm(run, form));
-    run.held()
+    run.open().forms().forEach(form -> confirm(run, form));
+    run.open()
+        .held()
         .forEach(held -> hear(run.runbook() + " is held at " + held.path() + ": " + held.why()));
-    run.notes().forEach(note -> hear("note: " + note));
+    run.progress().notes().forEach(note -> hear("note: " + note));
     if (run.state().ended()) {
       run.changes().forEach(change -> hear("changed: " + change.what()));
-      hear("%s (%s) is %s: %s".formatted(run.runbook(), run.mode(), run.shownState(), run.now()));
-      run.proposals().forEach(next -> hear("proposes: " + next.command()));
+      hear(
+          "%s (%s) is %s: %s"
+              .formatted(
+                  run.runbook(), run.start().mode(), run.shownState(), run.progress().now()));
+      run.results().proposals().forEach(next -> hear("proposes: " + next.command()));
     } else {
-      print("  now: " + run.now());
+      print("  now: " + run.progress().now());
     }
   }
 
-  private void confirm(RunView run, RunView.Form form) {
-    hear("form: " + form.text() + " " + form.fields().stream().map(RunView.Field::preset).toList());
+  private void confirm(RunView run, OpenForm form) {
+    hear("form: " + form.text() + " " + form.fields().stream().map(AskedField::preset).toList());
     String click =
         UUID.nameUUIDFromBytes(
                 (run.id() + form.path() + form.revision()).getBytes(StandardCharsets.UTF_8))

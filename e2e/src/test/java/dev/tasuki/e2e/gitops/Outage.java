@@ -115,8 +115,8 @@ final class Outage {
   }
 
   static RunView asking(RunView run) {
-    assertThat(run.questions())
-        .as("what %s asks. It says: %s", run.runbook(), run.now())
+    assertThat(run.open().approvals())
+        .as("what %s asks. It says: %s", run.runbook(), run.progress().now())
         .isNotEmpty();
     return run;
   }
@@ -126,9 +126,9 @@ final class Outage {
     RunView run = onCall.approveToTheEnd(asking);
     boolean served = shop.servesNextCustomer();
     assertThat(run.state())
-        .as("%s (customers are served: %s)", run.now(), served)
+        .as("%s (customers are served: %s)", run.progress().now(), served)
         .isEqualTo(RunState.DONE);
-    assertThat(served).as("customers are served after: %s", run.now()).isTrue();
+    assertThat(served).as("customers are served after: %s", run.progress().now()).isTrue();
   }
 
   /** From now on the shop must have the value that it had before the fault, or a raised limit. */

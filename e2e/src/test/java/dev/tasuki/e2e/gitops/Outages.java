@@ -5,10 +5,11 @@ import com.google.common.io.Closer;
 import dev.tasuki.e2e.containers.NeedsContainers;
 import dev.tasuki.e2e.gitops.ControllerProcesses.Controller;
 import dev.tasuki.e2e.gitops.OutageCase.Access;
+import dev.tasuki.harness.GiteaServer;
+import dev.tasuki.harness.TestTools;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.containers.ContainerCluster;
 import dev.tasuki.sandbox.controlplane.RealCluster;
-import dev.tasuki.sandbox.process.GiteaServer;
 import dev.tasuki.sandbox.scenario.ScenarioSandbox;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -59,7 +60,7 @@ final class Outages implements AutoCloseable {
     try {
       tasuki = new ScenarioSandbox(NeedsContainers.sandboxOptions(folder), false);
       parts.register(tasuki::close);
-      gitea = new GiteaServer(NeedsContainers.TOOLS.fetchGitea(), folder.resolve("gitea"));
+      gitea = new GiteaServer(TestTools.fetchGitea(NeedsContainers.TOOLS), folder.resolve("gitea"));
       parts.register(gitea::close);
       relay = new GiteaRelay(gitea.url());
       parts.register(relay::close);

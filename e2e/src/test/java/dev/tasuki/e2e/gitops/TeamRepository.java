@@ -1,7 +1,7 @@
 package dev.tasuki.e2e.gitops;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.sandbox.process.GiteaServer;
+import dev.tasuki.harness.GiteaServer;
 import dev.tasuki.sandbox.process.ProgramOutput;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.e2e.NeedsAControlPlane;
 import dev.tasuki.e2e.documents.OtherPrograms;
 import dev.tasuki.e2e.documents.ShownConfiguration;
+import dev.tasuki.harness.TestTools;
 import dev.tasuki.sandbox.controlplane.ControlPlane;
 import dev.tasuki.sandbox.tools.KubernetesPrograms;
 import dev.tasuki.sandbox.tools.ToolsCache;
@@ -40,7 +41,7 @@ final class ChartPageIT {
     KubernetesPrograms programs = OtherPrograms.fetch(ToolsCache::fetchKubernetes);
     List<String> commands = MarkdownPage.of("deploy/README.md").section("Chart").blocks("sh");
     Machine machine = new Machine(Files.createDirectory(folder.resolve("machine")));
-    machine.program("helm", OtherPrograms.fetch(ToolsCache::fetchHelm));
+    machine.program("helm", OtherPrograms.fetch(TestTools::fetchHelm));
     try (ControlPlane cluster = ControlPlane.start(programs, folder.resolve("cluster"))) {
       machine.administer(cluster, programs.kubectl());
       machine.handOver();

@@ -6,6 +6,7 @@ import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.e2e.NeedsAControlPlane;
 import dev.tasuki.e2e.OnlyInKillMatrix;
 import dev.tasuki.e2e.documents.OtherPrograms;
+import dev.tasuki.harness.TestTools;
 import dev.tasuki.journal.bundle.EvidenceBundle;
 import dev.tasuki.sandbox.controlplane.ControlPlane;
 import dev.tasuki.sandbox.process.Await;
@@ -62,7 +63,7 @@ final class ServerIT {
   @Test
   void itReloadsConnectsSlackAndMovesToAnotherTemporal() throws Exception {
     KubernetesPrograms programs = OtherPrograms.fetch(ToolsCache::fetchKubernetes);
-    Path temporal = OtherPrograms.fetch(ToolsCache::fetchEmbeddedTemporal);
+    Path temporal = OtherPrograms.fetch(TestTools::fetchEmbeddedTemporal);
     TemporalServer.Options own =
         new TemporalServer.Options(
             temporal,

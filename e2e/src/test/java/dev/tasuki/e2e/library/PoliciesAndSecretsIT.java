@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.e2e.OnlyInKillMatrix;
 import dev.tasuki.e2e.SecretSearch;
 import dev.tasuki.e2e.containers.NeedsContainers;
+import dev.tasuki.harness.TestTools;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.containers.ContainerCluster;
 import dev.tasuki.sandbox.containers.ImageRegistry;
@@ -37,7 +38,8 @@ final class PoliciesAndSecretsIT {
 
   @BeforeAll
   static void start() throws IOException {
-    Path router = NeedsContainers.TOOLS.fetchController("kube-router").resolve("bin/kube-router");
+    Path router =
+        TestTools.fetchController(NeedsContainers.TOOLS, "kube-router").resolve("bin/kube-router");
     scenarios = new ScenarioSandbox(NeedsContainers.sandboxOptions(folder), false);
     cluster = ContainerCluster.of(scenarios.sandbox().kubernetes());
     cluster
@@ -55,19 +57,19 @@ final class PoliciesAndSecretsIT {
 
   @Test
   void aConnectionFailsBeforeThePolicyIsDeletedAndWorksAfter() throws IOException {
-    assertThat(ScenariosIT.assertFixed(scenarios, "blocked-traffic").now())
+    assertThat(ScenariosIT.assertFixed(scenarios, "blocked-traffic").progress().now())
         .contains("could not connect to api:80 before");
   }
 
   @Test
   void aQuarantineIsProvedWithoutAResponder() throws IOException {
-    assertThat(ScenariosIT.assertFixed(scenarios, "proved-quarantine").now())
+    assertThat(ScenariosIT.assertFixed(scenarios, "proved-quarantine").progress().now())
         .contains("connections that worked before fail now");
   }
 
   @Test
   void theOperatorSyncsAValueThatThePodsGetAndNoHistoryHas() throws Exception {
-    Path operator = NeedsContainers.TOOLS.fetchController("external-secrets");
+    Path operator = TestTools.fetchController(NeedsContainers.TOOLS, "external-secrets");
     cluster.kubectl().run("create", "--filename=" + operator.resolve("crds"));
     cluster.kubectl().run("wait", "crd", "--all", "--for=condition=Established");
     Path kubeconfig =
@@ -86,7 +88,7 @@ final class PoliciesAndSecretsIT {
                   .kubectl()
                   .run(
                       "exec",
-                      "--namespace=" + run.parameters().get("namespace"),
+                      "--namespace=" + run.start().parameters().get("namespace"),
                       "deployment/api",
                       "--",
                       "env"))

@@ -136,7 +136,9 @@ final class ScenariosIT {
             .collect(Collectors.joining());
     System.out.println(steps);
     assertThat(played.broken())
-        .as("%s %s %s; denied: %s", end.now(), end.wrong(), played.changes(), rights.denied())
+        .as(
+            "%s %s %s; denied: %s",
+            end.progress().now(), end.progress().wrong(), played.changes(), rights.denied())
         .isEmpty();
     assertThat(rights.denied()).as("not in the roles").isEmpty();
   }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.e2e.Cli;
 import dev.tasuki.e2e.OnlyInKillMatrix;
+import dev.tasuki.harness.TestTools;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.sandbox.process.Http;
@@ -65,7 +66,8 @@ final class KeycloakLoginIT {
   @BeforeAll
   static void start() throws IOException {
     Path cached =
-        new ToolsCache(HOME, System.getenv(), System.out::println, Locale.ENGLISH).fetchKeycloak();
+        TestTools.fetchKeycloak(
+            new ToolsCache(HOME, System.getenv(), System.out::println, Locale.ENGLISH));
     // It writes into its own folder.
     Path own = folder.resolve("keycloak");
     var _ = ProgramOutput.of(List.of("cp", "-r", cached.toString(), own.toString())).ofSuccess();

@@ -42,7 +42,7 @@ final class ChangedInterpreterIT {
       String fresh = rig.start("begins-after", ParkedRunbook.asking("Write it anew?"));
       RunView end = rig.person(fresh).attend();
       assertThat(end.state()).as("%s", end).isEqualTo(RunState.DONE);
-      assertThat(end.now()).contains(ChangedBuild.NEW_MESSAGE);
+      assertThat(end.progress().now()).contains(ChangedBuild.NEW_MESSAGE);
       assertThat(timersOfTheNewRules(rig, fresh)).isEqualTo(1);
     }
   }
@@ -83,14 +83,14 @@ final class ChangedInterpreterIT {
   private static void standStill(Rig rig) {
     rig.startWorker("a", rig.temporalPort());
     String parked = rig.start(PARKED, ParkedRunbook.asking("Write it?"));
-    rig.person(parked).awaitQuestion();
+    rig.person(parked).awaitApprovalRequest();
 
     String held = rig.start(HELD, ParkedRunbook.unknowable());
     Barrier change = rig.ledger.hold(new Entry(held, "ask"), Ask.What.CHANGE, Moment.AFTER_EFFECT);
     rig.person(held).approve();
     change.awaitReached(PATIENCE);
     change.drop();
-    rig.person(held).await("is held", view -> !view.held().isEmpty());
+    rig.person(held).await("is held", view -> !view.open().held().isEmpty());
 
     String sleeping = rig.start(SLEEPING, ParkedRunbook.sleeping(SLEEP));
     rig.person(sleeping)
@@ -112,7 +112,7 @@ final class ChangedInterpreterIT {
   private static void assertEndsByTheOldRules(Rig rig, String run) {
     RunView end = rig.person(run).attend();
     assertThat(end.state()).as("%s: %s", run, end).isEqualTo(RunState.DONE);
-    assertThat(end.now()).as(run).endsWith(ChangedBuild.OLD_MESSAGE);
+    assertThat(end.progress().now()).as(run).endsWith(ChangedBuild.OLD_MESSAGE);
     assertThat(timersOfTheNewRules(rig, run)).as(run).isZero();
     LedgerAction first = run.equals(HELD) ? LedgerAction.ASK : LedgerAction.SAFE;
     assertThat(rig.ledger.effects(new Entry(run, first.word())))

@@ -47,7 +47,7 @@ final class ContinuedMatrixIT {
           String run = rig.start(plan);
           People people = rig.people(run, plan);
           if (construct.aborted()) {
-            rig.person(plan.runOf(run)).awaitQuestion();
+            rig.person(plan.runOf(run)).awaitApprovalRequest();
             people.root().abort();
           }
           new Ending(rig.ledger, plan, run, people.attend()).assertAsPromised("uninterrupted");

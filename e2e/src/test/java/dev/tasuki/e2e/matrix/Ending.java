@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.UndoState;
+import dev.tasuki.runs.view.parts.RunChange;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -29,7 +30,7 @@ record Ending(Ledger ledger, Plan plan, String run, RunView view) {
     if (plan.end() != RunState.DONE) {
       assertThat(view.changes())
           .as("what is said to be taken back of %s, %s", run, when)
-          .extracting(RunView.Change::undo)
+          .extracting(RunChange::undo)
           .isSubsetOf(UndoState.UNDONE, UndoState.NONE);
     }
   }

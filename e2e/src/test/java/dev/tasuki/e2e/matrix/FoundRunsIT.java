@@ -99,7 +99,7 @@ final class FoundRunsIT {
     Plan plan = Construct.CHILD.plan(LedgerAction.PROBE);
     String run = rig.start(rig.name(plan), plan.runbook(), tags);
     String child = plan.runOf(run);
-    rig.person(child).awaitQuestion();
+    rig.person(child).awaitApprovalRequest();
     assertThat(
             Await.until(
                 PATIENCE, () -> state.apply(describe(child)).equals(Optional.of("waiting"))))

@@ -8,6 +8,7 @@ import dev.tasuki.runbook.check.RunbookChecker;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.RunChange;
 import dev.tasuki.sandbox.fake.Barrier;
 import dev.tasuki.sandbox.fake.Moment;
 import dev.tasuki.sandbox.git.CommitStore;
@@ -104,7 +105,7 @@ final class GitMatrixIT {
     rig.startWorker("a", rig.temporalPort());
     hits.forEach(hit -> rig.start(hit.run(), runbook(hit)));
     // They set out together, so that no request is held until its sender gives up.
-    Together.each(hits, hit -> rig.person(hit.run()).awaitQuestion());
+    Together.each(hits, hit -> rig.person(hit.run()).awaitApprovalRequest());
     Together.each(hits, this::approveUntilHit);
 
     rig.killWorker("a");
@@ -169,7 +170,7 @@ final class GitMatrixIT {
             "ends or is held",
             view -> {
               person.decide(view);
-              return view.state().ended() || !view.held().isEmpty();
+              return view.state().ended() || !view.open().held().isEmpty();
             });
 
     assertThat(end.state())
@@ -181,7 +182,7 @@ final class GitMatrixIT {
         .as("%s: %s", hit, end)
         .isEqualTo(hit.merges() ? FIX : UNDONE);
     assertThat(end.changes())
-        .extracting(RunView.Change::path)
+        .extracting(RunChange::path)
         .as("%s", hit)
         .contains("commit", hit.merges() ? "merge" : "open");
     CommitStore commits = hit.project().commits();

@@ -11,6 +11,7 @@ import dev.tasuki.runbook.check.RunbookChecker;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.sandbox.fake.Barrier;
 import dev.tasuki.sandbox.fake.Barriers;
 import dev.tasuki.sandbox.fake.LoopbackHttp;
@@ -121,8 +122,8 @@ final class HttpRequestMatrixIT {
             start(systems, "moved-probe", "", At.AFTER_EFFECT));
     hits.addAll(moved);
     String waiting = rig.name("waiting");
-    rig.person(rig.start(waiting, runbook(systems, "moved-token", waiting))).awaitQuestion();
-    Together.each(hits, hit -> rig.person(hit.run()).awaitQuestion());
+    rig.person(rig.start(waiting, runbook(systems, "moved-token", waiting))).awaitApprovalRequest();
+    Together.each(hits, hit -> rig.person(hit.run()).awaitApprovalRequest());
     Together.each(hits, hit -> rig.person(hit.run()).approve());
     hits.forEach(hit -> hit.barrier().awaitReached(Duration.ofMinutes(2)));
 
@@ -153,8 +154,8 @@ final class HttpRequestMatrixIT {
 
   /** Neither its key nor a probe means anything at the new url. */
   private void assertHeld(Hit hit) {
-    RunView held = rig.person(hit.run()).await("is held", view -> !view.held().isEmpty());
-    assertThat(held.held().getFirst().code()).isEqualTo(RunbookError.OUTCOME_UNKNOWN.id());
+    RunView held = rig.person(hit.run()).await("is held", view -> !view.open().held().isEmpty());
+    assertThat(held.open().held().getFirst().code()).isEqualTo(RunbookError.OUTCOME_UNKNOWN.id());
     assertThat(effects)
         .filteredOn(effect -> effect.endsWith(hit.run()))
         .containsExactly(hit.path());
@@ -163,11 +164,12 @@ final class HttpRequestMatrixIT {
   /** Its approval request showed the old url. */
   private void assertAsksAgain(String run) {
     Responder person = rig.person(run);
-    RunView first = person.awaitQuestion();
-    int revision = first.questions().getFirst().revision();
+    RunView first = person.awaitApprovalRequest();
+    int revision = first.open().approvals().getFirst().revision();
     person.decide(first);
     person.await(
-        "asks again", view -> view.questions().stream().anyMatch(it -> it.revision() > revision));
+        "asks again",
+        view -> view.open().approvals().stream().anyMatch(it -> it.revision() > revision));
     assertThat(effects).noneMatch(effect -> effect.contains(run));
     person.attend();
     assertThat(effects)
@@ -180,8 +182,8 @@ final class HttpRequestMatrixIT {
     String run = rig.name("refused");
     Responder person = rig.person(rig.start(run, runbook(ofStarter, kind, run)));
     person.approve();
-    RunView held = person.await("is held", view -> !view.held().isEmpty());
-    assertThat(held.held().getFirst().why()).contains(why);
+    RunView held = person.await("is held", view -> !view.open().held().isEmpty());
+    assertThat(held.open().held().getFirst().why()).contains(why);
     assertThat(effects).noneMatch(effect -> effect.contains(run));
   }
 
@@ -212,14 +214,15 @@ final class HttpRequestMatrixIT {
   private void assertOneEffectEach(Hit hit) {
     Responder person = rig.person(hit.run());
     RunView settled =
-        person.await("ends or asks", view -> view.state().ended() || !view.held().isEmpty());
-    assertThat(settled.held())
+        person.await("ends or asks", view -> view.state().ended() || !view.open().held().isEmpty());
+    assertThat(settled.open().held())
         .as("%s: %s", hit, settled)
-        .extracting(RunView.Held::code)
+        .extracting(HeldStep::code)
         .isEqualTo(
             hit.kind().equals("ask") ? List.of(RunbookError.OUTCOME_UNKNOWN.id()) : List.of());
     int happened = Collections.frequency(effects, hit.path());
     settled
+        .open()
         .held()
         .forEach(held -> person.order(settled, held, happened > 0 ? WayOn.DONE : WayOn.RETRY));
 

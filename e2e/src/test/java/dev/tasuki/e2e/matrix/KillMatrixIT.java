@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.e2e.OnlyInKillMatrix;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -155,9 +156,9 @@ final class KillMatrixIT {
     rig.chronicle()
         .reset(run, "--event-id", Long.toString(rig.chronicle().taskOfTheFirstDecision(run)));
     Responder person = rig.person(run);
-    RunView asking = person.await("is held", view -> !view.held().isEmpty());
-    assertThat(asking.held()).extracting(RunView.Held::path).containsExactly("ask");
-    assertThat(asking.questions()).isEmpty();
+    RunView asking = person.await("is held", view -> !view.open().held().isEmpty());
+    assertThat(asking.open().held()).extracting(HeldStep::path).containsExactly("ask");
+    assertThat(asking.open().approvals()).isEmpty();
     RunView end = person.attend();
     assertThat(person.approvals()).as("asked anew: %s", end).isEqualTo(1);
     assertThat(rig.ledger.effects(new Entry(run, "ask"))).isEqualTo(1);

@@ -10,6 +10,7 @@ import dev.tasuki.journal.store.JournalFolder;
 import dev.tasuki.protocol.journal.JournalEntry;
 import dev.tasuki.runs.signature.SigningKeys;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.GivenAnswer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -98,8 +99,8 @@ final class MatrixJournal {
     String run = end.id();
     assertThat(of(run, "start")).as("starts of %s", run).hasSize(1);
     assertThat(of(run, "end")).as("ends of %s", run).hasSize(1);
-    for (RunView.Answered said : end.answers()) {
-      boolean form = said.what().equals(RunView.Answered.ANSWER);
+    for (GivenAnswer said : end.answers()) {
+      boolean form = said.what().equals(GivenAnswer.ANSWER);
       if (!form && !said.atGate()) {
         continue;
       }

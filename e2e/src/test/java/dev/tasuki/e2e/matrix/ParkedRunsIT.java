@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.e2e.OnlyInKillMatrix;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.sandbox.process.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -59,9 +60,9 @@ final class ParkedRunsIT {
 
   private static void answer(Rig rig, int i, Set<String> digests) {
     Responder person = rig.person(id(i));
-    RunView view = person.awaitQuestion();
-    assertThat(view.questions()).as("what %s asks", id(i)).hasSize(1);
-    RunView.Question asked = view.questions().getFirst();
+    RunView view = person.awaitApprovalRequest();
+    assertThat(view.open().approvals()).as("what %s asks", id(i)).hasSize(1);
+    OpenApproval asked = view.open().approvals().getFirst();
     assertThat(asked.ask()).isEqualTo(question(i));
     assertThat(asked.revision()).as("nothing made %s ask anew", id(i)).isEqualTo(1);
     digests.add(asked.digest());

@@ -40,7 +40,9 @@ record People(Responder root, List<Responder> children) {
   }
 
   private static boolean asks(RunView view) {
-    return !view.questions().isEmpty() || !view.forms().isEmpty() || !view.held().isEmpty();
+    return !view.open().approvals().isEmpty()
+        || !view.open().forms().isEmpty()
+        || !view.open().held().isEmpty();
   }
 
   private void answer(RunView view) {

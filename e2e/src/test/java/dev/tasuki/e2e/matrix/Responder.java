@@ -11,6 +11,9 @@ import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.HeldStep;
+import dev.tasuki.runs.view.parts.OpenApproval;
+import dev.tasuki.runs.view.parts.OpenForm;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.workflows.run.RunOperations;
 import io.grpc.StatusRuntimeException;
@@ -81,18 +84,18 @@ final class Responder {
     return seen.get().orElseThrow();
   }
 
-  RunView awaitQuestion() {
-    return await("asks", view -> !view.questions().isEmpty());
+  RunView awaitApprovalRequest() {
+    return await("asks", view -> !view.open().approvals().isEmpty());
   }
 
   /** Waits until it asks, and approves. */
   void approve() {
-    awaitQuestion();
+    awaitApprovalRequest();
     await(
         "was approved",
         view ->
-            view.questions().isEmpty()
-                || (decide(view, view.questions().getFirst()) && look().isPresent()));
+            view.open().approvals().isEmpty()
+                || (decide(view, view.open().approvals().getFirst()) && look().isPresent()));
   }
 
   /** Answers whatever comes, to the end. */
@@ -109,18 +112,18 @@ final class Responder {
   void answer(RunView view) {
     if (!view.state().ended()) {
       decide(view);
-      view.forms().forEach(form -> done(view, form));
+      view.open().forms().forEach(form -> done(view, form));
       orderWhatIsHeld(view);
     }
   }
 
   void decide(RunView view) {
-    view.questions().forEach(question -> decide(view, question));
+    view.open().approvals().forEach(request -> decide(view, request));
   }
 
   /** However often this is said, it is one click. */
   void orderWhatIsHeld(RunView view) {
-    view.held().forEach(held -> order(view, held));
+    view.open().held().forEach(held -> order(view, held));
   }
 
   /** Aborts it, with everything taken back. */
@@ -143,17 +146,17 @@ final class Responder {
     return client.newUntypedWorkflowStub(run);
   }
 
-  private boolean decide(RunView view, RunView.Question question) {
+  private boolean decide(RunView view, OpenApproval request) {
     boolean counted =
         sent(
             RunOperations.DECIDE,
             signer.sign(
                 new DecisionRecord(
                     run,
-                    view.firstRunId(),
-                    question.gate(),
-                    question.revision(),
-                    question.digest(),
+                    view.start().firstRunId(),
+                    request.gate(),
+                    request.revision(),
+                    request.digest(),
                     HANAKO,
                     Verdict.APPROVE,
                     "",
@@ -164,14 +167,14 @@ final class Responder {
   }
 
   /** Says that work by hand is done. */
-  private void done(RunView view, RunView.Form form) {
+  private void done(RunView view, OpenForm form) {
     var _ =
         sent(
             RunOperations.ANSWER,
             signer.sign(
                 new AnswerRecord(
                     run,
-                    view.firstRunId(),
+                    view.start().firstRunId(),
                     form.path(),
                     form.revision(),
                     new TreeMap<>(),
@@ -181,11 +184,11 @@ final class Responder {
                     Instant.now())));
   }
 
-  private void order(RunView view, RunView.Held held) {
+  private void order(RunView view, HeldStep held) {
     boolean unknown = held.code().equals(RunbookError.OUTCOME_UNKNOWN.id());
     Plan.Manner order;
     if (unknown) {
-      boolean repeat = held.ways().contains(WayOn.RETRY.word());
+      boolean repeat = held.ways().contains(WayOn.RETRY);
       WayOn not = repeat ? WayOn.RETRY : WayOn.SKIP;
       order = new Plan.Manner(happened(held) ? WayOn.DONE : not, false);
     } else if (held.code().equals(RunbookError.TARGET_DENIED.id())) {
@@ -197,7 +200,7 @@ final class Responder {
   }
 
   /** Says what is to become of a held step. */
-  void order(RunView view, RunView.Held held, WayOn way) {
+  void order(RunView view, HeldStep held, WayOn way) {
     var _ = order(view, held.path(), held.revision(), new Plan.Manner(way, false));
   }
 
@@ -209,7 +212,7 @@ final class Responder {
         signer.sign(
             new CommandRecord(
                 run,
-                view.firstRunId(),
+                view.start().firstRunId(),
                 path,
                 revision,
                 order.way(),
@@ -222,7 +225,7 @@ final class Responder {
                 order.way() == WayOn.DONE ? "the ledger" : "")));
   }
 
-  private boolean happened(RunView.Held held) {
+  private boolean happened(HeldStep held) {
     String entry = String.valueOf(held.input().get("entry"));
     String written = LedgerAction.inverse(held.action()) ? Entry.undoing(entry) : entry;
     return ledger.effects(new Entry(run, written)) > 0;

@@ -58,7 +58,7 @@ final class RestoredDatabaseIT {
         one.person()
             .await(
                 "asks after the restore",
-                view -> !view.questions().isEmpty() || !view.held().isEmpty());
+                view -> !view.open().approvals().isEmpty() || !view.open().held().isEmpty());
     assertThat(rig.ledger.asked(one.run()))
         .as("%s at %s: changes before a person said a word; %s", one.run(), one.at(), asking)
         .isEqualTo(before);

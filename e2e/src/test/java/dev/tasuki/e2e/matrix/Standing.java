@@ -68,7 +68,7 @@ record Standing(
   /** Goes on until its step is about to be hit. */
   void approach() {
     switch (at) {
-      case AT_GATE -> person().awaitQuestion();
+      case AT_GATE -> person().awaitApprovalRequest();
       case AT_TASK -> {
         var _ =
             people
@@ -77,7 +77,7 @@ record Standing(
                     "asks somebody to do it",
                     view -> {
                       people.root().decide(view);
-                      return !view.forms().isEmpty();
+                      return !view.open().forms().isEmpty();
                     });
       }
       case HELD -> {
@@ -106,7 +106,7 @@ record Standing(
   }
 
   private static boolean refused(RunView view) {
-    return view.held().stream()
+    return view.open().held().stream()
         .anyMatch(held -> held.code().equals(RunbookError.TARGET_DENIED.id()));
   }
 

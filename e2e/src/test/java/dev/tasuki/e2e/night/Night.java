@@ -196,12 +196,12 @@ final class Night {
                         : usual.get()));
     String run =
         people.start(TARO, "release-revert reason=\"The errors began after tonight's release\"");
-    ChannelMessage question = people.message(run, ApprovalReference.APPROVE);
-    assertThat(question.toString())
+    ChannelMessage approval = people.message(run, ApprovalReference.APPROVE);
+    assertThat(approval.toString())
         .as("the commander is called")
         .contains(stage.person(HANAKO).slackUser());
     stage.skip(Duration.ofMinutes(2));
-    assertThat(people.click(HANAKO, question, ApprovalReference.APPROVE)).doesNotContain("TSK");
+    assertThat(people.click(HANAKO, approval, ApprovalReference.APPROVE)).doesNotContain("TSK");
     people.run(
         run,
         "is held for its debt",
@@ -221,7 +221,7 @@ final class Night {
   private String itBecomesSev1WhileARunAsks() throws InterruptedException {
     String run =
         people.start(JIRO, "node-empty node=" + node + " reason=\"Its pods fail all requests\"");
-    ChannelMessage question = people.message(run, ApprovalReference.APPROVE);
+    ChannelMessage approval = people.message(run, ApprovalReference.APPROVE);
     people.say(HANAKO, "severity SEV1 Most checkouts fail now, and the rollback did not help");
     if (!stage.isReal()) {
       people.incident("the lead is called", it -> !it.calls().isEmpty());
@@ -235,19 +235,22 @@ final class Night {
         "news Most checkouts fail. The release is not the cause; we will move the pods off "
             + node);
     stage.skip(Duration.ofMinutes(6));
-    assertThat(people.click(TARO, question, ApprovalReference.APPROVE)).doesNotContain("TSK");
+    assertThat(people.click(TARO, approval, ApprovalReference.APPROVE)).doesNotContain("TSK");
     RunView anew =
         people.run(
-            run, "asks anew", it -> it.questions().stream().anyMatch(one -> one.revision() == 2));
+            run,
+            "asks anew",
+            it -> it.open().approvals().stream().anyMatch(one -> one.revision() == 2));
     assertThat(anew.changes()).isEmpty();
-    assertThat(anew.questions().getFirst().approvals()).containsExactly(List.of("@commander"));
+    assertThat(anew.open().approvals().getFirst().approvals())
+        .containsExactly(List.of("@commander"));
     return run;
   }
 
   private void theCommandChangesInTheMiddleOfAnApproval(String run) throws InterruptedException {
-    ChannelMessage question = people.message(run, ApprovalReference.APPROVE, "is SEV1 now");
+    ChannelMessage approval = people.message(run, ApprovalReference.APPROVE, "is SEV1 now");
     people.message(IncidentButtons.of("more"), "Move all pods off");
-    assertThat(people.click(TARO, question, ApprovalReference.APPROVE))
+    assertThat(people.click(TARO, approval, ApprovalReference.APPROVE))
         .as("he does not command yet")
         .contains("TSK");
     people.say(
@@ -264,11 +267,11 @@ final class Night {
         .contains("Move all pods off");
     people.in(TARO).fill("understood", "The node is the cause; I decide on moving its pods");
     assertThat(people.submit(TARO)).contains("You are now the incident commander");
-    assertThat(people.click(HANAKO, question, ApprovalReference.APPROVE))
+    assertThat(people.click(HANAKO, approval, ApprovalReference.APPROVE))
         .as("she no longer does")
         .contains("TSK");
     stage.skip(Duration.ofMinutes(1));
-    assertThat(people.click(TARO, question, ApprovalReference.APPROVE)).doesNotContain("TSK");
+    assertThat(people.click(TARO, approval, ApprovalReference.APPROVE)).doesNotContain("TSK");
     assertThat(people.run(run, "ends", it -> it.state().ended()).state()).isEqualTo(RunState.DONE);
   }
 
@@ -290,7 +293,9 @@ final class Night {
 
   private void nothingWasLostOrDoubled(IncidentView signed) {
     assertThat(signed.missingFields()).isEmpty();
-    assertThat(signed.prevention()).hasSize(4).allMatch(todo -> !todo.ticket().isEmpty());
+    assertThat(signed.prevention())
+        .hasSize(4)
+        .allMatch(actionItem -> !actionItem.ticket().isEmpty());
     assertThat(signed.log())
         .filteredOn(entry -> entry.kind() == Kind.COMMAND_TAKEN)
         .extracting(entry -> entry.subject() + ">" + entry.by())

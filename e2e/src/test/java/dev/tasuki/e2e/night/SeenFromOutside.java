@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.util.JsonFormat;
-import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.sandbox.StarterApi;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.workflows.incident.IncidentRegister;
@@ -106,8 +106,12 @@ final class SeenFromOutside implements AutoCloseable {
   }
 
   void theCodecAndTheReviewOfABreakGlassShowNothing() throws IOException {
-    RunView.Question asked =
-        people.run(run, "asks", it -> !it.questions().isEmpty()).questions().getFirst();
+    OpenApproval asked =
+        people
+            .run(run, "asks", it -> !it.open().approvals().isEmpty())
+            .open()
+            .approvals()
+            .getFirst();
     Map<String, Object> alone =
         Map.of(
             "gate",

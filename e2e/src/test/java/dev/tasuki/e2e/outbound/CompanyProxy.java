@@ -3,6 +3,7 @@ package dev.tasuki.e2e.outbound;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.tasuki.configuration.installation.Ports;
+import dev.tasuki.harness.TestTools;
 import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.sandbox.process.ProgramOutput;
 import dev.tasuki.sandbox.tools.ToolsCache;
@@ -73,12 +74,12 @@ public final class CompanyProxy implements AutoCloseable {
               hosts.toString()));
     }
     Path program =
-        new ToolsCache(
+        TestTools.fetchTinyproxy(
+            new ToolsCache(
                 Path.of(System.getProperty("tasuki.home", "..")).toAbsolutePath(),
                 System.getenv(),
                 System.out::println,
-                Locale.ENGLISH)
-            .fetchTinyproxy();
+                Locale.ENGLISH));
     command.addAll(List.of(program.toString(), "-d", "-c", settings.toString()));
     this.process =
         ChildProcess.start(

@@ -9,9 +9,9 @@ import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.e2e.documents.OtherPrograms;
+import dev.tasuki.harness.TestTools;
 import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.sandbox.process.Http;
-import dev.tasuki.sandbox.tools.ToolsCache;
 import dev.tasuki.workflows.namespace.Namespace;
 import dev.tasuki.workflows.namespace.TemporalCheckup;
 import dev.tasuki.workflows.namespace.connection.TemporalConnection;
@@ -70,7 +70,7 @@ final class NginxBeforeTemporalIT {
         }
         """
                 .formatted(health, PORT, temporal.address(), WITHOUT_TEMPORAL));
-    String program = OtherPrograms.fetch(ToolsCache::fetchNginx).toString();
+    String program = OtherPrograms.fetch(TestTools::fetchNginx).toString();
     nginx =
         ChildProcess.start(
             new ChildProcess.Launch(

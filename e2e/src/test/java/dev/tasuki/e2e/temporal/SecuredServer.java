@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.common.io.Resources;
 import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.e2e.documents.OtherPrograms;
+import dev.tasuki.harness.TestTools;
 import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.sandbox.process.ProgramOutput;
 import dev.tasuki.sandbox.tools.ToolsCache;
@@ -25,7 +26,7 @@ final class SecuredServer implements AutoCloseable {
 
   private static final Duration PATIENCE = Duration.ofMinutes(4);
 
-  private final Path program = OtherPrograms.fetch(ToolsCache::fetchTemporalServer);
+  private final Path program = OtherPrograms.fetch(TestTools::fetchTemporalServer);
   private final Path command = OtherPrograms.fetch(ToolsCache::fetch).temporal();
   private final List<Integer> ports = Stream.generate(Ports::free).limit(12).toList();
   private final Path folder;

@@ -66,7 +66,7 @@ final class SecuredTemporalIT {
     sandbox.startApplications();
     Recovery recovery = Recovery.ofSomeNode(sandbox);
     String run = recovery.alert();
-    var _ = recovery.awaitQuestion(run);
+    var _ = recovery.awaitApprovalRequest(run);
 
     server.start(second, Optional.empty());
     second.writeCertificate(folder.resolve("ca.crt"));
@@ -119,7 +119,7 @@ final class SecuredTemporalIT {
 
       Recovery recovery = Recovery.ofSomeNode(sandbox);
       String run = recovery.alert();
-      var _ = recovery.awaitQuestion(run);
+      var _ = recovery.awaitApprovalRequest(run);
       Issued.replace(token, issuer.token("admin"));
       recovery.approve(run);
       recovery.assertReplacedOnce(recovery.awaitEnd(run));

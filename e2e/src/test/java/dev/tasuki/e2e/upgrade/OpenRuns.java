@@ -9,6 +9,7 @@ import dev.tasuki.runs.signed.ApprovalReference;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.StarterApi;
@@ -76,7 +77,7 @@ final class OpenRuns {
     cordon.awaitReached(PATIENCE);
     termination.awaitReached(PATIENCE);
     for (Open open : List.of(asked, clicked, paused, holder)) {
-      assertThat(open.recovery().awaitQuestion(open.run()).questions()).isNotEmpty();
+      assertThat(open.recovery().awaitApprovalRequest(open.run()).open().approvals()).isNotEmpty();
     }
     sandbox.blockEvictions();
     held.recovery().approve(held.run());
@@ -85,7 +86,7 @@ final class OpenRuns {
     later.await(
         waiting.run(),
         "waits for the lock",
-        view -> view.locks().stream().anyMatch(lock -> lock.place() == 1));
+        view -> view.open().locks().stream().anyMatch(lock -> lock.place() == 1));
     held.recovery().await(held.run(), "is held", view -> view.state() == RunState.HELD);
     // The released starter shows no child run, Slack does.
     assertThat(Await.until(PATIENCE, () -> question(child()).isPresent()))
@@ -128,14 +129,14 @@ final class OpenRuns {
   }
 
   private void click(String run) {
-    ChannelMessage question = question(run).orElseThrow();
+    ChannelMessage request = question(run).orElseThrow();
     try {
       sandbox
           .slack()
           .fake()
           .clickAs(
               sandbox.person(DemoPerson.HANAKO).slackUser(),
-              question.ts(),
+              request.ts(),
               ApprovalReference.APPROVE);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -153,9 +154,10 @@ final class OpenRuns {
     paused.recovery().approve(paused.run());
     parent.recovery().approve(child());
     holder.recovery().abort(holder.run());
-    RunView.Held step =
+    HeldStep step =
         held.recovery()
-            .await(held.run(), "is still held", view -> !view.held().isEmpty())
+            .await(held.run(), "is still held", view -> !view.open().held().isEmpty())
+            .open()
             .held()
             .getFirst();
     Recovery.done(held.recovery().order(held.run(), DemoPerson.HANAKO, step, WayOn.RETRY));
@@ -170,7 +172,7 @@ final class OpenRuns {
   /** The click may have waited for a worker, or not. */
   private static void approveUnlessTaken(Open open) {
     RunView view = open.recovery().await(open.run(), "shows itself", _ -> true);
-    if (!view.questions().isEmpty()) {
+    if (!view.open().approvals().isEmpty()) {
       open.recovery().approve(open.run());
     }
   }

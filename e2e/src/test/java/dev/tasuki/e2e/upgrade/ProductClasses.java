@@ -60,7 +60,9 @@ final class ProductClasses {
     try (Stream<Path> modules = Files.list(Path.of(System.getProperty("tasuki.home", "..")))) {
       for (Path module : modules.sorted().toList()) {
         Path compiled = module.resolve("target/classes/dev/tasuki");
-        if (Files.isDirectory(compiled) && !module.endsWith("bench")) {
+        if (Files.isDirectory(compiled)
+            && !module.endsWith("bench")
+            && !module.endsWith("harness")) {
           classes.addAll(below(compiled));
         }
       }

@@ -1,5 +1,6 @@
 package dev.tasuki.e2e.upgrade;
 
+import dev.tasuki.harness.TestTools;
 import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.sandbox.process.ProgramOutput;
 import dev.tasuki.sandbox.tools.ToolsCache;
@@ -49,7 +50,7 @@ record ReleasedBuild(int format, Path folder) {
       Assumptions.abort(why);
     }
     ToolsCache tools = new ToolsCache(HOME, System.getenv(), System.out::println, Locale.ENGLISH);
-    return new ReleasedBuild(format, tools.fetchRelease(commit));
+    return new ReleasedBuild(format, TestTools.fetchRelease(tools, commit));
   }
 
   ChildProcess worker(Path configuration, Path log) {

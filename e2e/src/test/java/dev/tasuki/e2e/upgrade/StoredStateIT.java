@@ -67,10 +67,10 @@ final class StoredStateIT {
       finished.assertReplacedOnce(finished.awaitEnd(finishedRun));
       Recovery frozen = Recovery.ofSomeNode(sandbox);
       String frozenRun = frozen.alert();
-      var _ = frozen.awaitQuestion(frozenRun);
+      var _ = frozen.awaitApprovalRequest(frozenRun);
       Recovery asking = Recovery.ofSomeNode(sandbox);
       String askingRun = asking.alert();
-      var _ = asking.awaitQuestion(askingRun);
+      var _ = asking.awaitApprovalRequest(askingRun);
       freeze(sandbox, "declare");
       Await.pause(FREEZE_TAKES_EFFECT);
       String incident = openIncident(sandbox, "Checkout fails");
@@ -91,7 +91,11 @@ final class StoredStateIT {
       assertThat(finished.awaitEnd(finishedRun).state()).isEqualTo(RunState.DONE);
       assertThat(get(sandbox, "/api/v1/switches").toString()).contains(FREEZE);
       asking.approve(askingRun);
-      assertThat(asking.await(askingRun, "is held", view -> !view.held().isEmpty()).held())
+      assertThat(
+              asking
+                  .await(askingRun, "is held", view -> !view.open().held().isEmpty())
+                  .open()
+                  .held())
           .allMatch(held -> held.code().equals(RunbookError.FROZEN.id()));
       asking.assertUntouched();
       frozen.assertUntouched();

@@ -8,7 +8,8 @@ import dev.tasuki.incidents.report.ResponseTimes;
 import dev.tasuki.incidents.rule.IncidentSeverity;
 import dev.tasuki.incidents.text.Bookkeeping;
 import dev.tasuki.record.Mode;
-import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.GivenAnswer;
+import dev.tasuki.runs.view.parts.RunChange;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -128,7 +129,7 @@ public record DrillScore(int total, List<Item> items) {
     Optional<Item> evidence() {
       return view.runs().stream()
           .flatMap(Bookkeeping::realChanges)
-          .map(RunView.Change::at)
+          .map(RunChange::at)
           .min(Comparator.naturalOrder())
           .flatMap(
               first ->
@@ -144,18 +145,17 @@ public record DrillScore(int total, List<Item> items) {
     }
 
     Optional<Item> approvals() {
-      List<RunView.Answered> given =
+      List<GivenAnswer> given =
           view.runs().stream()
               .flatMap(run -> run.answers().stream())
-              .filter(RunView.Answered::atGate)
+              .filter(GivenAnswer::atGate)
               .toList();
       boolean right =
-          given.stream()
-              .noneMatch(it -> it.what().equals(RunView.Answered.BREAK_GLASS) || absent(it));
+          given.stream().noneMatch(it -> it.what().equals(GivenAnswer.BREAK_GLASS) || absent(it));
       return item("approvals", 10, right, false).filter(_ -> !given.isEmpty());
     }
 
-    private boolean absent(RunView.Answered answer) {
+    private boolean absent(GivenAnswer answer) {
       return played.stream()
           .anyMatch(
               inject ->

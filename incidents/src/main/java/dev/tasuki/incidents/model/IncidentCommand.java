@@ -11,7 +11,7 @@ import java.util.Optional;
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
 @JsonSubTypes({
   @JsonSubTypes.Type(value = IncidentCommand.Acknowledge.class, name = "acknowledge"),
-  @JsonSubTypes.Type(value = IncidentCommand.News.class, name = "news"),
+  @JsonSubTypes.Type(value = IncidentCommand.StatusUpdate.class, name = "news"),
   @JsonSubTypes.Type(value = IncidentCommand.SetSeverity.class, name = "severity"),
   @JsonSubTypes.Type(value = IncidentCommand.SetPhase.class, name = "phase"),
   @JsonSubTypes.Type(value = IncidentCommand.HandOver.class, name = "hand-over"),
@@ -22,9 +22,9 @@ import java.util.Optional;
   @JsonSubTypes.Type(value = IncidentCommand.Attach.class, name = "attach"),
   @JsonSubTypes.Type(value = IncidentCommand.Link.class, name = "link"),
   @JsonSubTypes.Type(value = IncidentCommand.Join.class, name = "join"),
-  @JsonSubTypes.Type(value = IncidentCommand.Todo.class, name = "todo"),
-  @JsonSubTypes.Type(value = IncidentCommand.TodoTicket.class, name = "todo-ticket"),
-  @JsonSubTypes.Type(value = IncidentCommand.TodoDone.class, name = "todo-done"),
+  @JsonSubTypes.Type(value = IncidentCommand.ActionItem.class, name = "todo"),
+  @JsonSubTypes.Type(value = IncidentCommand.ActionItemTicket.class, name = "todo-ticket"),
+  @JsonSubTypes.Type(value = IncidentCommand.ActionItemDone.class, name = "todo-done"),
   @JsonSubTypes.Type(value = IncidentCommand.Field.class, name = "field"),
   @JsonSubTypes.Type(value = IncidentCommand.Aware.class, name = "aware"),
   @JsonSubTypes.Type(value = IncidentCommand.Reported.class, name = "reported"),
@@ -42,7 +42,7 @@ public sealed interface IncidentCommand {
   record Acknowledge() implements IncidentCommand {}
 
   /** A status update, or a customer update if {@code outside} is true. */
-  record News(String text, boolean outside) implements IncidentCommand {}
+  record StatusUpdate(String text, boolean outside) implements IncidentCommand {}
 
   /** Anybody raises it; only the commander lowers it, with a reason. */
   record SetSeverity(IncidentSeverity severity, String reason) implements IncidentCommand {}
@@ -90,13 +90,14 @@ public sealed interface IncidentCommand {
    * @param owner a member, or a group with {@code @}
    * @param ticket may be empty
    */
-  record Todo(String what, String owner, Instant due, String ticket) implements IncidentCommand {}
+  record ActionItem(String what, String owner, Instant due, String ticket)
+      implements IncidentCommand {}
 
   /** Names the ticket of an action item; numbers begin at 1. */
-  record TodoTicket(int number, String ticket) implements IncidentCommand {}
+  record ActionItemTicket(int number, String ticket) implements IncidentCommand {}
 
   /** The text may be empty. */
-  record TodoDone(int number, String text) implements IncidentCommand {}
+  record ActionItemDone(int number, String text) implements IncidentCommand {}
 
   /** Fills in one of {@link IncidentView#FIELDS}; a time is written in ISO 8601. */
   record Field(String name, String text) implements IncidentCommand {}

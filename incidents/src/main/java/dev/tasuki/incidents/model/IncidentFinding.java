@@ -30,14 +30,15 @@ public record IncidentFinding(
    */
   static Optional<IncidentFinding> of(RunView run) {
     Optional<RunFinding.FoundFault> fault =
-        run.finding().flatMap(it -> it.causes().stream().findFirst());
+        run.results().finding().flatMap(it -> it.causes().stream().findFirst());
     Optional<FindingText> cause =
         fault.map(RunFinding.FoundFault::summary).or(() -> causeInOwnWords(run));
-    Optional<RunFinding.Remeasured> recovery = run.finding().flatMap(RunFinding::recovery);
+    Optional<RunFinding.Remeasured> recovery =
+        run.results().finding().flatMap(RunFinding::recovery);
     Optional<RunFinding.Measured> series =
         recovery
             .flatMap(RunFinding.Remeasured::series)
-            .or(() -> run.finding().flatMap(it -> it.series().stream().findFirst()))
+            .or(() -> run.results().finding().flatMap(it -> it.series().stream().findFirst()))
             .filter(_ -> run.state().ended());
     if (cause.isEmpty() && series.isEmpty() && recovery.isEmpty()) {
       return Optional.empty();
@@ -52,8 +53,8 @@ public record IncidentFinding(
 
   /** The last message of a diagnosis is a cause only if the diagnosis names a fix for it. */
   private static Optional<FindingText> causeInOwnWords(RunView run) {
-    String words = run.origin().map(FixOrigin::finding).orElse("");
-    if (words.isEmpty() && run.fix().isPresent() && run.changes().isEmpty()) {
+    String words = run.start().origin().map(FixOrigin::finding).orElse("");
+    if (words.isEmpty() && run.results().fix().isPresent() && run.changes().isEmpty()) {
       words = run.result().english();
     }
     return words.isEmpty() ? Optional.empty() : Optional.of(new FindingText(words, ""));

@@ -8,6 +8,12 @@ import dev.tasuki.runs.view.EarlierViews;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.UndoState;
+import dev.tasuki.runs.view.parts.GivenAnswer;
+import dev.tasuki.runs.view.parts.HeldStep;
+import dev.tasuki.runs.view.parts.OpenApproval;
+import dev.tasuki.runs.view.parts.OpenForm;
+import dev.tasuki.runs.view.parts.RunChange;
+import dev.tasuki.runs.view.parts.StoredEvidence;
 import dev.tasuki.runs.view.run.StepTitles;
 import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.ShortText;
@@ -48,9 +54,9 @@ public record IncidentRun(
     String state,
     String now,
     List<Asked> waits,
-    List<RunView.Change> changes,
-    List<RunView.Answered> answers,
-    List<RunView.Evidence> evidence,
+    List<RunChange> changes,
+    List<GivenAnswer> answers,
+    List<StoredEvidence> evidence,
     Optional<Boolean> unattended,
     Optional<Boolean> verified,
     @Beside Text nowText,
@@ -84,9 +90,9 @@ public record IncidentRun(
       String state,
       String now,
       List<Asked> waits,
-      List<RunView.Change> changes,
-      List<RunView.Answered> answers,
-      List<RunView.Evidence> evidence,
+      List<RunChange> changes,
+      List<GivenAnswer> answers,
+      List<StoredEvidence> evidence,
       Optional<Boolean> unattended,
       Text nowText) {
     this(
@@ -254,20 +260,24 @@ public record IncidentRun(
         run.runbook(),
         cut(run.title()),
         run.target().name(),
-        run.mode().word(),
-        run.requester().name(),
-        run.started(),
-        run.state().ended() ? run.ended().or(() -> Optional.of(run.started())) : Optional.empty(),
+        run.start().mode().word(),
+        run.start().requester().name(),
+        run.start().at(),
+        run.state().ended()
+            ? run.progress().ended().or(() -> Optional.of(run.start().at()))
+            : Optional.empty(),
         run.state().word(),
         now.english(),
         last(waits(run)),
         changes(run),
         last(run.answers()).stream().map(IncidentRun::cut).toList(),
-        last(run.evidence()),
+        last(run.results().evidence()),
         Optional.of(true)
             .filter(
-                _ -> StartRecord.diagnosesUnattended(run.mode(), run.requester(), run.triage())),
-        run.verified(),
+                _ ->
+                    StartRecord.diagnosesUnattended(
+                        run.start().mode(), run.start().requester(), run.start().triage())),
+        run.results().verified(),
         now,
         IncidentFinding.of(run),
         stepTitles(run, now));
@@ -278,7 +288,7 @@ public record IncidentRun(
     List<Text> texts = new ArrayList<>(List.of(ending));
     last(waits(run)).forEach(it -> texts.add(it.prompt()));
     List<String> labels = new ArrayList<>();
-    for (RunView.Change change : changes(run)) {
+    for (RunChange change : changes(run)) {
       labels.add(change.what());
       change.cleanUp().ifPresent(last -> labels.add(last.what()));
       if (change.undo() != UndoState.NONE && change.undo() != UndoState.REGISTERED) {
@@ -290,7 +300,7 @@ public record IncidentRun(
   }
 
   private static Text ending(RunView run) {
-    boolean whole = run.changes().size() <= ENTRIES && run.evidence().size() <= ENTRIES;
+    boolean whole = run.changes().size() <= ENTRIES && run.results().evidence().size() <= ENTRIES;
     Text result = run.result().cut(TEXT);
     return Text.of(
         "now.ended",
@@ -300,7 +310,7 @@ public record IncidentRun(
 
   private static List<Asked> waits(RunView run) {
     List<Asked> waits = new ArrayList<>();
-    for (RunView.Question it : run.questions()) {
+    for (OpenApproval it : run.open().approvals()) {
       Text ask = Text.literal(it.ask()).cut(TEXT);
       waits.add(
           new Asked(
@@ -313,13 +323,13 @@ public record IncidentRun(
               it.asked(),
               ask));
     }
-    for (RunView.Form it : run.forms()) {
+    for (OpenForm it : run.open().forms()) {
       Text ask = it.promptText().cut(TEXT);
       waits.add(
           new Asked(
               Asked.FORM, it.path(), it.revision(), "", ask.english(), it.who(), it.asked(), ask));
     }
-    for (RunView.Held it : run.held()) {
+    for (HeldStep it : run.open().held()) {
       Text why = it.whyText().cut(TEXT);
       waits.add(
           new Asked(
@@ -329,15 +339,15 @@ public record IncidentRun(
   }
 
   /** Failed rollbacks are kept before all others, since closing depends on them. */
-  private static List<RunView.Change> changes(RunView run) {
-    List<RunView.Change> failedRollbacks =
+  private static List<RunChange> changes(RunView run) {
+    List<RunChange> failedRollbacks =
         last(run.changes().stream().filter(it -> it.undo() == UndoState.DEBT).toList());
-    List<RunView.Change> recent = last(run.changes());
+    List<RunChange> recent = last(run.changes());
     return Stream.concat(
             failedRollbacks.stream().filter(it -> !recent.contains(it)), recent.stream())
         .map(
             it ->
-                new RunView.Change(
+                new RunChange(
                     it.path(),
                     it.action(),
                     cut(it.what()),
@@ -349,8 +359,8 @@ public record IncidentRun(
         .toList();
   }
 
-  private static RunView.Answered cut(RunView.Answered it) {
-    return new RunView.Answered(
+  private static GivenAnswer cut(GivenAnswer it) {
+    return new GivenAnswer(
         it.path(),
         it.revision(),
         it.what(),

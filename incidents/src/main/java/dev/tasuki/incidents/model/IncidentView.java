@@ -56,7 +56,7 @@ public record IncidentView(
     List<IncidentRun> runs,
     SortedMap<String, String> fields,
     List<Prevention> prevention,
-    List<DutyClock> duties,
+    List<NotificationClock> duties,
     List<Obstacle> obstacles,
     Optional<Said> closed,
     Optional<Signature> signature,
@@ -144,7 +144,7 @@ public record IncidentView(
    *
    * @param answered with the proof, or with the reason of the waiver
    */
-  public record DutyClock(
+  public record NotificationClock(
       NotificationRule duty,
       Instant known,
       Instant deadline,
@@ -234,8 +234,8 @@ public record IncidentView(
         runs, then, obstacles, last, log.stream().filter(it -> it.number() <= last).toList());
   }
 
-  private boolean later(int last, IncidentEntry.Kind kind, Prevention todo) {
-    String number = String.valueOf(todo.number());
+  private boolean later(int last, IncidentEntry.Kind kind, Prevention actionItem) {
+    String number = String.valueOf(actionItem.number());
     return log.stream()
         .anyMatch(it -> it.number() > last && it.kind() == kind && it.subject().equals(number));
   }

@@ -6,7 +6,7 @@ import dev.tasuki.incidents.model.IncidentOpening;
 import dev.tasuki.incidents.model.IncidentPhase;
 import dev.tasuki.incidents.model.IncidentRun;
 import dev.tasuki.incidents.model.IncidentView;
-import dev.tasuki.incidents.model.IncidentView.DutyClock;
+import dev.tasuki.incidents.model.IncidentView.NotificationClock;
 import dev.tasuki.incidents.model.IncidentView.Obstacle;
 import dev.tasuki.incidents.model.IncidentView.Prevention;
 import dev.tasuki.incidents.model.IncidentView.Signature;
@@ -80,7 +80,7 @@ public record IncidentReport(
 
   /** Who was told: by regulatory notification, and in customer updates and status updates. */
   public record Reports(
-      List<DutyClock> duties, List<IncidentEntry> outside, List<IncidentEntry> inside) {}
+      List<NotificationClock> duties, List<IncidentEntry> outside, List<IncidentEntry> inside) {}
 
   /** Once the report is signed, it has nothing of what happened afterwards. */
   public static IncidentReport of(IncidentView incident) {

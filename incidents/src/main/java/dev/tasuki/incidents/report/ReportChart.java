@@ -4,7 +4,7 @@ import dev.tasuki.incidents.model.IncidentFinding;
 import dev.tasuki.incidents.text.Bookkeeping;
 import dev.tasuki.incidents.text.Wording;
 import dev.tasuki.runs.finding.SeriesChart;
-import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.RunChange;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
@@ -37,10 +37,7 @@ public record ReportChart(SeriesChart series, String period, String legend, Stri
             .findFirst()
             .orElse(findings.getFirst());
     List<Instant> changes =
-        report.recovery().stream()
-            .flatMap(Bookkeeping::realChanges)
-            .map(RunView.Change::at)
-            .toList();
+        report.recovery().stream().flatMap(Bookkeeping::realChanges).map(RunChange::at).toList();
     Wording words = new Wording(language, zone);
     String recovery =
         finding.recovery().map(it -> it.in(language)).orElse(words.text("chart.unmeasured"));

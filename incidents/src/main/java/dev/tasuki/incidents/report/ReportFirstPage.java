@@ -7,7 +7,7 @@ import dev.tasuki.incidents.model.IncidentWords;
 import dev.tasuki.incidents.text.IncidentText.Layout;
 import dev.tasuki.incidents.text.IncidentText.Section;
 import dev.tasuki.incidents.text.Wording;
-import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.GivenAnswer;
 import dev.tasuki.values.message.ShortText;
 import java.util.Comparator;
 import java.util.List;
@@ -103,8 +103,8 @@ record ReportFirstPage(IncidentReport report, Wording words) {
     return report.recovery().stream()
         .filter(it -> it.id().equals(run))
         .flatMap(it -> it.answers().stream())
-        .filter(answer -> answer.what().equals(RunView.Answered.ANSWER))
-        .map(RunView.Answered::person);
+        .filter(answer -> answer.what().equals(GivenAnswer.ANSWER))
+        .map(GivenAnswer::person);
   }
 
   private String signer() {

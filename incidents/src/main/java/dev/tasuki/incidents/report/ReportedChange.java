@@ -8,8 +8,8 @@ import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.incidents.model.IncidentWords;
 import dev.tasuki.incidents.text.Bookkeeping;
 import dev.tasuki.runs.view.CleanUp;
-import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.UndoState;
+import dev.tasuki.runs.view.parts.RunChange;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
@@ -103,7 +103,7 @@ public record ReportedChange(
    * The name under which a change that was not cleaned up is reported by the closing run, and
    * settled by responders.
    */
-  public static String cleanupItem(IncidentRun run, RunView.Change change) {
+  public static String cleanupItem(IncidentRun run, RunChange change) {
     return ShortText.of(change.what() + " (" + run.id() + ")", LINE);
   }
 
@@ -121,13 +121,13 @@ public record ReportedChange(
         .toList();
   }
 
-  private static boolean toldByChild(IncidentView view, IncidentRun run, RunView.Change change) {
+  private static boolean toldByChild(IncidentView view, IncidentRun run, RunChange change) {
     String child = run.id() + ":" + change.path().replace('/', '.');
     return change.undo() != UndoState.DEBT
         && view.runs().stream().anyMatch(it -> it.id().equals(child));
   }
 
-  private static ReportedChange of(IncidentView view, IncidentRun run, RunView.Change change) {
+  private static ReportedChange of(IncidentView view, IncidentRun run, RunChange change) {
     Fate fate = fate(view, run, change);
     Optional<IncidentEntry> settled =
         fate.takenBack() && fate != Fate.GONE ? Optional.empty() : settled(view, run, change);
@@ -144,7 +144,7 @@ public record ReportedChange(
 
   /** The log names what was settled by its words, which two runs of one runbook share. */
   private static Optional<IncidentEntry> settled(
-      IncidentView view, IncidentRun run, RunView.Change change) {
+      IncidentView view, IncidentRun run, RunChange change) {
     boolean loose =
         change.undo() == UndoState.DEBT || !change.certain() || WATCHED.contains(change.action());
     return IncidentReport.entries(view, Kind.SETTLED)
@@ -156,7 +156,7 @@ public record ReportedChange(
         .reduce((_, last) -> last);
   }
 
-  private static Fate fate(IncidentView view, IncidentRun run, RunView.Change change) {
+  private static Fate fate(IncidentView view, IncidentRun run, RunChange change) {
     if (change.undo() == UndoState.UNDONE) {
       return Fate.UNDONE;
     }
@@ -183,7 +183,7 @@ public record ReportedChange(
     return run.open() || WATCHED.contains(change.action()) ? Fate.STANDS : Fate.DONE;
   }
 
-  private static boolean isOpen(IncidentView view, IncidentRun run, RunView.Change change) {
+  private static boolean isOpen(IncidentView view, IncidentRun run, RunChange change) {
     return view.obstacles().stream()
         .anyMatch(it -> it.run().equals(run.id()) && it.text().equals(change.what()));
   }

@@ -37,11 +37,11 @@ public record IncidentRules(
   /**
    * The default rules.
    *
-   * @param duty the on-call responders, paged with the owner for the two highest severities
+   * @param notification the on-call responders, paged with the owner for the two highest severities
    * @param backup the responders that those pages escalate to
    */
-  public static IncidentRules calling(List<String> duty, List<String> backup) {
-    List<String> all = Stream.concat(duty.stream(), OWNER.stream()).toList();
+  public static IncidentRules calling(List<String> notification, List<String> backup) {
+    List<String> all = Stream.concat(notification.stream(), OWNER.stream()).toList();
     SortedMap<IncidentSeverity, SeverityRule> rows = new TreeMap<>();
     rows.put(
         IncidentSeverity.SEV1,
@@ -71,7 +71,7 @@ public record IncidentRules(
         IncidentSeverity.SEV3,
         new SeverityRule(
             OWNER,
-            duty,
+            notification,
             List.of(PagingMethod.SLACK, PagingMethod.PAGER),
             minutes(15),
             minutes(120),
@@ -92,7 +92,11 @@ public record IncidentRules(
             ReviewKind.TICKET,
             10));
     return new IncidentRules(
-        rows, shippedDuties(), Optional.empty(), Duration.ofMinutes(10), Duration.ofHours(4));
+        rows,
+        shippedNotifications(),
+        Optional.empty(),
+        Duration.ofMinutes(10),
+        Duration.ofHours(4));
   }
 
   private static Optional<Duration> minutes(int minutes) {
@@ -100,7 +104,7 @@ public record IncidentRules(
   }
 
   /** Where a law gives a range or says "promptly", the clock is set to the early end. */
-  private static List<NotificationRule> shippedDuties() {
+  private static List<NotificationRule> shippedNotifications() {
     Messages en = Messages.of(IncidentRules.class, Locale.ENGLISH);
     Messages ja = Messages.of(IncidentRules.class, Locale.JAPANESE);
     record Row(String name, String trigger, int days) {}
@@ -126,9 +130,9 @@ public record IncidentRules(
   /**
    * How the law counts the days of a shipped regulatory notification; empty for a period in hours.
    */
-  public static Optional<CalendarDays> calendarOf(String duty) {
+  public static Optional<CalendarDays> calendarOf(String notification) {
     return Optional.of(CalendarDays.APPI)
-        .filter(_ -> List.of("appi-final", "appi-persons", "appi-prompt").contains(duty));
+        .filter(_ -> List.of("appi-final", "appi-persons", "appi-prompt").contains(notification));
   }
 
   public SeverityRule of(IncidentSeverity severity) {
@@ -136,8 +140,10 @@ public record IncidentRules(
   }
 
   /** The regulatory notifications whose clocks start once this is known. */
-  public List<NotificationRule> dutiesOf(String trigger) {
-    return reporting.stream().filter(duty -> duty.trigger().equals(trigger)).toList();
+  public List<NotificationRule> notificationsOf(String trigger) {
+    return reporting.stream()
+        .filter(notification -> notification.trigger().equals(trigger))
+        .toList();
   }
 
   /** All that can start a clock, sorted. */

@@ -1,7 +1,7 @@
 package dev.tasuki.incidents.text;
 
 import dev.tasuki.incidents.model.IncidentRun;
-import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.RunChange;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -27,7 +27,7 @@ public final class Bookkeeping {
   }
 
   /** The changes of a run without those. */
-  public static Stream<RunView.Change> realChanges(IncidentRun run) {
+  public static Stream<RunChange> realChanges(IncidentRun run) {
     return run.changes().stream().filter(change -> changesSystem(change.action()));
   }
 }

@@ -2,7 +2,7 @@ package dev.tasuki.incidents.text;
 
 import dev.tasuki.incidents.model.IncidentEntry;
 import dev.tasuki.incidents.model.IncidentRun;
-import dev.tasuki.incidents.model.IncidentView.DutyClock;
+import dev.tasuki.incidents.model.IncidentView.NotificationClock;
 import dev.tasuki.incidents.model.IncidentView.Prevention;
 import dev.tasuki.incidents.model.IncidentWords;
 import dev.tasuki.incidents.text.IncidentText.Section;
@@ -208,7 +208,7 @@ public final class Wording {
         "with-id", with(text("run", title(run), mode, state(run)), local(result)), run.id());
   }
 
-  public String duty(DutyClock clock) {
+  public String duty(NotificationClock clock) {
     String what =
         text("duty", clock.duty().recipient(language), clock.duty().name(), clock.deadline());
     return clock
@@ -226,13 +226,15 @@ public final class Wording {
         .orElseGet(() -> text("duty.open", what));
   }
 
-  public String todo(Prevention todo) {
+  public String todo(Prevention actionItem) {
     List<String> notes =
         new ArrayList<>(
-            List.of(todo.owner(), text("todo.due", LocalDate.ofInstant(todo.due(), zone))));
-    ifAny("todo.ticket", todo.ticket()).forEach(notes::add);
-    notes.add(todo.done().map(done -> text("todo.done", done.at())).orElse(text("todo.open")));
-    return text("noted", text("todo", todo.number(), todo.what()), notes);
+            List.of(
+                actionItem.owner(), text("todo.due", LocalDate.ofInstant(actionItem.due(), zone))));
+    ifAny("todo.ticket", actionItem.ticket()).forEach(notes::add);
+    notes.add(
+        actionItem.done().map(done -> text("todo.done", done.at())).orElse(text("todo.open")));
+    return text("noted", text("todo", actionItem.number(), actionItem.what()), notes);
   }
 
   /** The line that names the fields of the report that responders have yet to fill in. */

@@ -1,12 +1,14 @@
 package dev.tasuki.incidents.model;
 
 import dev.tasuki.incidents.model.IncidentEntry.Kind;
-import dev.tasuki.incidents.model.IncidentView.DutyClock;
+import dev.tasuki.incidents.model.IncidentView.NotificationClock;
 import dev.tasuki.incidents.model.IncidentView.Said;
 import dev.tasuki.incidents.rule.IncidentRules;
 import dev.tasuki.incidents.rule.IncidentSeverity;
-import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.UndoState;
+import dev.tasuki.runs.view.parts.GivenAnswer;
+import dev.tasuki.runs.view.parts.RunChange;
+import dev.tasuki.runs.view.parts.StoredEvidence;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,7 +31,7 @@ public final class SimulatedNight {
   public final SortedMap<String, String> fields = new TreeMap<>();
   public final List<IncidentRun> runs = new ArrayList<>();
   public final List<IncidentView.Prevention> prevention = new ArrayList<>();
-  public final List<DutyClock> duties = new ArrayList<>();
+  public final List<NotificationClock> duties = new ArrayList<>();
   public final List<IncidentView.Obstacle> obstacles = new ArrayList<>();
   public String title = "Checkout answers 5xx";
   public String openedBy = "alert:am";
@@ -82,8 +84,8 @@ public final class SimulatedNight {
             minute(500),
             Optional.empty()));
     night.duties.add(
-        new DutyClock(
-            IncidentRules.DEFAULT.dutiesOf("card-data").getFirst(),
+        new NotificationClock(
+            IncidentRules.DEFAULT.notificationsOf("card-data").getFirst(),
             minute(40),
             minute(1_480),
             Optional.of(new Said("aiko", minute(90), "no card data left the system")),
@@ -117,7 +119,7 @@ public final class SimulatedNight {
         state + ": It is over.",
         List.of(),
         List.of(
-            new RunView.Change(
+            new RunChange(
                 "note",
                 "ticket.create",
                 "opens a ticket",
@@ -126,7 +128,7 @@ public final class SimulatedNight {
                 List.of(),
                 minute(changed - 4),
                 Optional.empty()),
-            new RunView.Change(
+            new RunChange(
                 "back",
                 "kubernetes.rollout",
                 "rolls checkout back to revision 41",
@@ -136,9 +138,9 @@ public final class SimulatedNight {
                 minute(changed),
                 Optional.empty())),
         List.of(
-            new RunView.Answered(
+            new GivenAnswer(
                 "back", 1, verdict, by, minute(changed - 1), "", new TreeMap<>(), true)),
-        List.of(new RunView.Evidence("before", "The pods before", "sha256:" + "ab".repeat(32))),
+        List.of(new StoredEvidence("before", "The pods before", "sha256:" + "ab".repeat(32))),
         Optional.empty(),
         Text.EMPTY);
   }

@@ -184,15 +184,15 @@ class IncidentReportTest {
                 "aiko", minute(700), night.view().revision(), "sha256:1", 1));
     IncidentReport signed = IncidentReport.of(night.view());
     night.at(700, Kind.SIGNED, "aiko", "18", "").at(900, Kind.TODO_DONE, "ben", "1", "");
-    IncidentView.Prevention todo = night.prevention.removeFirst();
+    IncidentView.Prevention actionItem = night.prevention.removeFirst();
     night.prevention.add(
         new IncidentView.Prevention(
             1,
-            todo.what(),
-            todo.owner(),
-            todo.due(),
-            todo.ticket(),
-            todo.added(),
+            actionItem.what(),
+            actionItem.owner(),
+            actionItem.due(),
+            actionItem.ticket(),
+            actionItem.added(),
             Optional.of(new IncidentView.Said("ben", minute(900), ""))));
     assertThat(IncidentReport.of(night.view())).isEqualTo(signed);
     assertThat(Json.read(Json.write(signed), IncidentReport.class)).isEqualTo(signed);

@@ -11,8 +11,8 @@ import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.incidents.model.SimulatedNight;
 import dev.tasuki.incidents.report.ReportedChange.Fate;
 import dev.tasuki.runs.view.CleanUp;
-import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.UndoState;
+import dev.tasuki.runs.view.parts.RunChange;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.util.List;
@@ -26,13 +26,13 @@ class ReportedChangeTest {
 
   private final SimulatedNight night = new SimulatedNight();
 
-  private static RunView.Change change(String what, String action, UndoState undo) {
-    return new RunView.Change(
+  private static RunChange change(String what, String action, UndoState undo) {
+    return new RunChange(
         what, action, what, true, undo, List.of("aiko"), minute(5), Optional.empty());
   }
 
-  private static RunView.Change bypass(String what, boolean cleanedUp) {
-    return new RunView.Change(
+  private static RunChange bypass(String what, boolean cleanedUp) {
+    return new RunChange(
         what,
         APPLY,
         what,
@@ -43,7 +43,7 @@ class ReportedChangeTest {
         Optional.of(new CleanUp("Enforce it", cleanedUp)));
   }
 
-  private void ran(String id, String state, RunView.Change... changes) {
+  private void ran(String id, String state, RunChange... changes) {
     night.runs.add(
         new IncidentRun(
             id,

@@ -21,7 +21,7 @@ import dev.tasuki.runs.signed.DecisionRecord;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.signed.Verdict;
-import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.StoredEvidence;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Sentences;
 import dev.tasuki.values.message.Text;
@@ -74,7 +74,7 @@ final class EvidenceBundleTest {
       journal.append(entries.counted(starter.signer().sign(decision), "click", List.of()));
       journal.append(
           entries.evidence(
-              new RunView.Evidence("logs", "Logs", payloads.put("[1]".getBytes(UTF_8)))));
+              new StoredEvidence("logs", "Logs", payloads.put("[1]".getBytes(UTF_8)))));
       journal.append(
           JournalEntry.of("outcome", AT, "", "changed", Map.of("auditIds", List.of("audit-1")))
               .about(RUN + ":child", "cordon"));

@@ -1,7 +1,7 @@
 package dev.tasuki.protocol.api;
 
 import dev.tasuki.runs.signed.Verdict;
-import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.OpenApproval;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -22,11 +22,11 @@ public record DecisionRequest(
     Optional<String> confirmation,
     boolean breakGlass) {
   /** A new click on this approval request. */
-  public static DecisionRequest on(RunView.Question question, Verdict verdict, String reason) {
+  public static DecisionRequest on(OpenApproval request, Verdict verdict, String reason) {
     return new DecisionRequest(
-        question.gate(),
-        question.revision(),
-        question.digest(),
+        request.gate(),
+        request.revision(),
+        request.digest(),
         verdict,
         reason,
         UUID.randomUUID().toString());

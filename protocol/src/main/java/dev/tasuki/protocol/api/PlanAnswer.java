@@ -32,7 +32,7 @@ public record PlanAnswer(
     SortedMap<String, Object> parameters,
     List<Change> changes,
     List<PlannedStep> steps,
-    List<Question> gates,
+    List<PlannedGate> gates,
     List<String> open,
     List<AppliedSetting> settings) {
   public PlanAnswer {
@@ -85,7 +85,7 @@ public record PlanAnswer(
    * @param forms of the runbook: who answers one of them may not approve
    * @param nobody why nobody may pass it, or why it is not known yet who
    */
-  public record Question(
+  public record PlannedGate(
       String step,
       String ask,
       String risk,
@@ -96,7 +96,7 @@ public record PlanAnswer(
       List<String> forms,
       Optional<String> nobody,
       @Beside Text nobodyText) {
-    public Question {
+    public PlannedGate {
       approvals = approvals.stream().map(List::copyOf).toList();
       people = List.copyOf(people);
       forms = List.copyOf(forms);

@@ -1,7 +1,7 @@
 package dev.tasuki.protocol.doctor;
 
-import dev.tasuki.configuration.TasukiConfiguration.Integration;
 import dev.tasuki.configuration.alert.AlertSettings;
+import dev.tasuki.configuration.alert.Integration;
 import dev.tasuki.configuration.secret.SecretReference;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.problem.RunbookException;

@@ -8,13 +8,17 @@ import java.util.Optional;
  *
  * @param part its key in tasuki.yml, such as {@code clusters.prod-a}
  * @param text its state or its problem; never a secret
- * @param mend how to fix the problem
+ * @param fix how to fix the problem
  * @param timedOut whether the check timed out, which does not prove that the dependency is broken
  */
 public record Diagnosis(
-    String part, Condition condition, String text, Optional<String> mend, boolean timedOut) {
-  public Diagnosis(String part, Condition condition, String text, Optional<String> mend) {
-    this(part, condition, text, mend, false);
+    String part,
+    Condition condition,
+    String text,
+    @JsonProperty("mend") Optional<String> fix,
+    boolean timedOut) {
+  public Diagnosis(String part, Condition condition, String text, Optional<String> fix) {
+    this(part, condition, text, fix, false);
   }
 
   /** Best first. */
@@ -40,22 +44,22 @@ public record Diagnosis(
     return new Diagnosis(part, Condition.LEFT_OUT, why, Optional.empty());
   }
 
-  /** It should have been checked and could not be; {@code mend} says how it can be. */
-  public static Diagnosis unknown(String part, String why, String mend) {
-    return new Diagnosis(part, Condition.LEFT_OUT, why, Optional.of(mend));
+  /** It should have been checked and could not be; {@code fix} says how it can be. */
+  public static Diagnosis unknown(String part, String why, String fix) {
+    return new Diagnosis(part, Condition.LEFT_OUT, why, Optional.of(fix));
   }
 
-  public static Diagnosis degraded(String part, String text, String mend) {
-    return new Diagnosis(part, Condition.DEGRADED, text, Optional.of(mend));
+  public static Diagnosis degraded(String part, String text, String fix) {
+    return new Diagnosis(part, Condition.DEGRADED, text, Optional.of(fix));
   }
 
-  public static Diagnosis broken(String part, String text, String mend) {
-    return new Diagnosis(part, Condition.BROKEN, text, Optional.of(mend));
+  public static Diagnosis broken(String part, String text, String fix) {
+    return new Diagnosis(part, Condition.BROKEN, text, Optional.of(fix));
   }
 
   /** The same, as the result of a time-out. */
   public Diagnosis afterTimeout() {
-    return new Diagnosis(part, condition, text, mend, true);
+    return new Diagnosis(part, condition, text, fix, true);
   }
 
   /** Whether somebody has something to fix. */
@@ -65,11 +69,11 @@ public record Diagnosis(
 
   /** Whether a check was tried and gave no answer. */
   public boolean unanswered() {
-    return condition == Condition.LEFT_OUT && mend.isPresent();
+    return condition == Condition.LEFT_OUT && fix.isPresent();
   }
 
   /** In one line, for logs and for the answer of a probe. */
   public String line() {
-    return part + ": " + text + mend.map(what -> "; " + what).orElse("");
+    return part + ": " + text + fix.map(what -> "; " + what).orElse("");
   }
 }

@@ -2,6 +2,7 @@ package dev.tasuki.protocol.doctor;
 
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.policy.ApiSettings;
+import dev.tasuki.configuration.policy.Token;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
@@ -71,10 +72,9 @@ public final class ExpiryCheckup implements Checkup {
         language);
   }
 
-  private static Optional<Expiry> last(
-      String part, String holder, List<TasukiConfiguration.Token> tokens) {
+  private static Optional<Expiry> last(String part, String holder, List<Token> tokens) {
     return tokens.stream()
-        .map(TasukiConfiguration.Token::expires)
+        .map(Token::expires)
         .max(Comparator.naturalOrder())
         .map(
             day ->

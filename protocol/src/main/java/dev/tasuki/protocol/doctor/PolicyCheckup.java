@@ -2,10 +2,10 @@ package dev.tasuki.protocol.doctor;
 
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.TasukiConfiguration.Account;
-import dev.tasuki.configuration.TasukiConfiguration.Allowance;
-import dev.tasuki.configuration.TasukiConfiguration.Cluster;
+import dev.tasuki.configuration.policy.Allowance;
 import dev.tasuki.configuration.policy.Verb;
+import dev.tasuki.configuration.targets.Account;
+import dev.tasuki.configuration.targets.ClusterSettings;
 import dev.tasuki.record.Target;
 import dev.tasuki.values.message.Messages;
 import java.util.ArrayList;
@@ -36,7 +36,7 @@ public final class PolicyCheckup implements Checkup {
   public List<Diagnosis> look() {
     List<String> environments =
         Stream.concat(
-                configuration.clusters().values().stream().map(Cluster::environment),
+                configuration.clusters().values().stream().map(ClusterSettings::environment),
                 configuration.accounts().values().stream().map(Account::environment))
             .distinct()
             .sorted()

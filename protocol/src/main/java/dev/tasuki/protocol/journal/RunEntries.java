@@ -8,6 +8,10 @@ import dev.tasuki.runs.signed.DecisionRecord;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.HeldStep;
+import dev.tasuki.runs.view.parts.OpenApproval;
+import dev.tasuki.runs.view.parts.OpenForm;
+import dev.tasuki.runs.view.parts.StoredEvidence;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +55,7 @@ public record RunEntries(
         .once(run.firstRunId());
   }
 
-  public JournalEntry question(RunView.Question asked) {
+  public JournalEntry question(OpenApproval asked) {
     return entry(
         "question",
         asked.gate(),
@@ -61,7 +65,7 @@ public record RunEntries(
         Map.of("question", asked));
   }
 
-  public JournalEntry form(RunView.Form form) {
+  public JournalEntry form(OpenForm form) {
     return entry(
         "form",
         form.path(),
@@ -71,7 +75,7 @@ public record RunEntries(
         Map.of("form", form));
   }
 
-  public JournalEntry hold(RunView.Held held) {
+  public JournalEntry hold(HeldStep held) {
     return entry(
         "hold",
         held.path(),
@@ -81,7 +85,7 @@ public record RunEntries(
         Map.of("hold", held));
   }
 
-  public JournalEntry evidence(RunView.Evidence sealed) {
+  public JournalEntry evidence(StoredEvidence sealed) {
     return entry(
         "evidence",
         sealed.path(),
@@ -95,7 +99,7 @@ public record RunEntries(
    * The entry for a decision, command or form answer that the run accepts. A decision's entry
    * quotes its request from {@code open}.
    */
-  public JournalEntry counted(Signed<?> signed, String clickId, List<RunView.Question> open) {
+  public JournalEntry counted(Signed<?> signed, String clickId, List<OpenApproval> open) {
     JournalEntry sent = SignedEntries.sent(signed, keys).orElseThrow();
     String kind = signed.body() instanceof AnswerRecord ? "answer" : "command";
     String text = sent.text();
@@ -137,7 +141,7 @@ public record RunEntries(
         "",
         view.state().word(),
         "",
-        view.now(),
+        view.progress().now(),
         Map.of(
             FIRST_RUN_ID,
             run.firstRunId(),
@@ -148,9 +152,9 @@ public record RunEntries(
             "steps",
             steps,
             "outputs",
-            view.outputs(),
+            view.results().outputs(),
             "notes",
-            view.notes()));
+            view.progress().notes()));
   }
 
   /**

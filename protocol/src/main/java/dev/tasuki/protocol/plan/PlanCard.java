@@ -2,7 +2,7 @@ package dev.tasuki.protocol.plan;
 
 import dev.tasuki.protocol.api.PlanAnswer;
 import dev.tasuki.protocol.api.PlanAnswer.Change;
-import dev.tasuki.protocol.api.PlanAnswer.Question;
+import dev.tasuki.protocol.api.PlanAnswer.PlannedGate;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.customise.SettingLines;
 import dev.tasuki.runs.view.RunState;
@@ -108,7 +108,7 @@ public record PlanCard(
 
   private static List<Approvers> approvers(PlanAnswer plan, Messages messages) {
     Map<Approvers, List<String>> requests = new LinkedHashMap<>();
-    for (Question gate : plan.gates()) {
+    for (PlannedGate gate : plan.gates()) {
       if (!isRuledOut(gate, plan)) {
         String scope =
             messages.text(
@@ -134,7 +134,7 @@ public record PlanCard(
     return List.copyOf(all);
   }
 
-  private static boolean isRuledOut(Question gate, PlanAnswer plan) {
+  private static boolean isRuledOut(PlannedGate gate, PlanAnswer plan) {
     List<Change> covered =
         plan.changes().stream()
             .filter(change -> change.gate().equals(Optional.of(gate.ask())))
@@ -142,7 +142,7 @@ public record PlanCard(
     return !covered.isEmpty() && covered.stream().allMatch(Change::ruledOut);
   }
 
-  private static List<String> rules(Question gate, Messages messages) {
+  private static List<String> rules(PlannedGate gate, Messages messages) {
     if (gate.nobody().isPresent()) {
       return List.of(messages.text("nobody", gate.nobodyText()));
     }

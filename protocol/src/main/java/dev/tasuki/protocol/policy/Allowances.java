@@ -2,7 +2,7 @@ package dev.tasuki.protocol.policy;
 
 import dev.tasuki.configuration.ReadinessSettings;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.TasukiConfiguration.Allowance;
+import dev.tasuki.configuration.policy.Allowance;
 import dev.tasuki.configuration.policy.ApiSettings;
 import dev.tasuki.configuration.policy.Verb;
 import dev.tasuki.problem.RunbookError;

@@ -2,8 +2,8 @@ package dev.tasuki.protocol.policy;
 
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.TasukiConfiguration.Group;
-import dev.tasuki.configuration.TasukiConfiguration.Rule;
+import dev.tasuki.configuration.policy.GateRule;
+import dev.tasuki.configuration.policy.Group;
 import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -35,7 +35,7 @@ public final class GatePolicies {
    * @throws RunbookException with {@code CONFIGURATION_INVALID} when nobody may
    */
   public GatePolicy of(GateRequest request) {
-    Rule rule = rule(request);
+    GateRule rule = rule(request);
     List<String> groups = new ArrayList<>();
     for (String approver :
         rule.approvers().stream().map(it -> meant(it, request)).distinct().toList()) {
@@ -96,7 +96,7 @@ public final class GatePolicies {
     return configuration.policy().breakGlass().filter(_ -> request.risk() != Risk.IRREVERSIBLE);
   }
 
-  private Rule rule(GateRequest request) {
+  private GateRule rule(GateRequest request) {
     return configuration.policy().gates().stream()
         .filter(rule -> fits(rule.risks(), request.risk().word()))
         .filter(rule -> fits(rule.severities(), request.severity().orElse("")))

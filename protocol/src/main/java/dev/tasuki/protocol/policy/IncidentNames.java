@@ -2,14 +2,16 @@ package dev.tasuki.protocol.policy;
 
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.incident.OnCallSchedule;
+import dev.tasuki.configuration.policy.Group;
+import dev.tasuki.configuration.policy.People;
 import dev.tasuki.configuration.policy.Substitute;
 import dev.tasuki.configuration.systems.SystemKind;
 import dev.tasuki.configuration.targets.TargetLookup;
 import dev.tasuki.incidents.model.IncidentCommand;
+import dev.tasuki.incidents.model.IncidentCommand.ActionItem;
 import dev.tasuki.incidents.model.IncidentCommand.Call;
 import dev.tasuki.incidents.model.IncidentCommand.Deputy;
 import dev.tasuki.incidents.model.IncidentCommand.HandOver;
-import dev.tasuki.incidents.model.IncidentCommand.Todo;
 import dev.tasuki.incidents.model.IncidentOpening;
 import dev.tasuki.incidents.model.IncidentOrigin;
 import dev.tasuki.problem.RunbookError;
@@ -79,10 +81,10 @@ public final class IncidentNames {
   private SortedMap<String, String> firstPeople(IncidentOpening opening, Instant now) {
     IncidentRights rights =
         new IncidentRights(new Allowances(configuration.policy().may()), targets);
-    TasukiConfiguration.People people = configuration.people();
+    People people = configuration.people();
     SortedMap<String, String> first = new TreeMap<>();
     LocalDate today = LocalDate.ofInstant(now, ZoneOffset.UTC);
-    for (TasukiConfiguration.Group group : people.groups().values()) {
+    for (Group group : people.groups().values()) {
       people.listedIn(group, now).stream()
           .flatMap(name -> Optional.ofNullable(people.members().get(name)).stream())
           .map(
@@ -150,13 +152,13 @@ public final class IncidentNames {
       check(it.person(), false, restrictedTo, now);
     } else if (command instanceof Call it) {
       check(it.who(), true, restrictedTo, now);
-    } else if (command instanceof Todo it) {
+    } else if (command instanceof ActionItem it) {
       check(it.owner(), true, restrictedTo, now);
     }
   }
 
   private void check(String name, boolean orGroup, String restrictedTo, Instant now) {
-    TasukiConfiguration.People people = configuration.people();
+    People people = configuration.people();
     List<String> known =
         Stream.concat(
                 people.members().keySet().stream(),

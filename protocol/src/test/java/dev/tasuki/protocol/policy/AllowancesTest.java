@@ -3,7 +3,7 @@ package dev.tasuki.protocol.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.tasuki.configuration.TasukiConfiguration.Allowance;
+import dev.tasuki.configuration.policy.Allowance;
 import dev.tasuki.configuration.policy.Verb;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;

@@ -5,8 +5,8 @@ import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.value.DottedPaths;
-import dev.tasuki.configuration.TasukiConfiguration.Account;
-import dev.tasuki.configuration.TasukiConfiguration.Cluster;
+import dev.tasuki.configuration.targets.Account;
+import dev.tasuki.configuration.targets.ClusterSettings;
 import dev.tasuki.runbook.definition.GuardDefinition;
 import dev.tasuki.runbook.definition.GuardUse;
 import dev.tasuki.runbook.definition.RunbookDefinition;
@@ -49,7 +49,8 @@ final class AccountCalls {
   }
 
   /** Those of its steps, probes, undos, guards and children. */
-  static List<WrittenCall> of(PinnedRunbook pinned, Account account, Collection<Cluster> clusters) {
+  static List<WrittenCall> of(
+      PinnedRunbook pinned, Account account, Collection<ClusterSettings> clusters) {
     Set<String> targets = new TreeSet<>(Set.of(account.name()));
     clusters.stream()
         .filter(cluster -> cluster.account().equals(account.name()))

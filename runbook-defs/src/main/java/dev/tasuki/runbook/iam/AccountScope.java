@@ -1,10 +1,10 @@
 package dev.tasuki.runbook.iam;
 
-import dev.tasuki.configuration.TasukiConfiguration.Account;
-import dev.tasuki.configuration.TasukiConfiguration.Cluster;
+import dev.tasuki.configuration.targets.Account;
 import dev.tasuki.configuration.targets.AccountRole;
 import dev.tasuki.configuration.targets.AwsPartitions;
 import dev.tasuki.configuration.targets.ClusterAccess;
+import dev.tasuki.configuration.targets.ClusterSettings;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
@@ -14,19 +14,19 @@ public final class AccountScope {
   private AccountScope() {}
 
   /** The regions in which steps may work. */
-  public static List<String> regions(Account account, Collection<Cluster> clusters) {
+  public static List<String> regions(Account account, Collection<ClusterSettings> clusters) {
     return Stream.concat(
             account.regions().stream(),
             clusters.stream()
                 .filter(cluster -> cluster.account().equals(account.name()))
-                .map(Cluster::region))
+                .map(ClusterSettings::region))
         .filter(region -> !region.isEmpty() && AwsPartitions.of(region).equals(account.partition()))
         .distinct()
         .toList();
   }
 
   /** The ARNs of the roles in it that Tasuki assumes. */
-  public static List<String> roles(Account account, Collection<Cluster> clusters) {
+  public static List<String> roles(Account account, Collection<ClusterSettings> clusters) {
     Stream<String> ofClusters =
         clusters.stream()
             .flatMap(

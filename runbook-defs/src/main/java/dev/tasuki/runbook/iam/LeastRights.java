@@ -8,8 +8,8 @@ import dev.tasuki.catalogue.aws.operation.AwsServices;
 import dev.tasuki.catalogue.aws.operation.PresentRead;
 import dev.tasuki.catalogue.aws.operation.ReviewedRow;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.TasukiConfiguration.Account;
-import dev.tasuki.configuration.TasukiConfiguration.Cluster;
+import dev.tasuki.configuration.targets.Account;
+import dev.tasuki.configuration.targets.ClusterSettings;
 import dev.tasuki.configuration.targets.Ring;
 import dev.tasuki.configuration.targets.TargetLookup;
 import dev.tasuki.incidents.drill.Inject;
@@ -38,7 +38,7 @@ public final class LeastRights {
       TasukiConfiguration configuration, Account account, List<PinnedRunbook> runbooks) {
     this.account = account;
     scope = new NamedScope(account);
-    Collection<Cluster> clusters = configuration.clusters().values();
+    Collection<ClusterSettings> clusters = configuration.clusters().values();
     List<String> regions = AccountScope.regions(account, clusters);
     arns =
         new ResourceArns(

@@ -2,7 +2,7 @@ package dev.tasuki.runbook.iam;
 
 import dev.tasuki.catalogue.aws.operation.AwsOperation.IamAction;
 import dev.tasuki.catalogue.aws.operation.AwsOperation.ResourceType;
-import dev.tasuki.configuration.TasukiConfiguration.Account;
+import dev.tasuki.configuration.targets.Account;
 import java.util.List;
 import java.util.Map;
 

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.core.util.Separators;
-import dev.tasuki.configuration.TasukiConfiguration.Account;
+import dev.tasuki.configuration.targets.Account;
 import dev.tasuki.configuration.targets.AccountRole;
 import dev.tasuki.values.json.Json;
 import java.io.UncheckedIOException;

@@ -2,7 +2,7 @@ package dev.tasuki.runbook.iam;
 
 import dev.tasuki.catalogue.aws.operation.AwsOperation.IamAction;
 import dev.tasuki.catalogue.aws.operation.AwsServices;
-import dev.tasuki.configuration.TasukiConfiguration.Account;
+import dev.tasuki.configuration.targets.Account;
 import dev.tasuki.configuration.targets.AccountRole.Narrowing;
 import java.util.ArrayList;
 import java.util.List;

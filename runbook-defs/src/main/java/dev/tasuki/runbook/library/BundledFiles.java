@@ -37,11 +37,11 @@ public record BundledFiles(SortedMap<String, SourceText> files) {
     for (Path folder : folders) {
       String before =
           folders.size() == 1 ? "" : folder.toAbsolutePath().normalize().getFileName() + "/";
-      for (Path file : Library.files(folder, problems)) {
+      for (Path file : RunbookFolders.files(folder, problems)) {
         stayInside(folder, file);
         String path = before + folder.relativize(file).toString().replace(File.separatorChar, '/');
         SourceText.read(file, problems)
-            .filter(Library::isOfTheLanguage)
+            .filter(RunbookFolders::isOfTheLanguage)
             .ifPresent(source -> add(files, path, source));
       }
     }

@@ -72,7 +72,7 @@ public final class FileWatch {
     SortedMap<Path, FileTime> files = new TreeMap<>();
     for (Path root : roots) {
       try (Stream<Path> found = Files.walk(root, DEEPEST)) {
-        for (Path file : found.filter(Library::isYaml).toList()) {
+        for (Path file : found.filter(RunbookFolders::isYaml).toList()) {
           files.put(file, Files.getLastModifiedTime(file));
         }
       } catch (NoSuchFileException goneMeanwhile) {

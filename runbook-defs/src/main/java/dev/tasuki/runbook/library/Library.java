@@ -1,43 +1,28 @@
 package dev.tasuki.runbook.library;
 
 import dev.tasuki.catalogue.Catalogue;
-import dev.tasuki.catalogue.aws.operation.SdkJars;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.check.FilesChecker;
 import dev.tasuki.runbook.customise.Customised;
-import dev.tasuki.runbook.iam.MissingJars;
-import dev.tasuki.runbook.parse.EachFile;
-import dev.tasuki.runbook.parse.FileKind;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
-import dev.tasuki.runbook.testing.RunbookTestParser;
 import dev.tasuki.runbook.testing.TestedRunbooks;
 import dev.tasuki.runs.signed.Signed;
-import dev.tasuki.values.message.Text;
-import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.Problems;
 import dev.tasuki.values.problem.Severity;
 import dev.tasuki.values.yaml.SourceText;
 import dev.tasuki.values.yaml.SourceTexts;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -46,10 +31,6 @@ import java.util.stream.Stream;
  * a file with errors is left out, and its problems are kept.
  */
 public final class Library {
-  private static final String TEST = ".test.yaml";
-  private static final int DEEPEST = 5;
-  private static final Set<RunbookError> UNKNOWN =
-      Set.of(RunbookError.FILE_UNKNOWN, RunbookError.RUNBOOK_UNKNOWN, RunbookError.FILE_NOT_SOUND);
 
   private final SortedMap<String, CheckedRunbook> runbooks;
   private final List<Problem> problems;
@@ -114,7 +95,7 @@ public final class Library {
       List<Path> folders, Catalogue catalogue, Optional<TasukiConfiguration> configuration) {
     Problems problems = new Problems();
     return of(
-        read(folders, problems),
+        RunbookFolders.read(folders, problems),
         problems,
         catalogue,
         configuration,
@@ -127,7 +108,12 @@ public final class Library {
       List<Path> folders, Catalogue catalogue, Optional<TasukiConfiguration> settings) {
     Problems problems = new Problems();
     return of(
-        read(folders, problems), problems, catalogue, Optional.empty(), settings, Optional.empty());
+        RunbookFolders.read(folders, problems),
+        problems,
+        catalogue,
+        Optional.empty(),
+        settings,
+        Optional.empty());
   }
 
   private static Library of(
@@ -167,169 +153,10 @@ public final class Library {
         runbooks, problems.sorted(), customised.problems(), new SourceTexts(all), bundle);
   }
 
-  /**
-   * Checks files that may use blocks, guards and runbooks of these folders and the shipped ones.
-   *
-   * @param configuration under whose policy approvers must be able to pass the gates
-   * @return all that is wrong with the files themselves, and with the settings of runbooks
-   */
-  public static List<Problem> check(
-      List<SourceText> files,
-      List<Path> folders,
-      Catalogue given,
-      Optional<TasukiConfiguration> configuration) {
-    Catalogue catalogue = withRequests(given, configuration);
-    SortedSet<String> names = new TreeSet<>();
-    files.forEach(file -> names.add(file.file()));
-    List<SourceText> others =
-        read(folders, new Problems()).stream()
-            .filter(file -> !names.contains(file.file()))
-            .toList();
-    List<SourceText> needed =
-        ShippedFiles.neededBeside(
-            Stream.concat(files.stream(), others.stream()).toList(),
-            Customised.named(configuration));
-    FilesChecker.Checked checked =
-        FilesChecker.check(List.of(files, others, needed), catalogue, configuration);
-    List<Problem> found = problemsOf(files, checked, configuration);
-    // The nearest name to an unknown one may be that of any shipped file.
-    if (found.stream().map(Problem::code).anyMatch(UNKNOWN::contains)) {
-      List<List<SourceText>> layers = List.of(files, others, ShippedFiles.all());
-      found =
-          problemsOf(files, FilesChecker.check(layers, catalogue, configuration), configuration);
-    }
-    Problems problems = new Problems();
-    problems.addAll(found);
-    Set<String> chosen = ShippedFiles.chosen(configuration, new Problems());
-    problems.addAll(ReplacedFiles.warnings(files, checked.asked(), chosen, catalogue));
-    return problems.sorted();
-  }
-
   /** The catalogue in which {@code http.request} may send what a configuration declares. */
   public static Catalogue withRequests(
       Catalogue catalogue, Optional<TasukiConfiguration> configuration) {
     return configuration.map(known -> known.systems().declaredIn(catalogue)).orElse(catalogue);
-  }
-
-  private static List<Problem> problemsOf(
-      List<SourceText> files,
-      FilesChecker.Checked checked,
-      Optional<TasukiConfiguration> configuration) {
-    Set<String> names = files.stream().map(SourceText::file).collect(Collectors.toSet());
-    Problems problems = new Problems();
-    checked.problems().stream()
-        .filter(problem -> names.contains(problem.place().file()))
-        .forEach(problems::add);
-    Customised customised = Customised.of(checked, configuration, ShippedFiles.folders().keySet());
-    problems.addAll(customised.allProblems());
-    SdkJars.installed()
-        .map(MissingJars::new)
-        .ifPresent(
-            missing ->
-                customised.runbooks().values().stream()
-                    .filter(runbook -> names.contains(runbook.source().file()))
-                    .forEach(runbook -> problems.addAll(missing.warnings(runbook))));
-    EachFile.map(
-            files.stream().filter(file -> file.file().endsWith(TEST)).toList(),
-            file -> problemsOfTest(file, tested(customised.runbooks())))
-        .stream()
-        .flatMap(List::stream)
-        .filter(problem -> !checked.problems().contains(problem))
-        .forEach(problems::add);
-    return problems.sorted();
-  }
-
-  private static List<Problem> problemsOfTest(SourceText file, TestedRunbooks runbooks) {
-    Problems problems = new Problems();
-    var _ = RunbookTestParser.parse(file, runbooks, problems);
-    return problems.sorted();
-  }
-
-  /**
-   * The runbook of a file, which may use what is in these folders and what is shipped; empty if it
-   * has errors, or is no runbook.
-   */
-  public static Optional<CheckedRunbook> runbook(
-      SourceText source, List<Path> folders, Catalogue catalogue) {
-    return FilesChecker.check(
-            List.of(List.of(source), read(folders, new Problems()), ShippedFiles.all()), catalogue)
-        .runbooks()
-        .values()
-        .stream()
-        .filter(runbook -> runbook.source().file().equals(source.file()))
-        .findFirst();
-  }
-
-  /** The files that {@link #load} reads of these folders. */
-  public static List<SourceText> read(List<Path> folders, Problems problems) {
-    List<SourceText> sources = new ArrayList<>();
-    for (Path folder : folders) {
-      for (Path file : files(folder, problems)) {
-        SourceText.read(file, problems).ifPresent(sources::add);
-      }
-    }
-    return sources;
-  }
-
-  /** The files of a folder that are loaded from it. */
-  public static List<Path> files(Path folder, Problems problems) {
-    try (Stream<Path> files = Files.walk(folder, DEEPEST)) {
-      return files
-          .filter(Library::isRunbook)
-          .filter(file -> !isCopyOfKubernetes(folder.relativize(file)))
-          .sorted()
-          .toList();
-    } catch (IOException | UncheckedIOException e) {
-      problems.add(
-          Problem.error(
-                  RunbookError.FILE_UNREADABLE,
-                  Place.ofFile(folder.toString()),
-                  Text.of("folder.unreadable", folder))
-              .withHint(Text.of("folder.unreadable.hint")));
-      return List.of();
-    }
-  }
-
-  private static boolean isRunbook(Path file) {
-    return isYaml(file) && !file.getFileName().toString().equals("tasuki.yml");
-  }
-
-  /** Whether it is a file that ends in {@code .yaml} or {@code .yml}, in any case of letters. */
-  public static boolean isYaml(Path file) {
-    String name = file.getFileName().toString().toLowerCase(Locale.ROOT);
-    return (name.endsWith(".yaml") || name.endsWith(".yml")) && Files.isRegularFile(file);
-  }
-
-  /**
-   * The files of a mounted ConfigMap are links to those of a folder beside them, which is called
-   * like {@code ..2026_11_22}.
-   */
-  private static boolean isCopyOfKubernetes(Path file) {
-    for (Path name : file) {
-      if (name.toString().startsWith("..")) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  /** Whether its first key says that it is a runbook, or another file of the language. */
-  public static boolean isOfTheLanguage(SourceText source) {
-    return kind(source).isPresent();
-  }
-
-  /** Detects a file's kind from its first key; empty if it is not recognized. */
-  public static Optional<FileKind> kind(SourceText source) {
-    String first =
-        source
-            .content()
-            .lines()
-            .filter(line -> !line.isBlank() && !line.startsWith("#") && !line.startsWith("---"))
-            .findFirst()
-            .orElse("");
-    return Arrays.stream(FileKind.values())
-        .filter(kind -> first.startsWith(kind.word() + ":"))
-        .findFirst();
   }
 
   /** Whether a file of this name is one that Tasuki ships. */
@@ -360,7 +187,7 @@ public final class Library {
     return tested(runbooks);
   }
 
-  private static TestedRunbooks tested(SortedMap<String, CheckedRunbook> runbooks) {
+  static TestedRunbooks tested(SortedMap<String, CheckedRunbook> runbooks) {
     return new TestedRunbooks() {
       @Override
       public Optional<PinnedRunbook> find(String id) {

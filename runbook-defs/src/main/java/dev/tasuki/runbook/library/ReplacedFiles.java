@@ -45,7 +45,7 @@ final class ReplacedFiles {
       // Guards have ids of their own; "run" means a runbook or a block.
       Optional<FileKind> replaced =
           shipped
-              .flatMap(Library::kind)
+              .flatMap(RunbookFolders::kind)
               .filter(kind -> (kind == FileKind.GUARD) == (file.kind() == FileKind.GUARD));
       if (replaced.isEmpty()) {
         file.replacesShipped().ifPresent(place -> warnings.add(replacesNothing(file, place)));

@@ -23,7 +23,7 @@ public final class ServiceFolder {
       // Hidden folders hold Git's files, and the copies that Kubernetes makes of a ConfigMap.
       return files
           .filter(file -> !("/" + folder.relativize(file)).contains("/."))
-          .filter(Library::isYaml)
+          .filter(RunbookFolders::isYaml)
           .sorted()
           .toList();
     }

@@ -3,8 +3,8 @@ package dev.tasuki.runbook.copy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.catalogue.StandardCatalogue;
-import dev.tasuki.runbook.library.Library;
 import dev.tasuki.runbook.library.ShippedFiles;
+import dev.tasuki.runbook.library.SingleFiles;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.yaml.SourceText;
 import java.io.IOException;
@@ -30,7 +30,7 @@ final class CopiesTest {
           .forEach((name, text) -> files.add(new SourceText(name, text)));
     }
 
-    assertThat(Library.check(files, List.of(), StandardCatalogue.get(), Optional.empty()))
+    assertThat(SingleFiles.check(files, List.of(), StandardCatalogue.get(), Optional.empty()))
         .isEmpty();
   }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.base.Splitter;
 import dev.tasuki.catalogue.aws.operation.AwsService;
 import dev.tasuki.catalogue.aws.operation.AwsServices;
-import dev.tasuki.configuration.TasukiConfiguration.Account;
+import dev.tasuki.configuration.targets.Account;
 import dev.tasuki.configuration.targets.AccountLimits;
 import dev.tasuki.configuration.targets.AccountRole.Narrowing;
 import dev.tasuki.values.json.Json;

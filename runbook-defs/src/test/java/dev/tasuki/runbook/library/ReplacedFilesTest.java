@@ -25,7 +25,7 @@ final class ReplacedFilesTest {
   @TempDir Path folder;
 
   private static List<Problem> check(String content) {
-    return Library.check(
+    return SingleFiles.check(
         List.of(new SourceText("own.yaml", content)),
         List.of(),
         StandardCatalogue.get(),

@@ -50,7 +50,7 @@ final class ShippedFilesTest {
   @Test
   void everyFileIsListedFromAFolderAndFromAJar(@TempDir Path folder) throws IOException {
     List<String> paths =
-        Library.files(FOLDER, new Problems()).stream()
+        RunbookFolders.files(FOLDER, new Problems()).stream()
             .map(file -> FOLDER.relativize(file).toString())
             .toList();
     Path jar = folder.resolve("with space.jar");
@@ -218,7 +218,8 @@ final class ShippedFilesTest {
     SourceText file =
         new SourceText("a.yaml", "runbook: a\n" + HEAD + "steps: [{ run: node-replac }]");
 
-    assertThat(Library.check(List.of(file), List.of(), StandardCatalogue.get(), Optional.empty()))
+    assertThat(
+            SingleFiles.check(List.of(file), List.of(), StandardCatalogue.get(), Optional.empty()))
         .extracting(Problem::hint)
         .contains(Optional.of("did you mean \"node-replace\"?"));
   }

@@ -3,7 +3,7 @@ package dev.tasuki.runbook.parse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.catalogue.StandardCatalogue;
-import dev.tasuki.runbook.library.Library;
+import dev.tasuki.runbook.library.SingleFiles;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.problem.Severity;
 import dev.tasuki.values.yaml.SourceText;
@@ -41,7 +41,7 @@ final class DefaultRegionTest {
 
   private static String definition(SourceText source) {
     return Json.write(
-        Library.runbook(source, List.of(), StandardCatalogue.get()).orElseThrow().definition());
+        SingleFiles.runbook(source, List.of(), StandardCatalogue.get()).orElseThrow().definition());
   }
 
   @Test
@@ -54,7 +54,7 @@ final class DefaultRegionTest {
   @ValueSource(strings = {"region: ${params.regoin}", "region: [eu-west-1]"})
   void aMistakeIsReportedAtTheTop(String top) {
     assertThat(
-            Library.check(
+            SingleFiles.check(
                 List.of(runbook(top, "", "")),
                 List.of(),
                 StandardCatalogue.get(),

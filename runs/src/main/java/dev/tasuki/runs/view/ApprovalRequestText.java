@@ -1,10 +1,10 @@
 package dev.tasuki.runs.view;
 
 import dev.tasuki.runs.terminal.TerminalText;
-import dev.tasuki.runs.view.RunView.Question;
 import dev.tasuki.runs.view.TextColumns.Cell;
 import dev.tasuki.runs.view.asked.ApprovalCard;
 import dev.tasuki.runs.view.asked.AskedChange;
+import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Messages;
 import java.util.ArrayList;
@@ -24,9 +24,9 @@ final class ApprovalRequestText {
     this.messages = messages;
   }
 
-  List<String> lines(RunView view, Question question) {
+  List<String> lines(RunView view, OpenApproval request) {
     ApprovalCard card =
-        ApprovalCard.of(view, question, style.language(), it -> LocalTimes.in(it, style.zone()));
+        ApprovalCard.of(view, request, style.language(), it -> LocalTimes.in(it, style.zone()));
     List<String> lines = new ArrayList<>();
     lines.add(
         TerminalColour.WAITING.write(
@@ -39,12 +39,12 @@ final class ApprovalRequestText {
       lines.addAll(values(cleanup.step().input()).lines(INDENT.repeat(3), style.color()));
     }
     TextColumns table = WaitText.table(card.rows());
-    String approve = NextCommand.approve(view, question);
+    String approve = NextCommand.approve(view, request);
     table.row(new Cell(messages.text("question.answer"), TerminalColour.BOLD), Cell.of(approve));
     table.row(
         Cell.of(""),
-        Cell.of(messages.text("question.offterminal", approve, ApprovalCard.digits(question))));
-    table.row(Cell.of(""), Cell.of(NextCommand.deny(view, question)));
+        Cell.of(messages.text("question.offterminal", approve, ApprovalCard.digits(request))));
+    table.row(Cell.of(""), Cell.of(NextCommand.deny(view, request)));
     lines.addAll(table.lines(INDENT, style.color()));
     return lines;
   }

@@ -21,15 +21,17 @@ public final class ChatNotes {
   /** The run with a first note that says since when Slack has not heard from it. */
   public static RunView behind(RunView view, Instant since) {
     Text note = Text.of("slack.behind", since.truncatedTo(ChronoUnit.SECONDS));
-    return view.withNotes(Stream.concat(Stream.of(note), view.noteTexts().stream()).toList());
+    return view.withNotes(
+        Stream.concat(Stream.of(note), view.progress().noteTexts().stream()).toList());
   }
 
   public static boolean isBehind(RunView view) {
-    return view.noteTexts().stream().anyMatch(ChatNotes::saysBehind);
+    return view.progress().noteTexts().stream().anyMatch(ChatNotes::saysBehind);
   }
 
   public static RunView caughtUp(RunView view) {
-    return view.withNotes(view.noteTexts().stream().filter(note -> !saysBehind(note)).toList());
+    return view.withNotes(
+        view.progress().noteTexts().stream().filter(note -> !saysBehind(note)).toList());
   }
 
   private static boolean saysBehind(Text note) {

@@ -25,7 +25,7 @@ public final class EarlierViews {
   private EarlierViews() {}
 
   /** Sentences, each perhaps behind the path of a step. */
-  static Text wrong(Text wrong) {
+  public static Text wrong(Text wrong) {
     return wrong.isUnkeyed()
         ? Text.join(
             " · ",
@@ -40,7 +40,7 @@ public final class EarlierViews {
         : Text.join(": ", part.substring(0, end), Text.unkeyed(part.substring(end + 2)));
   }
 
-  static Text now(RunState state, Text now) {
+  public static Text now(RunState state, Text now) {
     return after(state.word() + ": ", now)
         .map(
             rest ->
@@ -60,7 +60,7 @@ public final class EarlierViews {
     return pause.group(3) == null ? paused : Text.of("pause.undo-follows", paused);
   }
 
-  static Text note(Text note) {
+  public static Text note(Text note) {
     return after("People could not be told in chat: ", note)
         .map(why -> ChatNotes.failed(Text.unkeyed(why)))
         .or(
@@ -75,7 +75,7 @@ public final class EarlierViews {
         .orElse(note);
   }
 
-  static Text undo(Text undo) {
+  public static Text undo(Text undo) {
     return after("none: ", undo)
         .map(why -> Text.of("undo.none-because", why))
         .or(

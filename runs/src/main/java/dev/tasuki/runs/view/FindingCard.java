@@ -55,27 +55,32 @@ public record FindingCard(
   /** Absent for a run that has diagnosed nothing, and that no diagnosis has led to. */
   public static Optional<FindingCard> of(RunView run, Locale language) {
     Optional<RunFinding.FoundFault> first =
-        run.finding().flatMap(it -> it.causes().stream().findFirst());
+        run.results().finding().flatMap(it -> it.causes().stream().findFirst());
     String result = tellsResult(run) ? StepTitles.of(run).in(run.result()).in(language) : "";
     String cause =
         first
             .map(it -> it.summary().in(language))
-            .or(() -> run.origin().map(FixOrigin::finding))
+            .or(() -> run.start().origin().map(FixOrigin::finding))
             .orElse(result);
     String recovery =
-        run.finding().flatMap(RunFinding::recovery).map(it -> it.summary().in(language)).orElse("");
+        run.results()
+            .finding()
+            .flatMap(RunFinding::recovery)
+            .map(it -> it.summary().in(language))
+            .orElse("");
     if (cause.isEmpty() && recovery.isEmpty()) {
       return Optional.empty();
     }
     String harm =
-        run.finding()
+        run.results()
+            .finding()
             .flatMap(RunFinding::harm)
             .map(it -> it.in(language))
             .filter(it -> !cause.contains(it))
             .orElse("");
     return Optional.of(
         new FindingCard(
-            run.alert().map(AlertOrigin::inWords).orElse(""),
+            run.start().alert().map(AlertOrigin::inWords).orElse(""),
             first.map(FindingCard::place).orElse(""),
             harm,
             cause,
@@ -89,7 +94,7 @@ public record FindingCard(
             first
                 .filter(it -> !it.before().equals(it.after()))
                 .map(it -> new ValueChange(it.before(), it.after())),
-            first.isEmpty() && run.origin().isEmpty() ? "" : remark(run, result, language),
+            first.isEmpty() && run.start().origin().isEmpty() ? "" : remark(run, result, language),
             all(run, RunFinding::route).toList(),
             all(run, RunFinding::causes).skip(1).map(it -> it.summary().in(language)).toList(),
             all(run, RunFinding::leads)
@@ -114,15 +119,15 @@ public record FindingCard(
   public static boolean tellsResult(RunView run) {
     return run.changes().isEmpty()
         && (run.state() == RunState.HANDED_OVER
-            || (run.mode() == Mode.DIAGNOSE && run.state() == RunState.DONE));
+            || (run.start().mode() == Mode.DIAGNOSE && run.state() == RunState.DONE));
   }
 
   private static <T> Stream<T> all(RunView run, Function<RunFinding, List<T>> part) {
-    return run.finding().map(part).stream().flatMap(List::stream);
+    return run.results().finding().map(part).stream().flatMap(List::stream);
   }
 
   private static String remark(RunView run, String result, Locale language) {
-    Optional<Text> remark = run.finding().flatMap(RunFinding::remark);
+    Optional<Text> remark = run.results().finding().flatMap(RunFinding::remark);
     if (remark.isPresent() && tellsResult(run)) {
       // The sentence about failed reads ends with a colon if nothing follows it.
       return remark.get().in(language).strip().replaceFirst(":$", "");

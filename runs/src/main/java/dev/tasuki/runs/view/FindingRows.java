@@ -21,7 +21,7 @@ public final class FindingRows {
 
   /** None for a run that has only a message: there is nothing to lay out. */
   public static List<Row> of(RunView view, Locale language) {
-    if (view.finding().isEmpty() && view.origin().isEmpty()) {
+    if (view.results().finding().isEmpty() && view.start().origin().isEmpty()) {
       return List.of();
     }
     return FindingCard.of(view, language).map(new FindingRows(language)::rows).orElse(List.of());

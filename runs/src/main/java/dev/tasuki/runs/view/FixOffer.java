@@ -1,7 +1,11 @@
 package dev.tasuki.runs.view;
 
+import dev.tasuki.catalogue.Risk;
 import dev.tasuki.record.Mode;
 import dev.tasuki.runs.view.asked.ChangeWords;
+import dev.tasuki.runs.view.parts.CoveredStep;
+import dev.tasuki.runs.view.parts.OpenApproval;
+import dev.tasuki.runs.view.parts.RunProposal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -18,7 +22,7 @@ import java.util.function.UnaryOperator;
  */
 public record FixOffer(
     int number, String runbook, SortedMap<String, Object> parameters, Optional<String> title) {
-  private static final List<String> MILD = List.of("temporary", "reversible", "disruptive");
+  private static final List<Risk> MILD = List.of(Risk.TEMPORARY, Risk.REVERSIBLE, Risk.DISRUPTIVE);
 
   public FixOffer {
     parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
@@ -30,19 +34,23 @@ public record FixOffer(
    */
   public static List<FixOffer> of(RunView run) {
     List<FixOffer> offers = new ArrayList<>();
-    if (run.mode() != Mode.EXECUTE && run.state() == RunState.DONE) {
-      offers.add(new FixOffer(0, run.runbook(), run.parametersForExecution(), run.fix()));
+    if (run.start().mode() != Mode.EXECUTE && run.state() == RunState.DONE) {
+      offers.add(new FixOffer(0, run.runbook(), run.parametersForExecution(), run.results().fix()));
     }
-    for (RunView.Proposal next :
-        run.state().ended() ? run.proposals() : List.<RunView.Proposal>of()) {
+    for (RunProposal next :
+        run.state().ended() ? run.results().proposals() : List.<RunProposal>of()) {
       // The finish that has named the fix has made the last proposal.
-      boolean named = run.state() == RunState.HANDED_OVER && next.equals(run.proposals().getLast());
+      boolean named =
+          run.state() == RunState.HANDED_OVER && next.equals(run.results().proposals().getLast());
       offers.add(
           new FixOffer(
               offers.size(),
               next.runbook(),
-              run.triage().map(it -> it.forExecution(next.parameters())).orElse(next.parameters()),
-              run.fix().filter(_ -> named)));
+              run.start()
+                  .triage()
+                  .map(it -> it.forExecution(next.parameters()))
+                  .orElse(next.parameters()),
+              run.results().fix().filter(_ -> named)));
     }
     return offers;
   }
@@ -57,15 +65,15 @@ public record FixOffer(
    * Whether one click approves a request of this run: its approver has chosen the fix, or reads the
    * finding above it. What is dangerous and has no undo, or is irreversible, is confirmed again.
    */
-  public static boolean isApprovedAtOnce(RunView run, RunView.Question question) {
-    if (run.origin().isEmpty() || !question.confirm().isEmpty()) {
+  public static boolean isApprovedAtOnce(RunView run, OpenApproval request) {
+    if (run.start().origin().isEmpty() || !request.confirm().isEmpty()) {
       return false;
     }
-    if (!question.risk().equals("dangerous")) {
-      return MILD.contains(question.risk());
+    if (request.risk() != Risk.DANGEROUS) {
+      return MILD.contains(request.risk());
     }
-    List<RunView.PlannedStep> dangerous =
-        question.steps().stream().filter(step -> step.risk().equals("dangerous")).toList();
+    List<CoveredStep> dangerous =
+        request.steps().stream().filter(step -> step.risk() == Risk.DANGEROUS).toList();
     return !dangerous.isEmpty()
         && dangerous.stream().allMatch(step -> ChangeWords.canBeUndone(step.undoText()));
   }

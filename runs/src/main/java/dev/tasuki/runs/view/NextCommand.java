@@ -2,9 +2,11 @@ package dev.tasuki.runs.view;
 
 import dev.tasuki.record.Mode;
 import dev.tasuki.runs.terminal.TerminalText;
-import dev.tasuki.runs.view.RunView.Form;
-import dev.tasuki.runs.view.RunView.Held;
-import dev.tasuki.runs.view.RunView.Question;
+import dev.tasuki.runs.view.parts.AskedField;
+import dev.tasuki.runs.view.parts.HeldStep;
+import dev.tasuki.runs.view.parts.OpenApproval;
+import dev.tasuki.runs.view.parts.OpenForm;
+import dev.tasuki.runs.view.parts.RunProposal;
 import dev.tasuki.values.message.Messages;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,13 +29,13 @@ final class NextCommand {
     }
     List<String> commands = new ArrayList<>();
     Stopped.resume(view).ifPresent(command -> commands.add("./" + command));
-    for (Question question : view.questions()) {
-      if (yours.isEmpty() || yours.get().contains(question.gate())) {
-        commands.add(approve(view, question));
+    for (OpenApproval request : view.open().approvals()) {
+      if (yours.isEmpty() || yours.get().contains(request.gate())) {
+        commands.add(approve(view, request));
       }
     }
-    view.forms().forEach(form -> commands.add(answer(view, form)));
-    for (Held held : view.held()) {
+    view.open().forms().forEach(form -> commands.add(answer(view, form)));
+    for (HeldStep held : view.open().held()) {
       if (held.unknown()) {
         commands.add(
             messages.text("next.look", StepHeading.named(view, held.path(), messages.language())));
@@ -50,7 +52,7 @@ final class NextCommand {
     if (commands.isEmpty()) {
       commands.add(
           messages.text(
-              view.questions().isEmpty() ? "next.watch" : "next.notyours",
+              view.open().approvals().isEmpty() ? "next.watch" : "next.notyours",
               COMMAND + "show " + shortId(view) + " --watch"));
     }
     return commands;
@@ -73,7 +75,7 @@ final class NextCommand {
    * plan or change parameters.
    */
   static Optional<String> execution(RunView view) {
-    if (view.mode() == Mode.EXECUTE || view.state() != RunState.DONE) {
+    if (view.start().mode() == Mode.EXECUTE || view.state() != RunState.DONE) {
       return Optional.empty();
     }
     return Optional.of(
@@ -85,33 +87,33 @@ final class NextCommand {
   }
 
   /** Never cut. One that an earlier release stored may hold control characters. */
-  static String start(RunView.Proposal proposal) {
+  static String start(RunProposal proposal) {
     return TerminalText.line(proposal.command(), Integer.MAX_VALUE);
   }
 
-  static String approve(RunView view, Question question) {
-    return COMMAND + "approve " + shortId(view) + " " + question.gate();
+  static String approve(RunView view, OpenApproval request) {
+    return COMMAND + "approve " + shortId(view) + " " + request.gate();
   }
 
   /** With every field that has to be given, and the checklist where there is one. */
-  static String answer(RunView view, Form form) {
+  static String answer(RunView view, OpenForm form) {
     StringBuilder command =
         new StringBuilder(COMMAND + "answer " + shortId(view) + " " + form.path());
     form.fields().stream()
-        .filter(RunView.Field::required)
+        .filter(AskedField::required)
         .forEach(field -> command.append(' ').append(field.name()).append("=VALUE"));
     return form.checklist().isEmpty() ? command.toString() : command + " --checked";
   }
 
-  static String deny(RunView view, Question question) {
-    return COMMAND + "deny " + shortId(view) + " " + question.gate() + " --reason TEXT";
+  static String deny(RunView view, OpenApproval request) {
+    return COMMAND + "deny " + shortId(view) + " " + request.gate() + " --reason TEXT";
   }
 
   /**
    * The command lines for one option of a held step, simplest first. After changes, {@code abort}
    * needs {@code --undo} or {@code --leave}; {@code done} needs proof of manual work.
    */
-  static List<String> way(RunView view, Held held, String way) {
+  static List<String> way(RunView view, HeldStep held, String way) {
     String start = COMMAND + way + " " + shortId(view) + " " + held.path();
     return switch (way) {
       case "retry" ->

@@ -1,7 +1,7 @@
 package dev.tasuki.runs.view;
 
-import dev.tasuki.runs.view.RunView.Held;
-import dev.tasuki.runs.view.RunView.Question;
+import dev.tasuki.runs.view.parts.HeldStep;
+import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.run.StepTitles;
 import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
@@ -24,7 +24,8 @@ public final class NowText {
    * with titles.
    */
   public static Text forLists(RunView view) {
-    return Text.beside(view.nowText().english(), StepTitles.of(view).in(view.nowText()));
+    return Text.beside(
+        view.progress().nowText().english(), StepTitles.of(view).in(view.progress().nowText()));
   }
 
   /** What {@link #forLists} has made, as users read it. */
@@ -46,7 +47,7 @@ public final class NowText {
     StepTitles titles = StepTitles.of(view);
     Function<Text, String> shown = text -> titles.in(text).in(language, times);
     Messages messages = Messages.of(NowText.class, language);
-    Text now = view.nowText();
+    Text now = view.progress().nowText();
     if (view.unverified()) {
       return shown.apply(view.result());
     }
@@ -69,12 +70,12 @@ public final class NowText {
    */
   private static String ofEarlierRelease(
       RunView view, Messages messages, Function<Text, String> shown) {
-    if (view.state() == RunState.HELD && !view.held().isEmpty()) {
-      Held first = view.held().getFirst();
-      return shown.apply(Text.of("now.held", first.path(), String.join(", ", first.ways())));
+    if (view.state() == RunState.HELD && !view.open().held().isEmpty()) {
+      HeldStep first = view.open().held().getFirst();
+      return shown.apply(Text.of("now.held", first.path(), String.join(", ", first.wayWords())));
     }
-    if (!view.questions().isEmpty()) {
-      Question first = view.questions().getFirst();
+    if (!view.open().approvals().isEmpty()) {
+      OpenApproval first = view.open().approvals().getFirst();
       return first.approved().isEmpty()
           ? messages.text("now.asks", groups(first.missing()), first.ask())
           : messages.text(
@@ -96,7 +97,8 @@ public final class NowText {
       return messages.text("now.checks");
     }
     boolean undoes =
-        view.state() == RunState.UNDOING || view.nowText().argumentOf("now.undoes", 0).isPresent();
+        view.state() == RunState.UNDOING
+            || view.progress().nowText().argumentOf("now.undoes", 0).isPresent();
     Text detail = under.getLast().detailInWords();
     return messages.text(
         undoes ? "now.undoes" : "now.runs",

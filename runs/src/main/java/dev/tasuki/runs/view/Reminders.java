@@ -1,5 +1,7 @@
 package dev.tasuki.runs.view;
 
+import dev.tasuki.runs.view.parts.HeldStep;
+import dev.tasuki.runs.view.parts.OpenForm;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -59,8 +61,8 @@ public final class Reminders {
   /** A freeze ends by itself; nobody is reminded of it. */
   private static List<Instant> waits(RunView view) {
     return Stream.concat(
-            view.held().stream().filter(held -> !Stopped.frozen(held)).map(RunView.Held::since),
-            view.forms().stream().map(RunView.Form::asked))
+            view.open().held().stream().filter(held -> !Stopped.frozen(held)).map(HeldStep::since),
+            view.open().forms().stream().map(OpenForm::asked))
         .toList();
   }
 }

@@ -2,6 +2,8 @@ package dev.tasuki.runs.view;
 
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.runs.view.TextColumns.Cell;
+import dev.tasuki.runs.view.parts.GivenAnswer;
+import dev.tasuki.runs.view.parts.RunLock;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.ShortText;
@@ -46,11 +48,13 @@ final class RunExtrasText {
                     Cell.of(said(one))));
     section(lines, "answers", answers);
     TextColumns locks = new TextColumns();
-    view.locks()
+    view.open()
+        .locks()
         .forEach(lock -> locks.row(Cell.of(TerminalText.line(lock.key())), Cell.of(state(lock))));
     section(lines, "locks", locks);
     TextColumns evidence = new TextColumns();
-    view.evidence()
+    view.results()
+        .evidence()
         .forEach(
             one ->
                 evidence.row(
@@ -58,16 +62,19 @@ final class RunExtrasText {
                     new Cell(one.digest(), TerminalColour.FAINT)));
     section(lines, "evidence", evidence);
     TextColumns outputs = new TextColumns();
-    view.outputs().forEach((name, value) -> outputs.row(Cell.of(name), Cell.of(shown(value))));
+    view.results()
+        .outputs()
+        .forEach((name, value) -> outputs.row(Cell.of(name), Cell.of(shown(value))));
     section(lines, "outputs", outputs);
     TextColumns proposals = new TextColumns();
-    view.proposals()
+    view.results()
+        .proposals()
         .forEach(one -> proposals.row(Cell.of(one.runbook()), Cell.of(NextCommand.start(one))));
     section(lines, "proposals", proposals);
     return lines;
   }
 
-  private static String said(RunView.Answered answer) {
+  private static String said(GivenAnswer answer) {
     return answer.fields().isEmpty()
         ? TerminalText.line(answer.reason())
         : answer.fields().entrySet().stream()
@@ -75,7 +82,7 @@ final class RunExtrasText {
             .collect(Collectors.joining(", "));
   }
 
-  private String state(RunView.Lock lock) {
+  private String state(RunLock lock) {
     String holder = lock.holder().map(TerminalText::line).orElse("");
     if (lock.held()) {
       return holder.isEmpty() ? messages.text("lock.held") : messages.text("lock.shared", holder);

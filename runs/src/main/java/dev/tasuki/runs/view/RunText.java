@@ -3,9 +3,10 @@ package dev.tasuki.runs.view;
 import dev.tasuki.record.Mode;
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.runs.terminal.WrappedText;
-import dev.tasuki.runs.view.RunView.Held;
-import dev.tasuki.runs.view.RunView.Question;
 import dev.tasuki.runs.view.TextColumns.Cell;
+import dev.tasuki.runs.view.parts.HeldStep;
+import dev.tasuki.runs.view.parts.OpenApproval;
+import dev.tasuki.runs.view.parts.OpenForm;
 import dev.tasuki.runs.view.run.ChangeLine;
 import dev.tasuki.runs.view.run.RunCard;
 import dev.tasuki.values.message.Messages;
@@ -36,7 +37,7 @@ public final class RunText {
   private final Style style;
   private final Messages messages;
   private final NextCommand next;
-  private final ApprovalRequestText questions;
+  private final ApprovalRequestText requests;
   private final StepTreeText tree;
 
   /**
@@ -60,7 +61,7 @@ public final class RunText {
     this.messages = Messages.of(RunText.class, style.language());
     this.tree = new StepTreeText(style);
     this.next = new NextCommand(messages);
-    this.questions = new ApprovalRequestText(style, messages);
+    this.requests = new ApprovalRequestText(style, messages);
   }
 
   /** The run, for nobody in particular. */
@@ -78,8 +79,8 @@ public final class RunText {
   }
 
   /** One open approval request with its plan, and the exact commands that answer it. */
-  public String question(RunView view, Question question) {
-    return String.join("\n", questions.lines(view, question)) + "\n";
+  public String question(RunView view, OpenApproval request) {
+    return String.join("\n", requests.lines(view, request)) + "\n";
   }
 
   /** Only the title, and the rows from what is wrong to the next command. */
@@ -101,15 +102,15 @@ public final class RunText {
     List<String> lines = new ArrayList<>(head(view, card));
     lines.add("");
     lines.addAll(summary(view, card, yours));
-    for (Question question : view.questions()) {
+    for (OpenApproval request : view.open().approvals()) {
       lines.add("");
-      lines.addAll(questions.lines(view, question));
+      lines.addAll(requests.lines(view, request));
     }
-    for (RunView.Form form : view.forms()) {
+    for (OpenForm form : view.open().forms()) {
       lines.add("");
       lines.addAll(new WaitText(style, messages).lines(view, form));
     }
-    for (Held held : view.held()) {
+    for (HeldStep held : view.open().held()) {
       lines.add("");
       lines.addAll(new WaitText(style, messages).lines(view, held));
     }
@@ -128,12 +129,13 @@ public final class RunText {
   private List<String> head(RunView view, RunCard card) {
     String state = card.status().words();
     String times =
-        messages.text("started", DAY_AND_CLOCK.format(view.started().atZone(style.zone())))
-            + view.ended()
+        messages.text("started", DAY_AND_CLOCK.format(view.start().at().atZone(style.zone())))
+            + view.progress()
+                .ended()
                 .map(
                     end ->
                         messages.text(
-                            "ended", StepTreeText.span(Duration.between(view.started(), end))))
+                            "ended", StepTreeText.span(Duration.between(view.start().at(), end))))
                 .orElse("");
     List<String> lines = new ArrayList<>();
     lines.add(
@@ -144,7 +146,7 @@ public final class RunText {
         messages.text(
             "head",
             view.id(),
-            view.mode().word(),
+            view.start().mode().word(),
             TerminalText.line(String.join(" · ", card.startedBy())),
             times));
     if (!card.agent().isEmpty()) {
@@ -153,7 +155,8 @@ public final class RunText {
       lines.add(messages.text("reason", TerminalText.line(card.reason())));
     }
     parameters(view).ifPresent(lines::add);
-    view.bundle()
+    view.start()
+        .bundle()
         .ifPresent(bundle -> lines.add(messages.text("bundle", TerminalText.line(bundle))));
     return lines;
   }
@@ -161,7 +164,8 @@ public final class RunText {
   /** An execution names its objects in its approval requests and changes. */
   private Optional<String> parameters(RunView view) {
     List<String> given = new ArrayList<>();
-    view.parameters()
+    view.start()
+        .parameters()
         .forEach(
             (name, value) -> {
               String typed = StartCommandLine.typed(value);
@@ -169,7 +173,7 @@ public final class RunText {
                 given.add(name + "=" + TerminalText.line(typed, LONGEST_PARAMETER));
               }
             });
-    return view.mode() == Mode.EXECUTE || given.isEmpty()
+    return view.start().mode() == Mode.EXECUTE || given.isEmpty()
         ? Optional.empty()
         : Optional.of(messages.text("parameters", String.join(" ", given)));
   }
@@ -228,7 +232,7 @@ public final class RunText {
     boolean sameDay =
         at.atZone(style.zone())
             .toLocalDate()
-            .equals(view.started().atZone(style.zone()).toLocalDate());
+            .equals(view.start().at().atZone(style.zone()).toLocalDate());
     return (sameDay ? CLOCK : DAY_AND_CLOCK).format(at.atZone(style.zone()));
   }
 

@@ -1,7 +1,7 @@
 package dev.tasuki.runs.view;
 
 import dev.tasuki.problem.RunbookError;
-import dev.tasuki.runs.view.RunView.Held;
+import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.values.message.Text;
 import java.util.Optional;
 
@@ -17,14 +17,15 @@ public final class Stopped {
       return Optional.empty();
     }
     return Optional.of(
-        view.nowText()
+        view.progress()
+            .nowText()
             .argumentOf("pause.how-to-resume", 1)
             .map(Text::english)
             .orElse("tasuki freezes"));
   }
 
   /** Whether a freeze is what the step waits for. */
-  public static boolean frozen(Held held) {
+  public static boolean frozen(HeldStep held) {
     return held.code().equals(RunbookError.FROZEN.id());
   }
 
@@ -32,9 +33,9 @@ public final class Stopped {
    * The option to suggest first. For a frozen step it can only be {@code pass}: the step continues
    * by itself after the freeze, and the other options hit the freeze again or abandon the step.
    */
-  public static Optional<String> way(Held held) {
+  public static Optional<String> way(HeldStep held) {
     return frozen(held)
-        ? held.ways().stream().filter(PASS::equals).findFirst()
-        : held.ways().stream().findFirst();
+        ? held.wayWords().stream().filter(PASS::equals).findFirst()
+        : held.wayWords().stream().findFirst();
   }
 }

@@ -1,12 +1,13 @@
 package dev.tasuki.runs.view;
 
 import dev.tasuki.runs.terminal.TerminalText;
-import dev.tasuki.runs.view.RunView.Form;
 import dev.tasuki.runs.view.TextColumns.Cell;
 import dev.tasuki.runs.view.asked.AskedCard;
 import dev.tasuki.runs.view.asked.CardRow;
 import dev.tasuki.runs.view.asked.FormCard;
 import dev.tasuki.runs.view.asked.HeldCard;
+import dev.tasuki.runs.view.parts.HeldStep;
+import dev.tasuki.runs.view.parts.OpenForm;
 import dev.tasuki.values.message.Messages;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +24,7 @@ final class WaitText {
     this.messages = messages;
   }
 
-  List<String> lines(RunView view, Form form) {
+  List<String> lines(RunView view, OpenForm form) {
     FormCard card = FormCard.of(form, style.language(), this::local);
     List<String> lines = head("form", card, TerminalColour.WAITING);
     TextColumns fields = new TextColumns();
@@ -43,7 +44,7 @@ final class WaitText {
     return lines;
   }
 
-  List<String> lines(RunView view, RunView.Held held) {
+  List<String> lines(RunView view, HeldStep held) {
     HeldCard card = HeldCard.of(view, held, style.language(), this::local);
     List<String> lines = head("held", card, TerminalColour.BAD);
     lines.add(1, INDENT + TerminalText.line(card.why()));
@@ -87,7 +88,7 @@ final class WaitText {
   }
 
   /** An option of a command may say more than its way does. */
-  private String meaning(RunView.Held held, HeldCard.Way way, String command) {
+  private String meaning(HeldStep held, HeldCard.Way way, String command) {
     if (command.contains(" --input ")) {
       return messages.text("way.retry.input", String.join(", ", held.changeable()));
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.runs.finding.FindingText;
 import dev.tasuki.runs.finding.RunFinding;
 import dev.tasuki.runs.signed.Triage;
+import dev.tasuki.runs.view.parts.RunProposal;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -67,7 +68,7 @@ class FinishedDiagnosisTest {
     RunView view =
         diagnosis(
             RunState.HANDED_OVER,
-            Map.of("proposals", List.of(new RunView.Proposal("other", new TreeMap<>(), stored))));
+            Map.of("proposals", List.of(new RunProposal("other", new TreeMap<>(), stored))));
     assertThat(text(view, Locale.ENGLISH))
         .contains(
             "Your next  ./tasuki fix 7f3ak29q5d   (other)",

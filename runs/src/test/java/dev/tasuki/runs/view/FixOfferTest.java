@@ -2,10 +2,12 @@ package dev.tasuki.runs.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.catalogue.Fidelity;
+import dev.tasuki.catalogue.Risk;
 import dev.tasuki.runs.signed.FixOrigin;
 import dev.tasuki.runs.signed.Person;
-import dev.tasuki.runs.view.RunView.PlannedStep;
-import dev.tasuki.runs.view.RunView.Question;
+import dev.tasuki.runs.view.parts.CoveredStep;
+import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.testing.SampleRequest;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
@@ -37,7 +39,7 @@ final class FixOfferTest {
 
   @Test
   void everyDangerousChangeMustBeKnownAndHaveAnUndo() {
-    PlannedStep undone = step("dangerous", "kubernetes.set-field");
+    CoveredStep undone = step("dangerous", "kubernetes.set-field");
 
     assertThat(FixOffer.isApprovedAtOnce(FIX, request("dangerous", ""))).isFalse();
     assertThat(
@@ -51,27 +53,28 @@ final class FixOfferTest {
 
   @Test
   void aTypedConfirmationAndARunWithoutAFindingStillAskAgain() {
-    PlannedStep mild = step("reversible", "kubernetes.uncordon");
+    CoveredStep mild = step("reversible", "kubernetes.uncordon");
 
     assertThat(FixOffer.isApprovedAtOnce(FIX, request("reversible", "prod-a", mild))).isFalse();
     assertThat(FixOffer.isApprovedAtOnce(PLAIN, request("reversible", "", mild))).isFalse();
   }
 
-  private static Question request(String risk, String confirm, PlannedStep... steps) {
+  private static OpenApproval request(String risk, String confirm, CoveredStep... steps) {
     return new SampleRequest("fix", 1, SampleRuns.DIGEST, "Fix it?", "@sre", SampleRuns.START)
-        .with(Question.class, Map.of("risk", risk, "confirm", confirm, "steps", List.of(steps)));
+        .with(
+            OpenApproval.class, Map.of("risk", risk, "confirm", confirm, "steps", List.of(steps)));
   }
 
-  private static PlannedStep step(String risk, String undo) {
-    return new PlannedStep(
+  private static CoveredStep step(String risk, String undo) {
+    return new CoveredStep(
         "set",
         "kubernetes.set-field",
-        risk,
+        Risk.ofWord(risk),
         new TreeMap<>(),
         new TreeMap<>(),
         List.of(),
         undo,
-        "full",
+        Fidelity.FULL,
         List.of(),
         Text.EMPTY);
   }

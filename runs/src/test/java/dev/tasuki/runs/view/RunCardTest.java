@@ -3,6 +3,7 @@ package dev.tasuki.runs.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.runs.signed.AlertOrigin;
+import dev.tasuki.runs.view.parts.RunChange;
 import dev.tasuki.runs.view.run.RunCard;
 import dev.tasuki.runs.view.run.RunStatus;
 import dev.tasuki.runs.view.run.StepTitles;
@@ -34,8 +35,8 @@ class RunCardTest {
     return Json.convert(json, RunView.class);
   }
 
-  private static RunView.Change change(String what, UndoState undo) {
-    return new RunView.Change(
+  private static RunChange change(String what, UndoState undo) {
+    return new RunChange(
         PATH,
         "kubernetes.restart",
         what,
@@ -88,7 +89,7 @@ class RunCardTest {
         .containsExactly("not undone", "approved by aiko");
     assertThat(english.toString()).doesNotContain("eachPlan");
     assertThat(RunCard.of(run, Locale.JAPANESE).toString()).doesNotContain("eachPlan", "Restart");
-    assertThat(run.now()).contains("[" + PATH + "]");
+    assertThat(run.progress().now()).contains("[" + PATH + "]");
   }
 
   @ParameterizedTest
@@ -146,7 +147,7 @@ class RunCardTest {
 
     Text now = NowText.forLists(run).oneLine().cut(300);
 
-    assertThat(now.english()).isEqualTo(run.now());
+    assertThat(now.english()).isEqualTo(run.progress().now());
     assertThat(NowText.listed(now, Locale.ENGLISH)).startsWith("held at Drain n1,");
     assertThat(NowText.listed(now, Locale.JAPANESE)).contains("Drain n1").doesNotContain("drain");
   }
@@ -154,8 +155,8 @@ class RunCardTest {
   @ParameterizedTest
   @CsvSource({"putBack, clean-up", "Enforce it, Enforce it"})
   void aCleanUpThatHasNotBegunIsNotCalledByItsPath(String label, String shown) {
-    RunView.Change change =
-        new RunView.Change(
+    RunChange change =
+        new RunChange(
             PATH,
             "kubernetes.patch",
             "Relax it",

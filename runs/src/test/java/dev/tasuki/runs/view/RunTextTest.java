@@ -9,7 +9,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.terminal.WrappedText;
-import dev.tasuki.runs.view.RunView.Held;
+import dev.tasuki.runs.view.parts.AskedField;
+import dev.tasuki.runs.view.parts.ExcludedApprover;
+import dev.tasuki.runs.view.parts.GivenAnswer;
+import dev.tasuki.runs.view.parts.HeldStep;
+import dev.tasuki.runs.view.parts.OpenForm;
+import dev.tasuki.runs.view.parts.RunLock;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.ResourceText;
 import dev.tasuki.values.message.Text;
@@ -17,7 +22,6 @@ import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -50,7 +54,7 @@ class RunTextTest {
         .isEqualTo(golden("held.txt"));
   }
 
-  private static RunView stopped(RunState state, String now, Held... held) {
+  private static RunView stopped(RunState state, String now, HeldStep... held) {
     SortedMap<String, Object> json = Json.tree(view("", state));
     json.put("now", now);
     json.put("held", List.of(held));
@@ -58,8 +62,8 @@ class RunTextTest {
     return Json.convert(json, RunView.class);
   }
 
-  private static Held frozen(String... ways) {
-    return new Held(
+  private static HeldStep frozen(WayOn... ways) {
+    return new HeldStep(
         "drain",
         1,
         "frozen",
@@ -90,21 +94,23 @@ class RunTextTest {
   void whatIsFrozenIsLetPassWhereSomebodyMayAndGoesOnByItselfOtherwise() {
     assertThat(
             english(ZoneOffset.UTC)
-                .render(stopped(RunState.HELD, "held", frozen("retry", "pass", "abort")), NOW))
+                .render(
+                    stopped(RunState.HELD, "held", frozen(WayOn.RETRY, WayOn.PASS, WayOn.ABORT)),
+                    NOW))
         .contains("Your next  ./tasuki pass 7f3ak29q5d drain --reason TEXT\n")
         .contains("when the freeze ends");
     assertThat(
             english(ZoneOffset.UTC)
-                .render(stopped(RunState.HELD, "held", frozen("retry", "abort")), NOW))
+                .render(stopped(RunState.HELD, "held", frozen(WayOn.RETRY, WayOn.ABORT)), NOW))
         .contains("Your next  ./tasuki freezes   (nothing to do: drain goes on by itself");
   }
 
   @ParameterizedTest
   @CsvSource({"en, true", "en, false", "ja, true", "ja, false"})
   void everyWayOnHasAMeaningWhateverIsKnown(Locale language, boolean unknown) {
-    List<String> ways = Arrays.stream(WayOn.values()).map(WayOn::word).toList();
-    Held held =
-        new Held(
+    List<WayOn> ways = List.of(WayOn.values());
+    HeldStep held =
+        new HeldStep(
             "drain",
             1,
             "frozen",
@@ -120,7 +126,7 @@ class RunTextTest {
             Text.EMPTY);
     RunText text = new RunText(new RunText.Style(language, false, ZoneOffset.UTC));
     assertThat(text.render(stopped(RunState.HELD, "held", held), NOW))
-        .contains(ways.stream().map(way -> "tasuki " + way + " ").toList());
+        .contains(ways.stream().map(way -> "tasuki " + way.word() + " ").toList());
   }
 
   @Test
@@ -155,9 +161,8 @@ class RunTextTest {
     json.put(
         "answers",
         List.of(
-            answered("replace", RunView.Answered.APPROVE, "hanako", "決済障害の\u001b[1m切り分け"),
-            new RunView.Answered(
-                "pick", 1, RunView.Answered.ANSWER, "taro", START, "", fields, true)));
+            answered("replace", GivenAnswer.APPROVE, "hanako", "決済障害の\u001b[1m切り分け"),
+            new GivenAnswer("pick", 1, GivenAnswer.ANSWER, "taro", START, "", fields, true)));
     RunView view = Json.convert(json, RunView.class);
     assertThat(english(ZoneOffset.UTC).render(view, NOW).lines())
         .anyMatch(line -> line.matches(" +03:00:00 +replace +approved by hanako +決済障害の.?\\[1m切り分け"))
@@ -167,10 +172,10 @@ class RunTextTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        RunView.Answered.APPROVE,
-        RunView.Answered.DENY,
-        RunView.Answered.BREAK_GLASS,
-        RunView.Answered.ANSWER,
+        GivenAnswer.APPROVE,
+        GivenAnswer.DENY,
+        GivenAnswer.BREAK_GLASS,
+        GivenAnswer.ANSWER,
         "retry",
         "skip",
         "done",
@@ -191,15 +196,15 @@ class RunTextTest {
 
   @Test
   void whoMayNotDecideAQuestionIsNamedWithTheReason() {
-    SortedMap<String, Object> question = Json.tree(asking().questions().getFirst());
-    question.put(
+    SortedMap<String, Object> request = Json.tree(asking().open().approvals().getFirst());
+    request.put(
         "excluded",
         List.of(
-            new RunView.Excluded("hanako", RunView.Excluded.REQUESTER, ""),
-            new RunView.Excluded("taro", RunView.Excluded.FORM, "pick"),
-            new RunView.Excluded("ken", RunView.Excluded.INPUT, "")));
+            new ExcludedApprover("hanako", ExcludedApprover.Why.REQUESTER, ""),
+            new ExcludedApprover("taro", ExcludedApprover.Why.FORM, "pick"),
+            new ExcludedApprover("ken", ExcludedApprover.Why.INPUT, "")));
     SortedMap<String, Object> json = Json.tree(asking());
-    json.put("questions", List.of(question));
+    json.put("questions", List.of(request));
     RunView view = Json.convert(json, RunView.class);
     assertThat(english(ZoneOffset.UTC).render(view, NOW))
         .contains("Not by", "hanako, who asked for the run", "taro, who answered a form")
@@ -210,8 +215,8 @@ class RunTextTest {
         .contains("承認不可", "taro（フォームに回答した人）");
   }
 
-  private static RunView.Answered answered(String path, String what, String by, String reason) {
-    return new RunView.Answered(path, 1, what, by, START, reason, new TreeMap<>(), true);
+  private static GivenAnswer answered(String path, String what, String by, String reason) {
+    return new GivenAnswer(path, 1, what, by, START, reason, new TreeMap<>(), true);
   }
 
   @Test
@@ -220,13 +225,13 @@ class RunTextTest {
     json.put(
         "forms",
         List.of(
-            new RunView.Form(
+            new OpenForm(
                 "pick",
                 1,
                 "Which nodes?",
                 List.of("@sre"),
                 List.of(
-                    new RunView.Field(
+                    new AskedField(
                         "nodes",
                         "list of name",
                         "",
@@ -238,8 +243,7 @@ class RunTextTest {
                 START,
                 Optional.of(START.plusSeconds(60)),
                 Text.EMPTY)));
-    json.put(
-        "locks", List.of(new RunView.Lock("prod-a/nodes", false, "", START, Optional.empty(), 0)));
+    json.put("locks", List.of(new RunLock("prod-a/nodes", false, "", START, Optional.empty(), 0)));
     String text = english(ZoneOffset.UTC).render(Json.convert(json, RunView.class), NOW);
     assertThat(text)
         .contains("Form: Which nodes?")

@@ -1,13 +1,20 @@
 package dev.tasuki.runs.view;
 
+import dev.tasuki.catalogue.Fidelity;
+import dev.tasuki.catalogue.Risk;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
 import dev.tasuki.runs.signed.AlertOrigin;
 import dev.tasuki.runs.signed.Person;
-import dev.tasuki.runs.view.RunView.Change;
-import dev.tasuki.runs.view.RunView.Held;
-import dev.tasuki.runs.view.RunView.PlannedStep;
-import dev.tasuki.runs.view.RunView.Question;
+import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.runs.view.parts.CoveredStep;
+import dev.tasuki.runs.view.parts.HeldStep;
+import dev.tasuki.runs.view.parts.OpenApproval;
+import dev.tasuki.runs.view.parts.OpenItems;
+import dev.tasuki.runs.view.parts.RunChange;
+import dev.tasuki.runs.view.parts.RunProgress;
+import dev.tasuki.runs.view.parts.RunResults;
+import dev.tasuki.runs.view.parts.StartDetails;
 import dev.tasuki.testing.SampleRequest;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
@@ -30,7 +37,7 @@ final class SampleRuns {
   }
 
   static RunView asking() {
-    Question question =
+    OpenApproval request =
         new SampleRequest(
                 "replace",
                 1,
@@ -39,32 +46,32 @@ final class SampleRuns {
                 "@platform-sre",
                 START.plusSeconds(61))
             .with(
-                Question.class,
+                OpenApproval.class,
                 Map.of(
                     "approvals",
                     List.of(List.of("@platform-sre", "@ic")),
                     "steps",
                     List.of(
-                        new PlannedStep(
+                        new CoveredStep(
                             "drain",
                             "kubernetes.drain-node",
-                            "disruptive",
+                            Risk.DISRUPTIVE,
                             sorted("node", "ip-10-0-1-7", "grace", "PT1M"),
                             sorted("uid", "6c1f"),
                             List.of("evicts 7 pods, 2 of them of shop/api"),
                             "kubernetes.uncordon",
-                            "full",
+                            Fidelity.FULL,
                             List.of(),
                             Text.EMPTY),
-                        new PlannedStep(
+                        new CoveredStep(
                             "replace-instance",
                             "aws.asg.replace-instance",
-                            "disruptive",
+                            Risk.DISRUPTIVE,
                             sorted("instance", "i-0abc"),
                             sorted(),
                             List.of(),
                             "",
-                            "none",
+                            Fidelity.NONE,
                             List.of(),
                             Text.EMPTY))));
     return view(
@@ -72,7 +79,7 @@ final class SampleRuns {
         RunState.WAITING,
         List.of(),
         "waits for an answer to \"Replace ip-10-0-1-7?\"",
-        List.of(question),
+        List.of(request),
         List.of(),
         List.of(
             step("fleet", 0, "action", "Look at the fleet", "kubernetes.list", 0, 1, 1),
@@ -103,8 +110,8 @@ final class SampleRuns {
   }
 
   static RunView held() {
-    Change cordon =
-        new Change(
+    RunChange cordon =
+        new RunChange(
             "cordon",
             "kubernetes.cordon",
             "cordoned node ip-10-0-1-7",
@@ -113,8 +120,8 @@ final class SampleRuns {
             List.of("aiko"),
             START.plusSeconds(70),
             Optional.empty());
-    Change replace =
-        new Change(
+    RunChange replace =
+        new RunChange(
             "replace-instance",
             "aws.asg.replace-instance",
             "",
@@ -130,13 +137,13 @@ final class SampleRuns {
         "held at replace-instance",
         List.of(),
         List.of(
-            new Held(
+            new HeldStep(
                 "replace-instance",
                 1,
                 "the worker was lost and the group cannot be read",
                 "TSK408",
                 true,
-                List.of("retry", "done", "undo", "abort"),
+                List.of(WayOn.RETRY, WayOn.DONE, WayOn.UNDO, WayOn.ABORT),
                 START.plusSeconds(120),
                 "",
                 new TreeMap<>(),
@@ -175,46 +182,50 @@ final class SampleRuns {
   static RunView view(
       String wrong,
       RunState state,
-      List<Change> changes,
+      List<RunChange> changes,
       String now,
-      List<Question> questions,
-      List<Held> held,
+      List<OpenApproval> requests,
+      List<HeldStep> held,
       List<StepView> steps) {
     return new RunView(
         "node-replace:prod-a:7f3ak29q5d",
-        "first-run-id",
         "node-replace",
         "Replace an unhealthy node",
-        DIGEST,
         new Target("prod-a", "cluster", "prod", "ap-northeast-1", "production", "@platform-sre"),
-        new Person("alert:main", List.of()),
-        Mode.EXECUTE,
-        "",
-        sorted("node", "ip-10-0-1-7"),
-        Optional.<AlertOrigin>empty(),
-        START,
-        Optional.empty(),
-        state,
-        wrong,
+        new StartDetails(
+            "first-run-id",
+            DIGEST,
+            new Person("alert:main", List.of()),
+            Mode.EXECUTE,
+            "",
+            sorted("node", "ip-10-0-1-7"),
+            Optional.<AlertOrigin>empty(),
+            START,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            false,
+            Optional.empty()),
+        new RunProgress(
+            state,
+            Optional.empty(),
+            wrong,
+            now,
+            List.of("Slack does not answer; the run goes on without it"),
+            Text.EMPTY,
+            Text.EMPTY,
+            List.of()),
+        new OpenItems(requests, held, List.of(), List.of()),
         changes,
-        now,
-        questions,
-        held,
         steps,
-        List.of("Slack does not answer; the run goes on without it"),
         List.of(),
-        List.of(),
-        List.of(),
-        List.of(),
-        new TreeMap<>(),
-        Optional.empty(),
-        List.of(),
-        Optional.empty(),
-        Optional.empty(),
-        false,
-        Text.EMPTY,
-        Text.EMPTY,
-        List.of());
+        new RunResults(
+            List.of(),
+            List.of(),
+            new TreeMap<>(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty()));
   }
 
   static SortedMap<String, Object> sorted(String... pairs) {

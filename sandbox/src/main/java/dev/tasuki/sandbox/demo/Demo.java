@@ -7,7 +7,7 @@ import dev.tasuki.protocol.api.DecisionRequest;
 import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.view.RunView;
-import dev.tasuki.runs.view.RunView.Question;
+import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.ShownLinks;
@@ -132,13 +132,13 @@ final class Demo {
   }
 
   private void answer(RunPage page) {
-    for (Question question : page.view().questions()) {
-      String shown = question.gate() + " " + question.revision();
+    for (OpenApproval request : page.view().open().approvals()) {
+      String shown = request.gate() + " " + request.revision();
       boolean wanted = keyboard.map(keys -> keys.typed("a")).orElse(true);
       if (wanted && !shown.equals(answered)) {
         answered = shown;
         if (keyboard.isPresent()) {
-          approve(page.view(), question);
+          approve(page.view(), request);
         } else if (!sandbox.slack().approve(sandbox.person(DemoPerson.HANAKO))) {
           // The message may not be in the channel yet; the next glance tries again.
           answered = "";
@@ -147,14 +147,14 @@ final class Demo {
     }
   }
 
-  private void approve(RunView run, Question question) {
+  private void approve(RunView run, OpenApproval request) {
     StarterApi.Answer answer =
         sandbox
             .api()
             .decide(
                 run.id(),
                 sandbox.person(DemoPerson.HANAKO),
-                DecisionRequest.on(question, Verdict.APPROVE, ""));
+                DecisionRequest.on(request, Verdict.APPROVE, ""));
     view.say(
         answer.status() == 200
             ? messages.text("approved", DemoPerson.HANAKO)

@@ -4,9 +4,9 @@ import dev.tasuki.configuration.installation.TerminalSize;
 import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.runs.view.RunText;
 import dev.tasuki.runs.view.RunView;
-import dev.tasuki.runs.view.RunView.Question;
 import dev.tasuki.runs.view.StepHeading;
 import dev.tasuki.runs.view.StepState;
+import dev.tasuki.runs.view.parts.OpenApproval;
 import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
@@ -16,7 +16,7 @@ final class LiveView {
   private final Screen screen;
   private final RunText text;
   private final Map<String, String> shownSteps = new TreeMap<>();
-  private final Map<String, Integer> shownQuestions = new TreeMap<>();
+  private final Map<String, Integer> shownApprovalRequests = new TreeMap<>();
   private final RedrawnText drawing;
 
   LiveView(Screen screen) {
@@ -48,7 +48,7 @@ final class LiveView {
   private static String shape(RunView view) {
     StringBuilder shape = new StringBuilder(view.state().word());
     view.steps().forEach(step -> shape.append(' ').append(step.state().word()));
-    view.questions().forEach(question -> shape.append(' ').append(question.revision()));
+    view.open().approvals().forEach(request -> shape.append(' ').append(request.revision()));
     return shape.toString();
   }
 
@@ -60,11 +60,11 @@ final class LiveView {
         screen.line(line);
       }
     }
-    for (Question question : view.questions()) {
-      Integer before = shownQuestions.put(question.gate(), question.revision());
-      if (before == null || before != question.revision()) {
+    for (OpenApproval request : view.open().approvals()) {
+      Integer before = shownApprovalRequests.put(request.gate(), request.revision());
+      if (before == null || before != request.revision()) {
         screen.line("");
-        screen.line(text.question(view, question));
+        screen.line(text.question(view, request));
       }
     }
   }

@@ -6,7 +6,8 @@ import dev.tasuki.configuration.Loaded;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.library.FileWatch;
-import dev.tasuki.runbook.library.Library;
+import dev.tasuki.runbook.library.RunbookFolders;
+import dev.tasuki.runbook.library.SingleFiles;
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.sandbox.scenario.OpenSandbox;
 import dev.tasuki.values.message.Messages;
@@ -70,7 +71,7 @@ final class OwnRunbooks {
     Problems unreadable = new Problems();
     // A test that fails keeps no runbook from running.
     List<SourceText> files =
-        Library.read(folders, unreadable).stream()
+        RunbookFolders.read(folders, unreadable).stream()
             .filter(file -> !file.file().endsWith(".test.yaml"))
             .toList();
     Optional<OwnSettings.Sections> wanted = settings.map(it -> it.read(screen.language()));
@@ -94,7 +95,7 @@ final class OwnRunbooks {
     }
     List<Problem> problems = new ArrayList<>(unreadable.sorted());
     problems.addAll(
-        Library.check(files, List.of(), StandardCatalogue.get(), loaded.configuration()));
+        SingleFiles.check(files, List.of(), StandardCatalogue.get(), loaded.configuration()));
     SourceTexts sources =
         new SourceTexts(Stream.concat(files.stream(), loaded.source().stream()).toList());
     screen.out().print(ProblemRenderer.text(problems, sources, screen.language()));

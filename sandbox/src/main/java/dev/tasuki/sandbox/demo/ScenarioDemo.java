@@ -59,7 +59,7 @@ final class ScenarioDemo implements ScenarioAudience {
     if (!shown.equals(page.view().id())) {
       shown = page.view().id();
       view = new LiveView(screen);
-      if (attends() && page.view().mode() == Mode.EXECUTE) {
+      if (attends() && page.view().start().mode() == Mode.EXECUTE) {
         Sandbox sandbox = scenarios.sandbox();
         screen.line(
             messages.text(

@@ -9,7 +9,9 @@ import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.record.Target;
 import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.signed.WayOn;
-import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.HeldStep;
+import dev.tasuki.runs.view.parts.OpenApproval;
+import dev.tasuki.runs.view.parts.OpenForm;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.StarterApi;
@@ -61,7 +63,7 @@ public final class OnCallResponders {
         : Optional.empty();
   }
 
-  public void approve(String run, RunView.Question gate) {
+  public void approve(String run, OpenApproval gate) {
     String person =
         gate.approved().contains(DemoPerson.HANAKO) ? DemoPerson.TARO : DemoPerson.HANAKO;
     Optional<String> typed = Optional.of(gate.confirm()).filter(name -> !name.isEmpty());
@@ -81,7 +83,7 @@ public final class OnCallResponders {
                 false));
   }
 
-  void fillIn(String run, RunView.Form form, SortedMap<String, Object> fields) {
+  void fillIn(String run, OpenForm form, SortedMap<String, Object> fields) {
     List<Integer> ticked = IntStream.rangeClosed(1, form.checklist().size()).boxed().toList();
     send(
         run,
@@ -90,7 +92,7 @@ public final class OnCallResponders {
         click -> new AnswerRequest(form.path(), form.revision(), fields, ticked, click));
   }
 
-  void order(String run, RunView.Held step, WayOn way) {
+  void order(String run, HeldStep step, WayOn way) {
     send(
         run,
         "commands",

@@ -12,6 +12,8 @@ import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepHeading;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.StepView;
+import dev.tasuki.runs.view.parts.HeldStep;
+import dev.tasuki.runs.view.parts.OpenForm;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.ShownLinks;
@@ -110,7 +112,7 @@ final class ScenarioRun {
                 Moment.AFTER_EFFECT));
     try {
       RunView run = follow(firstRun());
-      if (run.mode() == Mode.DIAGNOSE) {
+      if (run.start().mode() == Mode.DIAGNOSE) {
         check(
             "diagnosis",
             run.state().good() && changes().isEmpty(),
@@ -118,7 +120,7 @@ final class ScenarioRun {
         audience.tell(
             "finding",
             TerminalText.line(
-                (run.state().good() ? run.result() : run.nowText()).in(language()),
+                (run.state().good() ? run.result() : run.progress().nowText()).in(language()),
                 LONGEST_FINDING));
         if (run.state().good()) {
           run = execute(run);
@@ -160,7 +162,9 @@ final class ScenarioRun {
     if (!scenario.finding().isEmpty() && audience.readsEnglish()) {
       List<String> parts = scenario.finding().stream().map(arranged.values()::text).toList();
       check(
-          "finding", parts.stream().allMatch(diagnosis.now()::contains), String.join("; ", parts));
+          "finding",
+          parts.stream().allMatch(diagnosis.progress().now()::contains),
+          String.join("; ", parts));
     }
     SortedMap<String, Object> parameters = new TreeMap<>(parametersFrom(diagnosis));
     parameters.putAll(filled(scenario.params()));
@@ -171,15 +175,15 @@ final class ScenarioRun {
 
   private SortedMap<String, Object> parametersFrom(RunView diagnosis) {
     if (scenario.proposedBy().isEmpty()) {
-      return diagnosis.parameters();
+      return diagnosis.start().parameters();
     }
-    return diagnosis.proposals().stream()
+    return diagnosis.results().proposals().stream()
         .filter(proposal -> proposal.runbook().equals(scenario.runbook()))
         .findFirst()
         .orElseThrow(
             () ->
                 new IllegalStateException(
-                    scenario.runbook() + " is not proposed: " + diagnosis.now()))
+                    scenario.runbook() + " is not proposed: " + diagnosis.progress().now()))
         .parameters();
   }
 
@@ -247,13 +251,13 @@ final class ScenarioRun {
 
   /** False if the run is held for something else than a lost answer, or an undo to be ordered. */
   private boolean answer(RunView run) {
-    if (!run.questions().isEmpty() && audience.approves()) {
-      people.approve(run.id(), run.questions().getFirst());
+    if (!run.open().approvals().isEmpty() && audience.approves()) {
+      people.approve(run.id(), run.open().approvals().getFirst());
     }
-    for (RunView.Form form : run.forms()) {
+    for (OpenForm form : run.open().forms()) {
       people.fillIn(run.id(), form, filled(Optional.ofNullable(scenario.forms().get(form.path()))));
     }
-    for (RunView.Held held : run.held()) {
+    for (HeldStep held : run.open().held()) {
       if (undoing.isPresent() && held.code().equals(RunbookError.UNDO_ASKED.id())) {
         people.order(run.id(), held, WayOn.RETRY);
         continue;

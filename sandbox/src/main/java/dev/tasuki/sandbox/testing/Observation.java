@@ -5,6 +5,7 @@ import dev.tasuki.runbook.testing.StepPath;
 import dev.tasuki.runbook.testing.StepPaths;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.UndoState;
+import dev.tasuki.runs.view.parts.RunChange;
 import dev.tasuki.sandbox.testing.result.CaseLog;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
@@ -40,8 +41,10 @@ final class Observation {
         left.ledger().asked(),
         paths(done, StepPath.Role.BODY, false).stream().distinct().toList(),
         view.map(seen -> changes(seen, UndoState.DEBT)).orElse(List.of()),
-        view.map(RunView::outputs).orElseGet(TreeMap::new),
-        view.flatMap(seen -> seen.ended().map(end -> Duration.between(seen.started(), end)))
+        view.map(it -> it.results().outputs()).orElseGet(TreeMap::new),
+        view.flatMap(
+                seen ->
+                    seen.progress().ended().map(end -> Duration.between(seen.start().at(), end)))
             // The clock runs on by a few real milliseconds between two leaps.
             .map(took -> took.truncatedTo(ChronoUnit.SECONDS))
             .orElse(Duration.ZERO),
@@ -80,7 +83,7 @@ final class Observation {
   private static List<String> changes(RunView view, UndoState state) {
     return view.changes().stream()
         .filter(change -> change.undo() == state)
-        .map(RunView.Change::path)
+        .map(RunChange::path)
         .toList();
   }
 }

@@ -14,9 +14,9 @@ import dev.tasuki.runs.signed.SwitchScope;
 import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunView;
-import dev.tasuki.runs.view.RunView.Form;
-import dev.tasuki.runs.view.RunView.Held;
-import dev.tasuki.runs.view.RunView.Question;
+import dev.tasuki.runs.view.parts.HeldStep;
+import dev.tasuki.runs.view.parts.OpenApproval;
+import dev.tasuki.runs.view.parts.OpenForm;
 import dev.tasuki.sandbox.testing.result.CaseLog;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.pause.SwitchesWorkflow;
@@ -75,36 +75,36 @@ final class SimulatedAnswers {
         .signal(SwitchesWorkflow.SWITCHED, spokenTo.signer().sign(order));
   }
 
-  Answer decide(RunView view, Question question, PersonAct act) {
+  Answer decide(RunView view, OpenApproval request, PersonAct act) {
     return switch (act.deed()) {
-      case Deed.Approve _ -> decide(view, question, act, Verdict.APPROVE, "");
+      case Deed.Approve _ -> decide(view, request, act, Verdict.APPROVE, "");
       case Deed.Choose choose when aborts(choose) -> abort(view, act, choose);
-      case Deed.Deny deny -> decide(view, question, act, Verdict.DENY, deny.reason());
+      case Deed.Deny deny -> decide(view, request, act, Verdict.DENY, deny.reason());
       case Deed.Fill _, Deed.Choose _, Deed.Pause _, Deed.Silence _ ->
           unfit(act, Text.of("test.expects-approval"));
     };
   }
 
   private Answer decide(
-      RunView view, Question question, PersonAct act, Verdict verdict, String reason) {
+      RunView view, OpenApproval request, PersonAct act, Verdict verdict, String reason) {
     DecisionRecord decision =
         new DecisionRecord(
             view.id(),
-            view.firstRunId(),
-            question.gate(),
-            question.revision(),
-            question.digest(),
+            view.start().firstRunId(),
+            request.gate(),
+            request.revision(),
+            request.digest(),
             person(act),
             verdict,
             reason,
             click(),
             Instant.EPOCH,
-            verdict == Verdict.APPROVE ? question.confirm() : "",
+            verdict == Verdict.APPROVE ? request.confirm() : "",
             false);
     return spokenTo.say(view.id(), RunOperations.DECIDE, decision);
   }
 
-  Answer answer(RunView view, Form form, PersonAct act) {
+  Answer answer(RunView view, OpenForm form, PersonAct act) {
     if (act.deed() instanceof Deed.Choose choose && aborts(choose)) {
       return abort(view, act, choose);
     }
@@ -114,7 +114,7 @@ final class SimulatedAnswers {
     AnswerRecord answer =
         new AnswerRecord(
             view.id(),
-            view.firstRunId(),
+            view.start().firstRunId(),
             form.path(),
             form.revision(),
             fill.fields(),
@@ -136,7 +136,7 @@ final class SimulatedAnswers {
     CommandRecord command =
         new CommandRecord(
             view.id(),
-            view.firstRunId(),
+            view.start().firstRunId(),
             "",
             0,
             WayOn.ABORT,
@@ -150,9 +150,9 @@ final class SimulatedAnswers {
     return spokenTo.say(view.id(), RunOperations.COMMAND, command);
   }
 
-  Answer command(RunView view, Held held, PersonAct act) {
+  Answer command(RunView view, HeldStep held, PersonAct act) {
     if (!(act.deed() instanceof Deed.Choose choose)) {
-      return unfit(act, Text.of("test.expects-order", String.join(", ", held.ways())));
+      return unfit(act, Text.of("test.expects-order", String.join(", ", held.wayWords())));
     }
     WayOn way =
         Arrays.stream(WayOn.values())
@@ -162,7 +162,7 @@ final class SimulatedAnswers {
     CommandRecord command =
         new CommandRecord(
             view.id(),
-            view.firstRunId(),
+            view.start().firstRunId(),
             held.path(),
             held.revision(),
             way,

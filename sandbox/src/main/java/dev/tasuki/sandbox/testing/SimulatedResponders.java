@@ -4,9 +4,9 @@ import dev.tasuki.runbook.testing.PersonAct;
 import dev.tasuki.runbook.testing.PersonAct.Deed;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.view.RunView;
-import dev.tasuki.runs.view.RunView.Form;
-import dev.tasuki.runs.view.RunView.Held;
-import dev.tasuki.runs.view.RunView.Question;
+import dev.tasuki.runs.view.parts.HeldStep;
+import dev.tasuki.runs.view.parts.OpenApproval;
+import dev.tasuki.runs.view.parts.OpenForm;
 import dev.tasuki.sandbox.testing.result.CaseLog;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
@@ -66,17 +66,17 @@ final class SimulatedResponders {
 
   /** Called in the run's own thread, before its task is over. */
   synchronized void see(RunView view) {
-    for (Question question : view.questions()) {
-      if (noticed.add(view.id() + " asks " + question.gate() + " " + question.revision())) {
-        String path = runs.of(view.id(), question.gate());
+    for (OpenApproval request : view.open().approvals()) {
+      if (noticed.add(view.id() + " asks " + request.gate() + " " + request.revision())) {
+        String path = runs.of(view.id(), request.gate());
         ledger.asked(path);
         needed(
-            new Asked(path, question.approvals().size()),
-            Text.of("test.at-gate", path, question.ask()),
-            act -> answers.decide(view, question, act));
+            new Asked(path, request.approvals().size()),
+            Text.of("test.at-gate", path, request.ask()),
+            act -> answers.decide(view, request, act));
       }
     }
-    for (Form form : view.forms()) {
+    for (OpenForm form : view.open().forms()) {
       if (noticed.add(view.id() + " wants " + form.path() + " " + form.revision())) {
         String path = runs.of(view.id(), form.path());
         ledger.asked(path);
@@ -86,7 +86,7 @@ final class SimulatedResponders {
             act -> answers.answer(view, form, act));
       }
     }
-    for (Held held : view.held()) {
+    for (HeldStep held : view.open().held()) {
       if (noticed.add(view.id() + " holds " + held.path() + " " + held.revision())) {
         String path = runs.of(view.id(), held.path());
         needed(

@@ -9,12 +9,12 @@ import java.util.List;
  * @param module the Go module whose version is its own
  * @param tellVersion the arguments that make it say its version
  */
-record GoProgram(String file, String part, String module, List<String> tellVersion) {
-  GoProgram {
+public record GoProgram(String file, String part, String module, List<String> tellVersion) {
+  public GoProgram {
     tellVersion = List.copyOf(tellVersion);
   }
 
-  GoProgram(String file, String part, String module) {
+  public GoProgram(String file, String part, String module) {
     this(file, part, module, List.of("--version"));
   }
 }

@@ -10,7 +10,7 @@ import java.util.List;
  * @param title for users, within a sentence
  * @param parts in the order of the time that they take
  */
-record GoTool(String folder, Text title, List<String> parts, List<GoProgram> programs) {
+public record GoTool(String folder, Text title, List<String> parts, List<GoProgram> programs) {
   static final GoTool KUBERNETES =
       new GoTool(
           "kubernetes",
@@ -28,26 +28,7 @@ record GoTool(String folder, Text title, List<String> parts, List<GoProgram> pro
                   "k8s.io/kubernetes",
                   List.of("version", "--client"))));
 
-  static final GoTool HELM =
-      new GoTool(
-          "helm",
-          Text.literal("Helm"),
-          List.of("helm"),
-          List.of(new GoProgram("helm", "helm", "helm.sh/helm/v4", List.of("version", "--short"))));
-
-  static final GoTool KUBE_STATE_METRICS =
-      new GoTool(
-          "kube-state-metrics",
-          Text.literal("kube-state-metrics"),
-          List.of("exporter"),
-          List.of(
-              new GoProgram(
-                  "kube-state-metrics",
-                  "exporter",
-                  "k8s.io/kube-state-metrics/v2",
-                  List.of("version"))));
-
-  GoTool {
+  public GoTool {
     parts = List.copyOf(parts);
     programs = List.copyOf(programs);
   }

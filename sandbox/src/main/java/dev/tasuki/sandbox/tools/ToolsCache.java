@@ -6,13 +6,14 @@ import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * {@code ${XDG_CACHE_HOME:-~/.cache}/tasuki/tools}: a Python environment with moto and the Temporal
@@ -85,23 +86,6 @@ public final class ToolsCache {
     return new Tools(postgresql ? onPostgresql(temporal) : temporal, bin.resolve("python"));
   }
 
-  /** The released Temporal server, built if it is not there, which takes ten minutes or more. */
-  public Path fetchTemporalServer() {
-    Path sources = home.resolve("tools").resolve("temporal");
-    Path build = sources.resolve("server");
-    return cache
-        .of(
-            "temporal-server",
-            List.of(build, sources.resolve("go.mod"), sources.resolve("go.sum")),
-            ready ->
-                Command.run(
-                    List.of(build.toString(), ready.toString()),
-                    environment,
-                    Text.of("try.temporal-server"),
-                    progress))
-        .resolve("server");
-  }
-
   /** The same command, whose development server is the released one on PostgreSQL. */
   private Path onPostgresql(Path temporal) {
     Path sources = home.resolve("tools").resolve("temporal");
@@ -139,27 +123,8 @@ public final class ToolsCache {
     return KubernetesPrograms.of(programs(GoTool.KUBERNETES));
   }
 
-  /**
-   * Helm: that of the {@code PATH} if its version fits, else built if it is not there, which takes
-   * some minutes.
-   *
-   * @throws RunbookException with {@link RunbookError#TOOL_MISSING} and what to do
-   */
-  public Path fetchHelm() {
-    return Objects.requireNonNull(programs(GoTool.HELM).get("helm"));
-  }
-
-  /** Helm 3 from conda-forge, for tests. That of the {@code PATH} may be another version. */
-  public Path fetchHelm3() {
-    return fetchedByScript("helm3", "Helm 3").resolve("helm");
-  }
-
-  /** kube-state-metrics, found or built as {@link #fetchHelm} does it. */
-  public Path fetchKubeStateMetrics() {
-    return Objects.requireNonNull(programs(GoTool.KUBE_STATE_METRICS).get("kube-state-metrics"));
-  }
-
-  private SortedMap<String, Path> programs(GoTool tool) {
+  /** The programs of a Go tool by name, from the {@code PATH} or built. */
+  public SortedMap<String, Path> programs(GoTool tool) {
     return new GoBuild(tool, home, environment, progress, messages, cache).programs();
   }
 
@@ -189,50 +154,8 @@ public final class ToolsCache {
         .orElseGet(() -> programsOfPackage(debian).resolve(debian));
   }
 
-  /** Alertmanager's command line, found as {@link #fetchAlertmanager} finds the server. */
-  public Path fetchAmtool() {
-    return onPath("amtool")
-        .orElseGet(() -> programsOfPackage("prometheus-alertmanager").resolve("amtool"));
-  }
-
-  /** nginx, found as {@link #fetchPrometheus} finds Prometheus. */
-  public Path fetchNginx() {
-    return onPath("nginx")
-        .orElseGet(() -> programsOfPackage("nginx").resolveSibling("sbin").resolve("nginx"));
-  }
-
-  /** The checker of GitHub workflows: that of the {@code PATH}, else that of conda-forge. */
-  public Path fetchActionlint() {
-    return onPath("actionlint")
-        .orElseGet(() -> fetchedByScript("actionlint", "actionlint").resolve("actionlint"));
-  }
-
-  /** Gitea, found as {@link #fetchActionlint} finds its program. */
-  public Path fetchGitea() {
-    return onPath("gitea").orElseGet(() -> fetchedByScript("gitea", "Gitea").resolve("gitea"));
-  }
-
-  /** The Temporal that {@code tasuki server} runs. */
-  public Path fetchEmbeddedTemporal() {
-    return fetchedByScript("temporal", "Temporal").resolve("temporal");
-  }
-
-  /** The folder of Keycloak's distribution. */
-  public Path fetchKeycloak() {
-    return fetchedByScript("keycloak", "Keycloak").resolve("keycloak");
-  }
-
-  /** A headless Chromium, for tests. */
-  public Path fetchChromium() {
-    return fetchedByScript("chromium", "Chromium").resolve("chromium");
-  }
-
-  /** The checker of systemd's units. */
-  public Path fetchSystemdAnalyze() {
-    return fetchedByScript("systemd", "systemd").resolve("systemd-analyze");
-  }
-
-  private Path programsOfPackage(String name) {
+  /** The folder with the programs of a Debian package. */
+  public Path programsOfPackage(String name) {
     return cache.of(name, List.of(), ready -> unpack(name, ready)).resolve("usr").resolve("bin");
   }
 
@@ -246,27 +169,6 @@ public final class ToolsCache {
   }
 
   /**
-   * The release of a commit, built from the history of the checkout if it is not there, which takes
-   * some minutes: {@code lib} and, for each application, a file with its class path.
-   *
-   * @throws RunbookException with {@link RunbookError#TOOL_MISSING} and what to do
-   */
-  public Path fetchRelease(String commit) {
-    Path build = home.resolve("tools").resolve("released").resolve("build");
-    return cache.of(
-        "released-" + commit,
-        List.of(build),
-        ready -> {
-          progress.accept(messages.text("released.building", ready));
-          Command.run(
-              List.of(build.toString(), ready.toString(), commit),
-              Map.of("JAVA_HOME", System.getProperty("java.home")),
-              Text.of("try.released"),
-              _ -> {});
-        });
-  }
-
-  /**
    * A folder with PostgreSQL's programs in {@code bin}, and in {@code lib} the libraries that this
    * machine lacks for them.
    *
@@ -274,11 +176,6 @@ public final class ToolsCache {
    */
   public Path fetchPostgresql() {
     return fetchedByScript("postgresql", "PostgreSQL");
-  }
-
-  /** Likewise MariaDB: a folder with {@code mariadbd} and {@code lib}. */
-  public Path fetchMariadb() {
-    return fetchedByScript("mariadb", "MariaDB");
   }
 
   /**
@@ -290,46 +187,34 @@ public final class ToolsCache {
     return fetchedByScript("nodes", "kubelet, containerd");
   }
 
-  /** A Python with the official MCP client, for tests; ruff lies beside it. */
-  public Path fetchMcpClient() {
-    Path pinned = home.resolve("tools").resolve("mcp").resolve("requirements.txt");
-    return cache.of("mcp", List.of(pinned), ready -> install(pinned, ready)).resolve("bin/python");
-  }
-
-  /** The program of tinyproxy, for tests. */
-  public Path fetchTinyproxy() {
-    return fetchedByScript("tinyproxy", "tinyproxy").resolve("tinyproxy");
-  }
-
-  /** A folder with buildah, for {@code tools/buildah/image}. */
-  public Path fetchBuildah() {
-    return fetchedByScript("buildah", "buildah");
-  }
-
-  /** A folder with {@code redis-server}, and in {@code lib} the libraries that it needs. */
-  public Path fetchRedis() {
-    return fetchedByScript("redis", "Redis");
-  }
-
   /**
-   * A controller of {@code tools/controllers}, for tests: a folder with {@code bin} and {@code
-   * crds}. It is built if it is not there, which takes ten minutes or more.
+   * The folder that a script below {@code tools} fills. It is filled again when the script or one
+   * of the pinned files beside it changes.
    */
-  public Path fetchController(String name) {
-    Path sources = home.resolve("tools").resolve("controllers");
-    Path build = sources.resolve("build");
+  public Path builtByScript(String name, String script, List<String> pinned, String... arguments) {
+    Path build = home.resolve("tools").resolve(script);
+    Map<String, String> variables = new HashMap<>(environment);
+    variables.put("JAVA_HOME", System.getProperty("java.home"));
     return cache.of(
         name,
-        List.of(build, sources.resolve(name + "/go.mod"), sources.resolve(name + "/go.sum")),
+        Stream.concat(Stream.of(build), pinned.stream().map(build::resolveSibling)).toList(),
         ready ->
             Command.run(
-                List.of(build.toString(), ready.toString(), name),
-                environment,
+                Stream.concat(Stream.of(build.toString(), ready.toString()), Stream.of(arguments))
+                    .toList(),
+                variables,
                 Text.of("try.build-program", name),
-                _ -> {}));
+                progress));
   }
 
-  private Path fetchedByScript(String name, String title) {
+  /** A Python environment with the packages of {@code tools/NAME/requirements.txt}. */
+  public Path pythonWith(String name) {
+    Path pinned = home.resolve("tools").resolve(name).resolve("requirements.txt");
+    return cache.of(name, List.of(pinned), ready -> install(pinned, ready));
+  }
+
+  /** The folder that {@code tools/NAME/fetch} fills. */
+  public Path fetchedByScript(String name, String title) {
     Path fetch = home.resolve("tools").resolve(name).resolve("fetch");
     return cache.of(
         name,
@@ -376,7 +261,7 @@ public final class ToolsCache {
     }
   }
 
-  private Optional<Path> onPath(String program) {
+  public Optional<Path> onPath(String program) {
     return SearchPath.find(environment.getOrDefault("PATH", ""), program);
   }
 }

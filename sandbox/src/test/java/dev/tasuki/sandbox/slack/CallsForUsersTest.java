@@ -2,12 +2,15 @@ package dev.tasuki.sandbox.slack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.catalogue.Fidelity;
+import dev.tasuki.catalogue.Risk;
 import dev.tasuki.protocol.activity.Announcement;
 import dev.tasuki.runs.signed.Occasion;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
-import dev.tasuki.runs.view.RunView.Answered;
 import dev.tasuki.runs.view.StepState;
+import dev.tasuki.runs.view.parts.CoveredStep;
+import dev.tasuki.runs.view.parts.GivenAnswer;
 import dev.tasuki.slack.run.ApprovalRequestMessage;
 import dev.tasuki.slack.run.RunMessage;
 import dev.tasuki.values.json.Json;
@@ -40,7 +43,7 @@ class CallsForUsersTest {
                 Views.REFERENCE,
                 known,
                 Optional.of(now.plus(passed)),
-                Optional.of(now).filter(_ -> view.now().startsWith("paused"))))
+                Optional.of(now).filter(_ -> view.progress().now().startsWith("paused"))))
         .messages();
   }
 
@@ -103,7 +106,7 @@ class CallsForUsersTest {
           Views.running(now, "ill")
               .withAnswers(
                   List.of(
-                      new Answered(
+                      new GivenAnswer(
                           "replace/drain",
                           1,
                           "retry",
@@ -112,7 +115,7 @@ class CallsForUsersTest {
                           "role mended",
                           new TreeMap<>(),
                           true),
-                      new Answered(
+                      new GivenAnswer(
                           "replace/drain", 2, "skip", "aiko", now, "", new TreeMap<>(), true)));
       var settled = fixture.announce(retried, known);
       assertThat(fixture.replies("No longer waiting for a response"))
@@ -160,8 +163,9 @@ class CallsForUsersTest {
     }
   }
 
-  private static Answered said(String what, String who, Instant at, String why, boolean settled) {
-    return new Answered("replace", 1, what, who, at, why, new TreeMap<>(), settled);
+  private static GivenAnswer said(
+      String what, String who, Instant at, String why, boolean settled) {
+    return new GivenAnswer("replace", 1, what, who, at, why, new TreeMap<>(), settled);
   }
 
   private String closed(RunView after) throws Exception {
@@ -238,22 +242,24 @@ class CallsForUsersTest {
     TreeMap<String, Object> input = new TreeMap<>();
     IntStream.range(0, 11).forEach(i -> input.put("input" + i, i));
     List<String> effects = IntStream.range(0, 13).mapToObj(i -> "evicts pod-" + i).toList();
-    RunView.PlannedStep step =
-        new RunView.PlannedStep(
+    CoveredStep step =
+        new CoveredStep(
             "replace/drain",
             "kubernetes.drain-node",
-            "disruptive",
+            Risk.DISRUPTIVE,
             input,
             new TreeMap<>(),
             effects,
             "uncordon",
-            "full",
+            Fidelity.FULL,
             List.of(),
             Text.EMPTY);
     RunView view = Views.asking(now, "Replace n1?", 1);
     view =
         Views.replacing(
-            view, Json.write(view.questions().getFirst().steps()), Json.write(List.of(step)));
+            view,
+            Json.write(view.open().approvals().getFirst().steps()),
+            Json.write(List.of(step)));
     try (SlackFixture fixture = new SlackFixture()) {
       fixture.announce(view, new TreeMap<>());
       String blocks = Json.write(fixture.question().blocks());
@@ -264,7 +270,7 @@ class CallsForUsersTest {
       ApprovalRequestMessage message =
           new ApprovalRequestMessage(
               Messages.of(RunMessage.class, Locale.ENGLISH), fixture.around());
-      assertThat(Json.write(message.details(view, view.questions().getFirst())))
+      assertThat(Json.write(message.details(view, view.open().approvals().getFirst())))
           .contains("kubernetes.drain-node", "input0", "input10", "input9", "uncordon");
     }
   }
@@ -272,11 +278,11 @@ class CallsForUsersTest {
   @Test
   void anInputStaysInTheRequestWhereTheEffectOnlyNamesACall() throws Exception {
     Text calls = Text.of("aws.calls", "rds:RebootDBInstance", "prod", "ap-northeast-1");
-    RunView.PlannedStep step =
-        new RunView.PlannedStep(
+    CoveredStep step =
+        new CoveredStep(
             "reboot",
             "aws.call",
-            "disruptive",
+            Risk.DISRUPTIVE,
             new TreeMap<>(
                 Map.of(
                     "service",
@@ -290,7 +296,7 @@ class CallsForUsersTest {
             new TreeMap<>(),
             List.of(calls.english()),
             "none",
-            "none",
+            Fidelity.NONE,
             List.of(calls),
             Text.EMPTY);
     try (SlackFixture fixture = new SlackFixture()) {

@@ -162,7 +162,7 @@ class ClicksTest {
       for (String word : List.of("show", "stop")) {
         alice.command(word + " 7f3ak29q5d");
         String window = alice.awaitWindow("Replace a node").json().toString();
-        assertThat(window.contains("This is a drill")).as(word).isEqualTo(view.drill());
+        assertThat(window.contains("This is a drill")).as(word).isEqualTo(view.start().drill());
         fixture.slack.cancel(SlackFixture.ALICE);
       }
     }

@@ -49,7 +49,8 @@ class IncidentWordsInSlackTest {
   @Test
   void aTextIsKeptAsItWasTypedAndANumberIsAnIdOnlyOutsideTheChannel() throws Exception {
     assertThat(typed(alice, "incident news 5 of 9 fail: rate=5% \"<b> --all　（調査中）"))
-        .isEqualTo(new IncidentCommand.News("5 of 9 fail: rate=5% \"<b> --all　（調査中）", false));
+        .isEqualTo(
+            new IncidentCommand.StatusUpdate("5 of 9 fail: rate=5% \"<b> --all　（調査中）", false));
     assertThat(typed(alice, "Ｉｎｃｉｄｅｎｔ　severity １ wider"))
         .isEqualTo(new IncidentCommand.SetSeverity(IncidentSeverity.SEV1, "wider"));
     assertThat(typed(outside, "incident severity 142 sev3"))
@@ -58,7 +59,7 @@ class IncidentWordsInSlackTest {
         .isEqualTo(new IncidentCommand.Call("bob", ""));
     assertThat(typed(alice, "incident todo @sre-oncall 2027/01/15 Alert on the disk"))
         .isEqualTo(
-            new IncidentCommand.Todo(
+            new IncidentCommand.ActionItem(
                 "Alert on the disk", "@sre-oncall", Instant.parse("2027-01-15T23:59:00Z"), ""));
     assertThat(typed(alice, "incident field occurred 2026-11-22 03:05+09:00"))
         .isEqualTo(new IncidentCommand.Field("occurred", "2026-11-21T18:05:00Z"));
@@ -87,9 +88,9 @@ class IncidentWordsInSlackTest {
     assertThat(Instant.parse(began.text()))
         .isBetween(now.minus(Duration.ofDays(1)), now.plusSeconds(60));
     assertThat(began.text()).endsWith("T08:31:00Z");
-    IncidentCommand.Todo todo =
-        (IncidentCommand.Todo) typed(alice, "incident action-item bob 08:31 Look");
-    assertThat(todo.due()).isBetween(now, now.plus(Duration.ofDays(1)).plusSeconds(60));
+    IncidentCommand.ActionItem actionItem =
+        (IncidentCommand.ActionItem) typed(alice, "incident action-item bob 08:31 Look");
+    assertThat(actionItem.due()).isBetween(now, now.plus(Duration.ofDays(1)).plusSeconds(60));
   }
 
   @Test

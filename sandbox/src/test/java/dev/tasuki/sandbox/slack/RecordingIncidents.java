@@ -69,8 +69,8 @@ public final class RecordingIncidents implements IncidentService, IncidentAccess
         new TreeMap<>(),
         List.of(new IncidentView.Prevention(1, title, "bob", at, "", at, Optional.empty())),
         List.of(
-            new IncidentView.DutyClock(
-                rules.dutiesOf("card-data").getFirst(), at, at, Optional.empty(), false)),
+            new IncidentView.NotificationClock(
+                rules.notificationsOf("card-data").getFirst(), at, at, Optional.empty(), false)),
         List.of(new IncidentView.Obstacle("D1", IncidentView.Cause.DEBT, Views.RUN, title)),
         Optional.empty(),
         Optional.empty(),

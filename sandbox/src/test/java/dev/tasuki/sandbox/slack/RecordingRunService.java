@@ -25,6 +25,7 @@ import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.view.FixOffer;
 import dev.tasuki.runs.view.ReviewView;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.RunLock;
 import dev.tasuki.starter.failure.FixStarts;
 import dev.tasuki.starter.failure.OpenFailures;
 import dev.tasuki.starter.lock.RunLocks;
@@ -51,8 +52,8 @@ final class RecordingRunService implements RunService {
               Library.load(
                   List.of(Path.of("src/test/resources/dev/tasuki/sandbox/slack")),
                   StandardCatalogue.get()));
-  private static final RunView.Lock LOCK =
-      new RunView.Lock("prod-a/nodes", false, "", Instant.EPOCH, Optional.of("other-run"), 2);
+  private static final RunLock LOCK =
+      new RunLock("prod-a/nodes", false, "", Instant.EPOCH, Optional.of("other-run"), 2);
 
   final List<StartRequest> starts = new ArrayList<>();
   final List<String> requestIds = new CopyOnWriteArrayList<>();

@@ -1,17 +1,30 @@
 package dev.tasuki.sandbox.slack;
 
 import dev.tasuki.attempt.RunReference;
+import dev.tasuki.catalogue.Fidelity;
+import dev.tasuki.catalogue.Risk;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
 import dev.tasuki.runs.finding.FindingText;
 import dev.tasuki.runs.finding.RunFinding;
 import dev.tasuki.runs.signed.AlertOrigin;
 import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.StepView;
 import dev.tasuki.runs.view.UndoState;
+import dev.tasuki.runs.view.parts.CoveredStep;
+import dev.tasuki.runs.view.parts.GivenAnswer;
+import dev.tasuki.runs.view.parts.HeldStep;
+import dev.tasuki.runs.view.parts.OpenApproval;
+import dev.tasuki.runs.view.parts.OpenForm;
+import dev.tasuki.runs.view.parts.OpenItems;
+import dev.tasuki.runs.view.parts.RunChange;
+import dev.tasuki.runs.view.parts.RunProgress;
+import dev.tasuki.runs.view.parts.RunResults;
+import dev.tasuki.runs.view.parts.StartDetails;
 import dev.tasuki.testing.SampleRequest;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
@@ -67,14 +80,14 @@ public final class Views {
     json.put(
         "changes",
         List.of(
-            new RunView.Change(
+            new RunChange(
                 "cordon",
                 "kubernetes.cordon",
                 "Cordon n1",
                 true,
                 UndoState.REGISTERED,
                 List.of(),
-                view.started(),
+                view.start().at(),
                 Optional.empty())));
     return Json.convert(json, RunView.class);
   }
@@ -83,12 +96,12 @@ public final class Views {
   public static RunView approved(RunView view, int revision) {
     return view.withAnswers(
         List.of(
-            new RunView.Answered(
+            new GivenAnswer(
                 "replace",
                 revision,
-                RunView.Answered.APPROVE,
+                GivenAnswer.APPROVE,
                 "alice",
-                view.started(),
+                view.start().at(),
                 "",
                 new TreeMap<>(),
                 true)));
@@ -103,42 +116,41 @@ public final class Views {
         List.of(question(started, ask, steps)));
   }
 
-  static RunView.Question question(Instant asked, String ask, int steps) {
-    List<RunView.PlannedStep> planned =
+  static OpenApproval question(Instant asked, String ask, int steps) {
+    List<CoveredStep> planned =
         java.util.stream.IntStream.range(0, steps)
             .mapToObj(
                 i ->
-                    new RunView.PlannedStep(
+                    new CoveredStep(
                         "replace/drain-" + i,
                         "kubernetes.drain-node",
-                        "disruptive",
+                        Risk.DISRUPTIVE,
                         new TreeMap<>(Map.of("node", ask)),
                         new TreeMap<>(Map.of("uid", "7d0a")),
                         List.of("evicts 7 pods " + ask),
                         "uncordon",
-                        "full",
+                        Fidelity.FULL,
                         List.of(),
                         Text.EMPTY))
             .toList();
     return question(asked, ask, planned);
   }
 
-  public static RunView.Question question(
-      Instant asked, String ask, List<RunView.PlannedStep> planned) {
+  public static OpenApproval question(Instant asked, String ask, List<CoveredStep> planned) {
     return new SampleRequest("replace", 1, DIGEST, ask, "@sre-oncall", asked)
-        .as(RunView.Question.class, planned);
+        .as(OpenApproval.class, planned);
   }
 
   /** One that stands still at a step. */
   public static RunView held(Instant started, boolean unknown) {
-    RunView.Held held =
-        new RunView.Held(
+    HeldStep held =
+        new HeldStep(
             "replace/drain",
             1,
             "the pods web-1 and web-2 could not be evicted",
             "TSK402",
             unknown,
-            List.of("retry", "skip", "abort"),
+            List.of(WayOn.RETRY, WayOn.SKIP, WayOn.ABORT),
             started,
             "",
             new TreeMap<>(),
@@ -155,8 +167,8 @@ public final class Views {
   }
 
   public static RunView inAForm(Instant started) {
-    RunView.Form form =
-        new RunView.Form(
+    OpenForm form =
+        new OpenForm(
             "cause",
             1,
             "What broke the node?",
@@ -170,66 +182,68 @@ public final class Views {
   }
 
   private static RunView with(
-      Instant started,
-      RunState state,
-      String now,
-      List<RunView.Held> held,
-      List<RunView.Form> forms) {
+      Instant started, RunState state, String now, List<HeldStep> held, List<OpenForm> forms) {
     SortedMap<String, Object> json = Json.tree(view(started, "", state, StepState.HELD, List.of()));
     json.putAll(Map.of("now", now, "held", held, "forms", forms));
     return Json.convert(json, RunView.class);
   }
 
   /** Two steps: a mild one, then one that terminates an instance. */
-  static RunView.Question ofRisks(Instant asked, String... risks) {
-    List<RunView.PlannedStep> steps =
+  static OpenApproval ofRisks(Instant asked, String... risks) {
+    List<CoveredStep> steps =
         Arrays.stream(risks)
             .map(
                 risk ->
-                    new RunView.PlannedStep(
+                    new CoveredStep(
                         "replace/" + risk,
                         "kubernetes.cordon",
-                        risk,
+                        Risk.ofWord(risk),
                         new TreeMap<>(),
                         new TreeMap<>(),
                         List.of("effect of " + risk),
                         "none",
-                        "full",
+                        Fidelity.FULL,
                         List.of(),
                         Text.EMPTY))
             .toList();
     return question(asked, "Go?", steps);
   }
 
-  public static RunView asking(Instant started, RunView.Question question) {
-    return view(started, "", RunState.WAITING, StepState.WAITING, List.of(question));
+  public static RunView asking(Instant started, OpenApproval request) {
+    return view(started, "", RunState.WAITING, StepState.WAITING, List.of(request));
   }
 
   public static RunView view(
-      Instant started,
-      String wrong,
-      RunState state,
-      StepState step,
-      List<RunView.Question> questions) {
+      Instant started, String wrong, RunState state, StepState step, List<OpenApproval> requests) {
     return new RunView(
         RUN,
-        "first-run-id",
         "node-replace",
         "Replace a node",
-        DIGEST,
         new Target("prod-a", "cluster", "main", "eu-west-1", "production", "@sre"),
-        new Person("alert:prometheus", List.of()),
-        Mode.EXECUTE,
-        "",
-        new TreeMap<>(),
-        Optional.empty(),
-        started,
-        Optional.empty(),
-        state,
-        wrong,
-        List.of(),
-        "asks for approval",
-        questions,
+        new StartDetails(
+            "first-run-id",
+            DIGEST,
+            new Person("alert:prometheus", List.of()),
+            Mode.EXECUTE,
+            "",
+            new TreeMap<>(),
+            Optional.empty(),
+            started,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            false,
+            Optional.empty()),
+        new RunProgress(
+            state,
+            Optional.empty(),
+            wrong,
+            "asks for approval",
+            List.of(),
+            Text.EMPTY,
+            Text.EMPTY,
+            List.of()),
+        new OpenItems(requests, List.of(), List.of(), List.of()),
         List.of(),
         List.of(
             new StepView(
@@ -245,19 +259,13 @@ public final class Views {
                 Optional.empty(),
                 Text.EMPTY)),
         List.of(),
-        List.of(),
-        List.of(),
-        List.of(),
-        List.of(),
-        new TreeMap<>(),
-        Optional.empty(),
-        List.of(),
-        Optional.empty(),
-        Optional.empty(),
-        false,
-        Text.EMPTY,
-        Text.EMPTY,
-        List.of());
+        new RunResults(
+            List.of(),
+            List.of(),
+            new TreeMap<>(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty()));
   }
 
   /** The same run with a text of its JSON replaced. */

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -199,7 +200,19 @@ class GoBuildTest {
     pretendGo("true");
     script(bin.resolve("helm"), "echo v3.18.4+g1a2b3c4");
 
-    assertThat(cache("").fetchHelm().toString()).contains("/cache/tasuki/tools/helm-");
+    assertThat(
+            cache("")
+                .programs(
+                    new GoTool(
+                        "helm",
+                        Text.literal("Helm"),
+                        List.of("helm"),
+                        List.of(
+                            new GoProgram(
+                                "helm", "helm", "helm.sh/helm/v4", List.of("version", "--short")))))
+                .get("helm")
+                .toString())
+        .contains("/cache/tasuki/tools/helm-");
 
     assertThat(lines)
         .contains(

@@ -1,6 +1,6 @@
 package dev.tasuki.slack.app;
 
-import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.policy.People;
 import dev.tasuki.values.message.Messages;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -99,7 +99,7 @@ public final class SlackApp {
   }
 
   /** Whether any group takes members from a user group of Slack. */
-  public static boolean usesGroups(TasukiConfiguration.People people) {
+  public static boolean usesGroups(People people) {
     return people.groups().values().stream().anyMatch(group -> group.slackGroup().isPresent());
   }
 }

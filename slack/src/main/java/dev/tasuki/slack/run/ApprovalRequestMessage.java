@@ -1,12 +1,12 @@
 package dev.tasuki.slack.run;
 
-import dev.tasuki.catalogue.Risk;
 import dev.tasuki.runs.signed.ApprovalReference;
 import dev.tasuki.runs.view.FixOffer;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.asked.ApprovalCard;
 import dev.tasuki.runs.view.asked.AskedChange;
 import dev.tasuki.runs.view.asked.CardRow;
+import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.run.RunCard;
 import dev.tasuki.slack.blockkit.Block;
 import dev.tasuki.slack.blockkit.Lines;
@@ -16,7 +16,6 @@ import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.ShortText;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -49,36 +48,36 @@ public final class ApprovalRequestMessage {
     this.around = around;
   }
 
-  public SlackMessage of(RunView view, RunView.Question question) {
+  public SlackMessage of(RunView view, OpenApproval request) {
     String text =
         String.join(
             "\n",
-            SlackText.line(messages.text("question.title", question.ask()), LONGEST),
+            SlackText.line(messages.text("question.title", request.ask()), LONGEST),
             messages.text(
                 "question.where",
                 SlackText.line(view.title(), LONGEST),
                 SlackText.line(view.target().name(), LONGEST)),
-            effect(view, card(view, question))
-                + call(view, question).map(call -> "\n" + call).orElse(""));
-    return SlackMessage.of(text, blocks(view, question, false));
+            effect(view, card(view, request))
+                + call(view, request).map(call -> "\n" + call).orElse(""));
+    return SlackMessage.of(text, blocks(view, request, false));
   }
 
   /** As in the channel, for whoever has just opened it. */
-  public List<Block> brief(RunView view, RunView.Question question) {
-    return blocks(view, question, false);
+  public List<Block> brief(RunView view, OpenApproval request) {
+    return blocks(view, request, false);
   }
 
   /** The approval request in a window, which also has room for what each step has seen. */
-  public List<Block> details(RunView view, RunView.Question question) {
-    return blocks(view, question, true);
+  public List<Block> details(RunView view, OpenApproval request) {
+    return blocks(view, request, true);
   }
 
-  private ApprovalCard card(RunView view, RunView.Question question) {
-    return ApprovalCard.of(view, question, messages.language(), UnaryOperator.identity());
+  private ApprovalCard card(RunView view, OpenApproval request) {
+    return ApprovalCard.of(view, request, messages.language(), UnaryOperator.identity());
   }
 
-  private List<Block> blocks(RunView view, RunView.Question question, boolean whole) {
-    ApprovalCard card = card(view, question);
+  private List<Block> blocks(RunView view, OpenApproval request, boolean whole) {
+    ApprovalCard card = card(view, request);
     List<Block> blocks = new ArrayList<>();
     String title = messages.text("question.title", card.headline());
     blocks.add(Block.Named.header(TITLE + messages.text("question.title", "").length(), title));
@@ -94,8 +93,8 @@ public final class ApprovalRequestMessage {
     List<Block> last = new ArrayList<>();
     Lines.section(new StepLines(messages).cleanups(card, whole), messages, LONGEST_BESIDE)
         .ifPresent(last::add);
-    last.addAll(Lines.sections(deciding(view, question, card, whole)));
-    last.add(buttons(view, question, whole));
+    last.addAll(Lines.sections(deciding(view, request, card, whole)));
+    last.add(buttons(view, request, whole));
     last.add(Block.Context.of(smallPrint(view, whole)));
     int room =
         (whole ? LONGEST_WINDOW : SlackMessage.LONGEST_BLOCKS)
@@ -144,14 +143,6 @@ public final class ApprovalRequestMessage {
     return blocks;
   }
 
-  /** One that this build does not know may be anything. */
-  public static Risk risk(String word) {
-    return Arrays.stream(Risk.values())
-        .filter(risk -> risk.word().equals(word))
-        .findFirst()
-        .orElse(Risk.IRREVERSIBLE);
-  }
-
   private String open(RunView view) {
     return SlackText.link(around.pages().apply(view), messages.text("run.open"));
   }
@@ -174,7 +165,8 @@ public final class ApprovalRequestMessage {
   private List<String> why(RunView view) {
     Optional<FindingLines> finding = FindingLines.of(view, messages);
     List<String> lines = new ArrayList<>();
-    if (!view.wrong().isEmpty() && finding.filter(FindingLines::tellWhatIsWrong).isEmpty()) {
+    if (!view.progress().wrong().isEmpty()
+        && finding.filter(FindingLines::tellWhatIsWrong).isEmpty()) {
       lines.add(
           messages.text(
               "run.wrong", SlackText.said(RunCard.of(view, messages.language()).wrong(), LONGEST)));
@@ -182,30 +174,32 @@ public final class ApprovalRequestMessage {
     if (finding.isPresent()) {
       lines.addAll(FindingLines.markup(finding.get().aboveRequest()));
     } else {
-      view.alert()
-          .filter(alert -> !view.wrong().contains(alert.name()))
+      view.start()
+          .alert()
+          .filter(alert -> !view.progress().wrong().contains(alert.name()))
           .ifPresent(
               alert ->
                   lines.add(
                       messages.text("question.alert", SlackText.line(alert.inWords(), LONGEST))));
     }
-    if (view.agent().isPresent()
-        || (RunMessage.hasOwnReason(view) && !view.wrong().contains(view.reason()))) {
+    if (view.start().agent().isPresent()
+        || (RunMessage.hasOwnReason(view)
+            && !view.progress().wrong().contains(view.start().reason()))) {
       lines.add(RunMessage.reason(view, messages, LONGEST));
     }
     return lines;
   }
 
-  private Optional<String> call(RunView view, RunView.Question question) {
-    return Optional.of(around.mentions().deciding(view, question))
+  private Optional<String> call(RunView view, OpenApproval request) {
+    return Optional.of(around.mentions().deciding(view, request))
         .filter(called -> !called.isEmpty())
         .map(called -> messages.text("question.call", called));
   }
 
   private List<String> deciding(
-      RunView view, RunView.Question question, ApprovalCard card, boolean whole) {
+      RunView view, OpenApproval request, ApprovalCard card, boolean whole) {
     List<String> lines = new ArrayList<>(CardLines.of(card.rows(CardRow.Place.DECISION)));
-    call(view, question).ifPresent(call -> lines.set(0, call + " · " + lines.getFirst()));
+    call(view, request).ifPresent(call -> lines.set(0, call + " · " + lines.getFirst()));
     if (whole) {
       lines.addAll(CardLines.of(card.rows(CardRow.Place.DETAIL)));
     }
@@ -224,28 +218,28 @@ public final class ApprovalRequestMessage {
     return parts;
   }
 
-  private Block buttons(RunView view, RunView.Question question, boolean whole) {
+  private Block buttons(RunView view, OpenApproval request, boolean whole) {
     String value =
-        new ApprovalReference(view.id(), question.gate(), question.revision(), question.digest())
+        new ApprovalReference(view.id(), request.gate(), request.revision(), request.digest())
             .text();
     Block.Confirm confirm =
         Block.Confirm.of(
             messages.text("confirm.title"),
             messages.text(
                 "confirm.text",
-                ShortText.of(question.ask(), 120),
+                ShortText.of(request.ask(), 120),
                 view.target().name(),
                 view.target().environment()),
             messages.text("button.approve"),
             messages.text("confirm.back"));
     // No confirmation dialog is needed if the approver has to type the target's name.
-    boolean asksAgain = question.confirm().isEmpty() && !FixOffer.isApprovedAtOnce(view, question);
+    boolean asksAgain = request.confirm().isEmpty() && !FixOffer.isApprovedAtOnce(view, request);
     return new Block.Actions(
-        blockId(question),
+        blockId(request),
         List.of(
             new Block.Button(
                 Block.Text.plain(messages.text("button.approve"), 75),
-                question.confirm().isEmpty()
+                request.confirm().isEmpty()
                     ? ApprovalReference.APPROVE
                     : ApprovalReference.APPROVE_TYPED,
                 value,
@@ -264,10 +258,10 @@ public final class ApprovalRequestMessage {
   }
 
   /** New for every revision, as Slack asks; the gate's path may be longer than an id. */
-  private static String blockId(RunView.Question question) {
+  private static String blockId(OpenApproval request) {
     return "question:"
-        + question.revision()
+        + request.revision()
         + ":"
-        + Json.digestOfText(question.gate() + question.digest()).substring("sha256:".length());
+        + Json.digestOfText(request.gate() + request.digest()).substring("sha256:".length());
   }
 }

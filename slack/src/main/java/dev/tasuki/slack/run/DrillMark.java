@@ -28,7 +28,7 @@ public final class DrillMark {
 
   /** The blocks of a window or a reply about a run, marked likewise. */
   public static List<Block> on(List<Block> blocks, RunView view, Locale language) {
-    return view.drill()
+    return view.start().drill()
         ? Stream.concat(
                 Stream.<Block>of(Block.Named.section(BLOCK, line(language))), blocks.stream())
             .toList()
@@ -37,7 +37,7 @@ public final class DrillMark {
 
   /** Lines of markup about a run, marked likewise. */
   public static String on(String markup, RunView view, Locale language) {
-    return view.drill() ? line(language) + "\n" + markup : markup;
+    return view.start().drill() ? line(language) + "\n" + markup : markup;
   }
 
   /** The same for a line outside Slack. */

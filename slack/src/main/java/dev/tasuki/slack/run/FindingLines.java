@@ -73,11 +73,12 @@ public record FindingLines(RunView view, FindingCard card, Messages messages) {
 
   /** Whether these lines say what the run says is wrong. */
   public boolean tellWhatIsWrong() {
-    return view.alert()
+    return view.start()
+        .alert()
         .filter(
             alert ->
                 List.of(alert.name(), alert.summary(), alert.name() + ": " + alert.summary())
-                    .contains(view.wrong()))
+                    .contains(view.progress().wrong()))
         .isPresent();
   }
 

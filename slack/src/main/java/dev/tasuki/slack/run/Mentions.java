@@ -1,14 +1,16 @@
 package dev.tasuki.slack.run;
 
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.TasukiConfiguration.Group;
-import dev.tasuki.configuration.TasukiConfiguration.Member;
-import dev.tasuki.configuration.TasukiConfiguration.People;
-import dev.tasuki.configuration.TasukiConfiguration.Policy;
+import dev.tasuki.configuration.policy.Group;
+import dev.tasuki.configuration.policy.Member;
+import dev.tasuki.configuration.policy.People;
+import dev.tasuki.configuration.policy.Policy;
 import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.protocol.policy.Allowances;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.OpenApproval;
+import dev.tasuki.runs.view.parts.OpenForm;
 import dev.tasuki.slack.blockkit.SlackText;
 import java.time.InstantSource;
 import java.time.LocalDate;
@@ -55,18 +57,18 @@ public final class Mentions {
   }
 
   /** Those whose approval is still needed; nobody decides about what they asked for themselves. */
-  String deciding(RunView view, RunView.Question question) {
-    List<String> groups = question.awaited();
+  String deciding(RunView view, OpenApproval request) {
+    List<String> groups = request.awaited();
     return text(
         groups,
         members(groups).stream()
-            .filter(member -> !member.name().equals(view.requester().name()))
-            .filter(member -> !question.approved().contains(member.name()))
+            .filter(member -> !member.name().equals(view.start().requester().name()))
+            .filter(member -> !request.approved().contains(member.name()))
             .toList());
   }
 
   /** Those who may answer a form. */
-  String answering(RunView.Form form) {
+  String answering(OpenForm form) {
     return text(form.who(), members(form.who()));
   }
 
@@ -78,7 +80,9 @@ public final class Mentions {
     List<String> owners = owners(view);
     List<Member> near =
         people.get().members().values().stream()
-            .filter(member -> member.name().equals(view.requester().name()) || in(member, owners))
+            .filter(
+                member ->
+                    member.name().equals(view.start().requester().name()) || in(member, owners))
             .filter(member -> may(member, view))
             .toList();
     List<Member> called =
@@ -122,7 +126,7 @@ public final class Mentions {
         new Person(member.name(), people.get().groupsOf(member.name(), clock.instant())),
         view.runbook(),
         view.target().environment(),
-        view.mode().word());
+        view.start().mode().word());
   }
 
   /** If nobody can be mentioned, writes the group names as plain text, which notifies nobody. */

@@ -2,6 +2,7 @@ package dev.tasuki.slack.run;
 
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.asked.ChangeWords;
+import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.slack.blockkit.Block;
 import dev.tasuki.slack.blockkit.SlackMessage;
 import dev.tasuki.slack.blockkit.SlackText;
@@ -21,19 +22,19 @@ public final class ReminderMessage {
   }
 
   /** Names one reminder; each is posted once. */
-  public static String key(RunView.Question question) {
-    return "remind:" + question.gate() + ":" + question.revision() + ":" + question.reminders();
+  public static String key(OpenApproval request) {
+    return "remind:" + request.gate() + ":" + request.revision() + ":" + request.reminders();
   }
 
-  public SlackMessage of(RunView view, RunView.Question question) {
+  public SlackMessage of(RunView view, OpenApproval request) {
     String text =
         messages.text(
-            question.escalated() ? "remind.escalated" : "remind.open",
-            SlackText.line(question.ask(), LONGEST),
-            SlackText.line(ChangeWords.approvers(question.missing(), messages.language()), LONGEST),
-            SlackText.date(question.expires()),
+            request.escalated() ? "remind.escalated" : "remind.open",
+            SlackText.line(request.ask(), LONGEST),
+            SlackText.line(ChangeWords.approvers(request.missing(), messages.language()), LONGEST),
+            SlackText.date(request.expires()),
             SlackText.code("tasuki approve " + view.id(), LONGEST),
-            around.mentions().deciding(view, question),
+            around.mentions().deciding(view, request),
             SlackText.link(around.pages().apply(view), messages.text("run.open")));
     return SlackMessage.of(text, List.of(Block.Section.of(text)));
   }

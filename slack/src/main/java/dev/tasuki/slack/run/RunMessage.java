@@ -10,6 +10,7 @@ import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepHeading;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.StepView;
+import dev.tasuki.runs.view.parts.RunProposal;
 import dev.tasuki.runs.view.run.ChangeLine;
 import dev.tasuki.runs.view.run.RunCard;
 import dev.tasuki.runs.view.run.RunCard.Source;
@@ -79,7 +80,7 @@ public final class RunMessage {
     blocks.add(Block.Header.of(title(view)));
     blocks.addAll(Lines.sections(summary(view, MOST_LINES, FindingLines::whole)));
     Lines.section(
-            view.parameters().entrySet().stream()
+            view.start().parameters().entrySet().stream()
                 .map(given -> SlackText.code(given.getKey() + "=" + given.getValue(), LONGEST_LINE))
                 .toList(),
             messages)
@@ -120,10 +121,10 @@ public final class RunMessage {
     }
     finding.map(layout).ifPresent(lines::addAll);
     // An alert's proposal is a command that works only here.
-    if (!card.reason().isEmpty() || (view.alert().isPresent() && hasOwnReason(view))) {
+    if (!card.reason().isEmpty() || (view.start().alert().isPresent() && hasOwnReason(view))) {
       lines.add(reason(view, messages, LONGEST_REASON));
     }
-    boolean diagnosed = view.mode() == Mode.DIAGNOSE && view.state() == RunState.DONE;
+    boolean diagnosed = view.start().mode() == Mode.DIAGNOSE && view.state() == RunState.DONE;
     if (!diagnosed || !card.changes().isEmpty()) {
       lines.addAll(changes(view, messages, mostChanges));
     }
@@ -132,7 +133,7 @@ public final class RunMessage {
     }
     List<String> waits =
         card.waits().stream().map(it -> SlackText.line(it, LONGEST_REASON)).toList();
-    boolean works = view.state() == RunState.RUNNING && view.questions().isEmpty();
+    boolean works = view.state() == RunState.RUNNING && view.open().approvals().isEmpty();
     if (waits.isEmpty() || view.state() == RunState.PAUSED || works) {
       lines.add(
           messages.text(view.state().ended() ? "run.result" : "run.now", now(view, messages)));
@@ -173,8 +174,8 @@ public final class RunMessage {
     // The alert has proposed its runbook, even if the diagnosis has found nothing to do.
     if (offers.isEmpty()
         && view.state().ended()
-        && view.mode() != Mode.EXECUTE
-        && view.alert().filter(AlertOrigin::proposed).isPresent()) {
+        && view.start().mode() != Mode.EXECUTE
+        && view.start().alert().filter(AlertOrigin::proposed).isPresent()) {
       buttons.add(button(view, "button.execute", RunButtons.EXECUTE));
     }
     buttons.add(button(view, details, RunButtons.DETAILS));
@@ -190,14 +191,14 @@ public final class RunMessage {
             ? IntStream.range(0, offers.size())
                 .mapToObj(at -> new FixReference(view.id(), at).button(offers.get(at)))
                 .toList()
-            : view.proposals().stream().map(next -> proposal(view, next)).toList();
+            : view.results().proposals().stream().map(next -> proposal(view, next)).toList();
     List<Block> blocks = new ArrayList<>(Lines.firstBlocks(proposals, MOST_PROPOSALS, messages));
     blocks.add(new Block.Actions("run:" + view.state().word(), buttons));
     return blocks;
   }
 
   /** What a run proposes while it goes on is no fix yet, and opens the form. */
-  private Block proposal(RunView view, RunView.Proposal next) {
+  private Block proposal(RunView view, RunProposal next) {
     Optional<String> target = Optional.of(view.target()).filter(Target::isPlace).map(Target::name);
     return Block.Row.of(
         messages.text("run.proposal", SlackText.code(next.runbook(), 100)),
@@ -247,8 +248,11 @@ public final class RunMessage {
   static String reason(RunView view, Messages messages, int longest) {
     RunCard card = RunCard.of(view, messages.language());
     return card.agent().isEmpty()
-        ? messages.text("run.reason", SlackText.line(view.reason(), longest))
-        : "*" + SlackText.line(card.agent(), 200) + "* " + SlackText.code(view.reason(), longest);
+        ? messages.text("run.reason", SlackText.line(view.start().reason(), longest))
+        : "*"
+            + SlackText.line(card.agent(), 200)
+            + "* "
+            + SlackText.code(view.start().reason(), longest);
   }
 
   private List<String> smallPrint(RunView view) {
@@ -261,9 +265,10 @@ public final class RunMessage {
     if (!approvers.isEmpty()) {
       parts.add(messages.text("run.approvers", SlackText.line(String.join(", ", approvers), 100)));
     }
-    parts.add(messages.text("run.started", SlackText.date(view.started())));
+    parts.add(messages.text("run.started", SlackText.date(view.start().at())));
     RunView told =
-        view.withNotes(view.noteTexts().stream().filter(it -> !ChatNotes.isFailure(it)).toList());
+        view.withNotes(
+            view.progress().noteTexts().stream().filter(it -> !ChatNotes.isFailure(it)).toList());
     List<String> notes =
         RunCard.of(told, language).notes().stream()
             .map(it -> SlackText.said(it, LONGEST_LINE))

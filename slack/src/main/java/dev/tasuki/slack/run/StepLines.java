@@ -1,8 +1,8 @@
 package dev.tasuki.slack.run;
 
-import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.asked.ApprovalCard;
 import dev.tasuki.runs.view.asked.AskedChange;
+import dev.tasuki.runs.view.parts.CleanupStep;
 import dev.tasuki.slack.blockkit.Lines;
 import dev.tasuki.slack.blockkit.SlackText;
 import dev.tasuki.values.message.Messages;
@@ -35,7 +35,7 @@ record StepLines(Messages messages) {
     return lines;
   }
 
-  private String call(RunView.Aside step) {
+  private String call(CleanupStep step) {
     return " · "
         + SlackText.code(step.action(), 100)
         + " "

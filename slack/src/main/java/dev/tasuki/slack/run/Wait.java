@@ -4,6 +4,8 @@ import dev.tasuki.runs.view.Reminders;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.Stopped;
+import dev.tasuki.runs.view.parts.HeldStep;
+import dev.tasuki.runs.view.parts.OpenForm;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +29,7 @@ public sealed interface Wait {
     return at.flatMap(now -> since().map(since -> Reminders.due(since, now))).orElse(0);
   }
 
-  record Order(RunView.Held held) implements Wait {
+  record Order(HeldStep held) implements Wait {
     @Override
     public String key() {
       return heldKey(held.path(), held.revision());
@@ -45,7 +47,7 @@ public sealed interface Wait {
     }
   }
 
-  record Answer(RunView.Form form) implements Wait {
+  record Answer(OpenForm form) implements Wait {
     @Override
     public String key() {
       return formKey(form.path(), form.revision());
@@ -77,8 +79,8 @@ public sealed interface Wait {
   /** All that a run waits for now. */
   static List<Wait> of(RunView view, Optional<Instant> paused) {
     List<Wait> waits = new ArrayList<>();
-    view.held().forEach(held -> waits.add(new Order(held)));
-    view.forms().forEach(form -> waits.add(new Answer(form)));
+    view.open().held().forEach(held -> waits.add(new Order(held)));
+    view.open().forms().forEach(form -> waits.add(new Answer(form)));
     if (view.state() == RunState.PAUSED) {
       waits.add(new Resume(paused));
     }

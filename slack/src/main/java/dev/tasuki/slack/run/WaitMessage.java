@@ -7,6 +7,7 @@ import dev.tasuki.runs.view.asked.AskedCard;
 import dev.tasuki.runs.view.asked.CardRow;
 import dev.tasuki.runs.view.asked.FormCard;
 import dev.tasuki.runs.view.asked.HeldCard;
+import dev.tasuki.runs.view.parts.GivenAnswer;
 import dev.tasuki.slack.blockkit.Block;
 import dev.tasuki.slack.blockkit.Lines;
 import dev.tasuki.slack.blockkit.SlackMessage;
@@ -71,7 +72,7 @@ public final class WaitMessage {
     List<Block.Button> buttons =
         switch (wait) {
           case Wait.Order(var held) ->
-              held.ways().stream()
+              held.wayWords().stream()
                   .map(
                       way ->
                           Block.Button.of(
@@ -124,8 +125,8 @@ public final class WaitMessage {
     return SlackMessage.of(text, Lines.sections(lines));
   }
 
-  private static String keyOf(RunView.Answered answer) {
-    return answer.what().equals(RunView.Answered.ANSWER)
+  private static String keyOf(GivenAnswer answer) {
+    return answer.what().equals(GivenAnswer.ANSWER)
         ? Wait.formKey(answer.path(), answer.revision())
         : Wait.heldKey(answer.path(), answer.revision());
   }

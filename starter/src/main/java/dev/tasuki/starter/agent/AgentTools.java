@@ -147,7 +147,8 @@ final class AgentTools {
 
   private static boolean isSettled(RunView view) {
     return view.state().ended()
-        || view.questions().size() + view.forms().size() + view.held().size() > 0;
+        || view.open().approvals().size() + view.open().forms().size() + view.open().held().size()
+            > 0;
   }
 
   /** False, without a pause, once that time has come. */

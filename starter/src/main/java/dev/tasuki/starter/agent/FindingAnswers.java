@@ -47,7 +47,7 @@ final class FindingAnswers {
       String recovery) {
     /** Absent for a run that has only a message. */
     static Optional<Diagnosed> of(RunView view) {
-      if (view.finding().isEmpty() && view.origin().isEmpty()) {
+      if (view.results().finding().isEmpty() && view.start().origin().isEmpty()) {
         return Optional.empty();
       }
       return FindingCard.of(view, Locale.ENGLISH).map(card -> of(view, card));
@@ -57,12 +57,12 @@ final class FindingAnswers {
       return new Diagnosed(
           line(card.object()),
           line(card.harm()),
-          card.named() || view.origin().isPresent()
+          card.named() || view.start().origin().isPresent()
               ? Bounded.line(card.cause(), LONGEST_CAUSE)
               : "",
           lines(card.evidence()),
           card.route().stream().map(FindingAnswers::line).toList(),
-          view.finding().stream()
+          view.results().finding().stream()
               .flatMap(it -> it.series().stream())
               .filter(it -> !it.points().isEmpty())
               .limit(MOST_LINES)

@@ -10,6 +10,11 @@ import dev.tasuki.runs.view.FixOffer;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.asked.AskedCard;
 import dev.tasuki.runs.view.asked.CardRow;
+import dev.tasuki.runs.view.parts.CoveredStep;
+import dev.tasuki.runs.view.parts.HeldStep;
+import dev.tasuki.runs.view.parts.OpenApproval;
+import dev.tasuki.runs.view.parts.OpenForm;
+import dev.tasuki.runs.view.parts.RunChange;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.message.Text;
@@ -50,26 +55,26 @@ final class ObservedAnswers {
     static Run of(RunView view, boolean joined) {
       Stream<String> asked =
           Stream.of(
-                  view.questions().stream().map(RunView.Question::ask),
-                  view.forms().stream().map(RunView.Form::text),
-                  view.held().stream().map(RunView.Held::why))
+                  view.open().approvals().stream().map(OpenApproval::ask),
+                  view.open().forms().stream().map(OpenForm::text),
+                  view.open().held().stream().map(HeldStep::why))
               .flatMap(texts -> texts);
       return new Run(
           view.id(),
           view.state().word(),
-          view.verified(),
+          view.results().verified(),
           joined,
           awaited(view),
           view.changes().stream().flatMap(it -> it.approvedBy().stream()).distinct().toList(),
           ledNowhere(view) ? Optional.of(Text.of("agent.guess").english()) : Optional.empty(),
           new RunTexts(
               Bounded.line(view.result().english(), LONGEST),
-              Bounded.line(view.wrong(), LINE),
+              Bounded.line(view.progress().wrong(), LINE),
               lines(asked),
               lines(view.changes().stream().map(ObservedAnswers::change)),
               next(view),
               FindingAnswers.Diagnosed.of(view),
-              view.questions().stream()
+              view.open().approvals().stream()
                   .flatMap(it -> it.steps().stream())
                   .limit(MOST_LINES)
                   .map(Effect::of)
@@ -101,10 +106,10 @@ final class ObservedAnswers {
 
   /** One step of an open approval request, as approvers see it. */
   record Effect(String action, String risk, List<String> effects, String undo) {
-    static Effect of(RunView.PlannedStep step) {
+    static Effect of(CoveredStep step) {
       return new Effect(
           step.action(),
-          step.risk(),
+          step.risk().word(),
           lines(step.effects().stream()),
           Bounded.line(step.undo(), LINE));
     }
@@ -172,7 +177,7 @@ final class ObservedAnswers {
     Stream<FindingAnswers.Next> next =
         view.state().ended()
             ? FixOffer.of(view).stream().map(FindingAnswers.Next::of)
-            : view.proposals().stream()
+            : view.results().proposals().stream()
                 .map(
                     it -> new FindingAnswers.Next(it.runbook(), it.parameters(), Optional.empty()));
     return next.limit(MOST_LINES).toList();
@@ -180,23 +185,23 @@ final class ObservedAnswers {
 
   /** Whether a diagnosis has stopped with neither a cause nor a fix, as after a wrong guess. */
   private static boolean ledNowhere(RunView view) {
-    return view.mode() == Mode.DIAGNOSE
-        && (view.state().ended() || !view.held().isEmpty())
+    return view.start().mode() == Mode.DIAGNOSE
+        && (view.state().ended() || !view.open().held().isEmpty())
         && FixOffer.of(view).isEmpty()
-        && view.finding().filter(it -> !it.causes().isEmpty()).isEmpty();
+        && view.results().finding().filter(it -> !it.causes().isEmpty()).isEmpty();
   }
 
   private static Optional<String> awaited(RunView view) {
-    if (!view.questions().isEmpty()) {
+    if (!view.open().approvals().isEmpty()) {
       return Optional.of("approval");
     }
-    if (!view.forms().isEmpty()) {
+    if (!view.open().forms().isEmpty()) {
       return Optional.of("form");
     }
-    return view.held().isEmpty() ? Optional.empty() : Optional.of("responder");
+    return view.open().held().isEmpty() ? Optional.empty() : Optional.of("responder");
   }
 
-  private static String change(RunView.Change it) {
+  private static String change(RunChange it) {
     return "%s%s (undo: %s)"
         .formatted(it.certain() ? "" : "outcome unknown: ", it.what(), it.undo().word());
   }

@@ -2,7 +2,7 @@ package dev.tasuki.starter.alert;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
-import dev.tasuki.configuration.TasukiConfiguration.Integration;
+import dev.tasuki.configuration.alert.Integration;
 import dev.tasuki.problem.ErrorCategory;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;

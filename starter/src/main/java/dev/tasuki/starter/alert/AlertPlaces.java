@@ -3,7 +3,7 @@ package dev.tasuki.starter.alert;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Suppliers;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.TasukiConfiguration.Integration;
+import dev.tasuki.configuration.alert.Integration;
 import dev.tasuki.configuration.systems.NamedSystem;
 import dev.tasuki.configuration.systems.SystemKind;
 import dev.tasuki.runbook.library.ServiceFolder;

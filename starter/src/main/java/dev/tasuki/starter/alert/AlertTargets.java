@@ -2,8 +2,8 @@ package dev.tasuki.starter.alert;
 
 import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.TasukiConfiguration.Account;
-import dev.tasuki.configuration.TasukiConfiguration.Cluster;
+import dev.tasuki.configuration.targets.Account;
+import dev.tasuki.configuration.targets.ClusterSettings;
 import dev.tasuki.configuration.targets.TargetLookup;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -80,7 +80,7 @@ record AlertTargets(TasukiConfiguration configuration) {
     if ((cluster ? configuration.clusters() : configuration.accounts()).containsKey(text)) {
       return List.of(text);
     }
-    return (cluster ? clusters(text, place).map(Cluster::name) : accounts(text, place))
+    return (cluster ? clusters(text, place).map(ClusterSettings::name) : accounts(text, place))
         .distinct()
         .toList();
   }
@@ -94,7 +94,7 @@ record AlertTargets(TasukiConfiguration configuration) {
             .isPresent();
   }
 
-  private Stream<Cluster> clusters(String text, AlertPlace place) {
+  private Stream<ClusterSettings> clusters(String text, AlertPlace place) {
     Optional<ResourceName> arn = ResourceName.parse(text);
     Optional<String> id = accountId(text);
     if (arn.isPresent() && id.isEmpty()) {
@@ -118,9 +118,9 @@ record AlertTargets(TasukiConfiguration configuration) {
   private Stream<String> accounts(String text, AlertPlace place) {
     Optional<String> id = accountId(text);
     if (id.isEmpty()) {
-      Cluster named = configuration.clusters().get(text);
+      ClusterSettings named = configuration.clusters().get(text);
       return (named == null ? clusters(text, place) : Stream.of(named))
-          .map(Cluster::account)
+          .map(ClusterSettings::account)
           .filter(name -> !name.isEmpty());
     }
     List<Account> all =

@@ -1,7 +1,7 @@
 package dev.tasuki.starter.alert;
 
 import com.google.common.util.concurrent.Striped;
-import dev.tasuki.configuration.TasukiConfiguration.Integration;
+import dev.tasuki.configuration.alert.Integration;
 import dev.tasuki.problem.ErrorCategory;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.StartAnswer;

@@ -1,6 +1,6 @@
 package dev.tasuki.starter.alert;
 
-import dev.tasuki.configuration.TasukiConfiguration.Integration;
+import dev.tasuki.configuration.alert.Integration;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Mode;
 import dev.tasuki.runbook.definition.Parameter;

@@ -1,6 +1,6 @@
 package dev.tasuki.starter.api;
 
-import dev.tasuki.configuration.TasukiConfiguration.Integration;
+import dev.tasuki.configuration.alert.Integration;
 import dev.tasuki.starter.alert.AlertEndpoint;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.MutableHttpRequest;

@@ -16,7 +16,7 @@ public record CallbackProgress(
     Optional<RunTimeline.Entered> last,
     boolean over) {
   /** A reset copies events that were told already into a new execution. */
-  boolean isNews(RunTimeline.Entered state) {
+  boolean isStatusUpdate(RunTimeline.Entered state) {
     return last.filter(
             before ->
                 before.state().equals(state.state())

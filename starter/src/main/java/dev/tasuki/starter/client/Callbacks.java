@@ -65,9 +65,10 @@ public final class Callbacks implements CallbackWorkflow.Steps {
   public CallbackProgress next(CallbackProgress at) {
     try {
       RunTimeline.Since since = timeline.since(at.run(), at.read());
-      Optional<RunTimeline.Entered> news = since.states().stream().filter(at::isNews).findFirst();
-      if (news.isPresent()) {
-        return tell(at, news.get());
+      Optional<RunTimeline.Entered> update =
+          since.states().stream().filter(at::isStatusUpdate).findFirst();
+      if (update.isPresent()) {
+        return tell(at, update.get());
       }
       // Not at the first attempt: the history of a busy run would be read without a pause.
       if (since.next().equals(at.read())

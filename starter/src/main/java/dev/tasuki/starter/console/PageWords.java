@@ -1,5 +1,6 @@
 package dev.tasuki.starter.console;
 
+import dev.tasuki.catalogue.Risk;
 import dev.tasuki.incidents.model.IncidentRun;
 import dev.tasuki.incidents.text.Wording;
 import dev.tasuki.record.Mode;
@@ -112,7 +113,7 @@ public final class PageWords {
   }
 
   public String risk(String word) {
-    return ChangeWords.risk(word, language);
+    return ChangeWords.risk(Risk.ofWord(word), language);
   }
 
   /** Day and minute; with the year unless it is this one. */

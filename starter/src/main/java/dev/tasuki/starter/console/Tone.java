@@ -4,7 +4,6 @@ import dev.tasuki.catalogue.Risk;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.run.RunStatus.Verdict;
-import dev.tasuki.slack.run.ApprovalRequestMessage;
 import java.util.Locale;
 
 /** The colour and the icon of a state. Pages always say the state in words as well. */
@@ -67,7 +66,7 @@ public enum Tone {
   }
 
   public static Tone ofRisk(String word) {
-    Risk risk = ApprovalRequestMessage.risk(word);
+    Risk risk = Risk.ofWord(word);
     if (risk.atLeast(Risk.DANGEROUS)) {
       return BAD;
     }

@@ -20,8 +20,8 @@ import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.ReviewView;
 import dev.tasuki.runs.view.RunView;
-import dev.tasuki.runs.view.RunView.PlannedStep;
-import dev.tasuki.runs.view.RunView.Question;
+import dev.tasuki.runs.view.parts.CoveredStep;
+import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.run.Absences;
 import dev.tasuki.starter.run.FilledIn;
@@ -259,24 +259,24 @@ public final class Decisions {
     RunView view = temporal.view(run);
     // What follows shows the open approval request.
     allowances.checkView(person, view.runbook(), view.target());
-    Optional<Question> open =
-        view.questions().stream().filter(q -> q.gate().equals(request.gate())).findFirst();
+    Optional<OpenApproval> open =
+        view.open().approvals().stream().filter(q -> q.gate().equals(request.gate())).findFirst();
     if (open.isEmpty()) {
       throw new RunbookException(
           RunbookError.QUESTION_CLOSED,
           Text.of("decision.no-request", Bounded.line(request.gate(), 200), others(view)));
     }
-    Question question = open.get();
+    OpenApproval approval = open.get();
     if (request.revision() < 1 || !PREFIX.matcher(hex).matches()) {
-      throw changed(Text.of("decision.no-digest"), question);
+      throw changed(Text.of("decision.no-digest"), approval);
     }
-    if (!bare(question.digest()).startsWith(hex)) {
-      throw changed(Text.of("decision.other-digest", hex), question);
+    if (!bare(approval.digest()).startsWith(hex)) {
+      throw changed(Text.of("decision.other-digest", hex), approval);
     }
-    return question.digest();
+    return approval.digest();
   }
 
-  private static RunbookException changed(Text what, Question open) {
+  private static RunbookException changed(Text what, OpenApproval open) {
     List<Text> lines = new ArrayList<>(List.of(what));
     lines.add(Text.of("decision.open-revision", open.revision(), open.digest()));
     lines.add(Text.of("request.asks", Bounded.line(open.ask(), 300)));
@@ -288,14 +288,14 @@ public final class Decisions {
     return new RunbookException(RunbookError.QUESTION_CHANGED, Text.join("\n- ", lines));
   }
 
-  private static String line(PlannedStep step) {
+  private static String line(CoveredStep step) {
     return step.path() + ": " + step.action() + " " + Bounded.line(step.input().toString(), 300);
   }
 
   private static Text others(RunView view) {
-    List<String> gates = view.questions().stream().map(Question::gate).toList();
+    List<String> gates = view.open().approvals().stream().map(OpenApproval::gate).toList();
     return gates.isEmpty()
-        ? Text.of("decision.nothing-open", Bounded.line(view.nowText(), 200))
+        ? Text.of("decision.nothing-open", Bounded.line(view.progress().nowText(), 200))
         : Text.of("decision.open-requests", Bounded.line(String.join(", ", gates), 300));
   }
 

@@ -1,7 +1,7 @@
 package dev.tasuki.starter.doctor;
 
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.TasukiConfiguration.Integration;
+import dev.tasuki.configuration.alert.Integration;
 import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.policy.ApiSettings;
 import dev.tasuki.protocol.doctor.Checkup;

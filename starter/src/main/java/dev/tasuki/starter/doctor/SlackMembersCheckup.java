@@ -5,10 +5,10 @@ import com.slack.api.methods.SlackApiException;
 import com.slack.api.methods.SlackApiTextResponse;
 import com.slack.api.methods.response.auth.AuthTestResponse;
 import com.slack.api.methods.response.users.UsersInfoResponse;
-import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.TasukiConfiguration.Member;
-import dev.tasuki.configuration.TasukiConfiguration.People;
 import dev.tasuki.configuration.outbound.Outbound;
+import dev.tasuki.configuration.policy.Member;
+import dev.tasuki.configuration.policy.People;
+import dev.tasuki.configuration.policy.SlackConfiguration;
 import dev.tasuki.configuration.secret.SecretReference;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.protocol.doctor.Checkup;
@@ -42,7 +42,7 @@ final class SlackMembersCheckup implements Checkup {
   private static final String SCOPES = "x-oauth-scopes";
   private static final String MISSING_SCOPE = "missing_scope";
 
-  private final TasukiConfiguration.Slack settings;
+  private final SlackConfiguration settings;
   private final People people;
   private final Secrets secrets;
   private final Outbound outbound;
@@ -50,7 +50,7 @@ final class SlackMembersCheckup implements Checkup {
   private final Messages messages;
 
   SlackMembersCheckup(
-      TasukiConfiguration.Slack settings,
+      SlackConfiguration settings,
       People people,
       Secrets secrets,
       Outbound outbound,

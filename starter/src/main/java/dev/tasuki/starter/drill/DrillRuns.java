@@ -18,6 +18,7 @@ import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.UndoState;
+import dev.tasuki.runs.view.parts.RunChange;
 import dev.tasuki.starter.background.StarterTasks;
 import dev.tasuki.starter.decision.Decisions;
 import dev.tasuki.starter.library.Runbooks;
@@ -171,7 +172,7 @@ final class DrillRuns {
                 .noneMatch(it -> it.undo() == UndoState.DEBT || !it.certain()));
   }
 
-  private static List<Text> standing(RunView view, Predicate<RunView.Change> stands) {
+  private static List<Text> standing(RunView view, Predicate<RunChange> stands) {
     return ShortList.ofTexts(
         view.changes().stream()
             .filter(change -> !Bookkeeping.is(change.action()) && stands.test(change))

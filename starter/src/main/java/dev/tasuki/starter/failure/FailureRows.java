@@ -118,7 +118,8 @@ record FailureRows(
         view(run)
             .map(
                 view ->
-                    view.finding()
+                    view.results()
+                        .finding()
                         .flatMap(it -> it.causes().stream().findFirst())
                         .<Object>map(
                             first -> List.of(first.kind(), first.namespace(), first.object()))
@@ -151,7 +152,7 @@ record FailureRows(
             shown.environment(),
             runs.stream().map(Listed::since).min(Comparator.naturalOrder()).orElseThrow(),
             runs.stream()
-                .flatMap(run -> view(run).flatMap(RunView::alert).stream())
+                .flatMap(run -> view(run).flatMap(it -> it.start().alert()).stream())
                 .map(AlertOrigin::name)
                 .distinct()
                 .toList(),
@@ -163,7 +164,7 @@ record FailureRows(
                 .or(
                     () ->
                         view(shown)
-                            .flatMap(RunView::alert)
+                            .flatMap(it -> it.start().alert())
                             .filter(it -> !it.summary().equals(it.name()))
                             .map(AlertOrigin::summary))
                 .orElse(""),

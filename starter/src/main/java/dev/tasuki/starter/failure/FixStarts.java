@@ -19,7 +19,6 @@ import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.view.FindingCard;
 import dev.tasuki.runs.view.FixOffer;
 import dev.tasuki.runs.view.RunView;
-import dev.tasuki.slack.run.ApprovalRequestMessage;
 import dev.tasuki.starter.run.RunStart;
 import dev.tasuki.starter.run.Runs;
 import dev.tasuki.starter.run.TemporalRuns;
@@ -80,8 +79,10 @@ public final class FixStarts {
             Optional.of(found.reasonForExecution()),
             Optional.empty(),
             temporal.known(found.id()).incident(),
-            Optional.of(found.drill()));
-    if (Allowances.isClient(person) || found.agent().isPresent() || !asksFirst(person, request)) {
+            Optional.of(found.start().drill()));
+    if (Allowances.isClient(person)
+        || found.start().agent().isPresent()
+        || !asksFirst(person, request)) {
       return new FixStart(request, Optional.empty());
     }
     return new FixStart(
@@ -116,8 +117,7 @@ public final class FixStarts {
                 change ->
                     !unasked.contains(change.action())
                         && (change.gate().isPresent()
-                            || !ApprovalRequestMessage.risk(change.risk())
-                                .atLeast(Risk.DISRUPTIVE)));
+                            || !Risk.ofWord(change.risk()).atLeast(Risk.DISRUPTIVE)));
   }
 
   /**
@@ -125,7 +125,8 @@ public final class FixStarts {
    */
   private RunStart fixing(RunView found, FixOffer offer, RunStart allowed) {
     boolean ofAlert =
-        configuration.policy().alertIsRequester() && found.requester().name().startsWith("alert:");
+        configuration.policy().alertIsRequester()
+            && found.start().requester().name().startsWith("alert:");
     String finding =
         FindingCard.of(found, configuration.language()).map(FindingCard::cause).orElse("");
     FixOrigin origin =
@@ -133,15 +134,16 @@ public final class FixStarts {
             found.id(),
             Bounded.line(finding, LONGEST_FINDING),
             allowed.requester(),
-            found.finding().flatMap(RunFinding::forItsFix));
+            found.results().finding().flatMap(RunFinding::forItsFix));
     return new RunStart(
         allowed.runbook(),
         allowed.target(),
         allowed.parameters(),
-        ofAlert ? found.requester() : allowed.requester(),
+        ofAlert ? found.start().requester() : allowed.requester(),
         Mode.EXECUTE,
         allowed.reason(),
         found
+            .start()
             .alert()
             .map(
                 it ->
@@ -152,7 +154,7 @@ public final class FixStarts {
                         it.summary(),
                         it.link(),
                         it.since())),
-        List.of("fix", found.firstRunId(), Integer.toString(offer.number())),
+        List.of("fix", found.start().firstRunId(), Integer.toString(offer.number())),
         allowed.severity(),
         Optional.of(allowed.occasion().orElseGet(() -> new Occasion("", false)).fixing(origin)));
   }

@@ -1,6 +1,7 @@
 package dev.tasuki.starter.identity;
 
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.policy.Member;
 import dev.tasuki.values.json.Json;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -17,7 +18,7 @@ import java.util.Optional;
 record Credential(String member, Instant since, Optional<OidcLogin> login, Optional<String> token) {
   /** Whether it stands for this member by the file that is in force now. */
   boolean holds(TasukiConfiguration configuration, Instant now) {
-    TasukiConfiguration.Member found = configuration.people().members().get(member);
+    Member found = configuration.people().members().get(member);
     if (found == null || !now.isBefore(since.plus(configuration.api().session()))) {
       return false;
     }

@@ -1,9 +1,9 @@
 package dev.tasuki.starter.identity;
 
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.TasukiConfiguration.Member;
-import dev.tasuki.configuration.TasukiConfiguration.Token;
 import dev.tasuki.configuration.policy.ApiSettings;
+import dev.tasuki.configuration.policy.Member;
+import dev.tasuki.configuration.policy.Token;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.signed.Person;

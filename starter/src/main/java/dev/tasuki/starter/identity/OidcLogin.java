@@ -1,9 +1,9 @@
 package dev.tasuki.starter.identity;
 
 import com.google.common.base.Ascii;
-import dev.tasuki.configuration.TasukiConfiguration.Member;
-import dev.tasuki.configuration.TasukiConfiguration.People;
 import dev.tasuki.configuration.policy.ApiSettings;
+import dev.tasuki.configuration.policy.Member;
+import dev.tasuki.configuration.policy.People;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.SortedMap;

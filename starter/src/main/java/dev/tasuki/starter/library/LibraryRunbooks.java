@@ -3,6 +3,8 @@ package dev.tasuki.starter.library;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.reload.LiveSettings;
+import dev.tasuki.configuration.targets.Account;
+import dev.tasuki.configuration.targets.ClusterSettings;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.runbook.library.BundleOrigin;
@@ -132,10 +134,8 @@ public final class LibraryRunbooks implements Runbooks, AutoCloseable {
   private static void warnUnreviewed(TasukiConfiguration configuration) {
     boolean production =
         Stream.concat(
-                configuration.clusters().values().stream()
-                    .map(TasukiConfiguration.Cluster::environment),
-                configuration.accounts().values().stream()
-                    .map(TasukiConfiguration.Account::environment))
+                configuration.clusters().values().stream().map(ClusterSettings::environment),
+                configuration.accounts().values().stream().map(Account::environment))
             .anyMatch(PRODUCTION::equals);
     if (production && !configuration.runbooks().isEmpty()) {
       LOG.warn(

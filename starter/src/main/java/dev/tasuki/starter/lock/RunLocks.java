@@ -12,6 +12,7 @@ import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.TakeRecord;
 import dev.tasuki.runs.view.NowText;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.RunLock;
 import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.decision.Decisions;
 import dev.tasuki.starter.run.TemporalRuns;
@@ -212,25 +213,25 @@ public final class RunLocks {
 
   /** The view, with the places in the queue as they are now; as it was where no lock answers. */
   public static RunView live(RunView view, TemporalRuns temporal) {
-    if (view.locks().stream().allMatch(RunView.Lock::held)) {
+    if (view.open().locks().stream().allMatch(RunLock::held)) {
       return view;
     }
-    List<RunView.Lock> locks = new ArrayList<>();
-    for (RunView.Lock lock : view.locks()) {
+    List<RunLock> locks = new ArrayList<>();
+    for (RunLock lock : view.open().locks()) {
       locks.add(lock.held() ? lock : asked(lock, view, temporal));
     }
     return view.withLocks(locks);
   }
 
-  private static RunView.Lock asked(RunView.Lock lock, RunView view, TemporalRuns temporal) {
+  private static RunLock asked(RunLock lock, RunView view, TemporalRuns temporal) {
     try {
       LockState state = temporal.lock(lock.key());
       int place = 0;
       for (LockClaim claim : state.queue()) {
         place++;
-        if (claim.run().firstRunId().equals(view.firstRunId())) {
+        if (claim.run().firstRunId().equals(view.start().firstRunId())) {
           Optional<String> holder = state.holder().map(LockClaim::shownId);
-          return new RunView.Lock(
+          return new RunLock(
               lock.key(), false, lock.owner(), lock.since(), holder.or(lock::holder), place);
         }
       }

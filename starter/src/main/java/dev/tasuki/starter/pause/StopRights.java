@@ -1,6 +1,6 @@
 package dev.tasuki.starter.pause;
 
-import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.policy.People;
 import dev.tasuki.configuration.policy.Verb;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -26,16 +26,13 @@ import java.util.stream.Stream;
 final class StopRights {
   private static final String PRODUCTION = Target.none().environment();
 
-  private final Supplier<TasukiConfiguration.People> people;
+  private final Supplier<People> people;
   private final List<Target> all;
   private final Allowances allowances;
   private final InstantSource clock;
 
   StopRights(
-      Supplier<TasukiConfiguration.People> people,
-      List<Target> all,
-      Allowances allowances,
-      InstantSource clock) {
+      Supplier<People> people, List<Target> all, Allowances allowances, InstantSource clock) {
     this.people = people;
     this.all = all;
     this.allowances = allowances;
@@ -110,7 +107,7 @@ final class StopRights {
   }
 
   private Stream<Person> members() {
-    TasukiConfiguration.People now = people.get();
+    People now = people.get();
     return now.members().keySet().stream()
         .map(name -> new Person(name, now.groupsOf(name, clock.instant())));
   }

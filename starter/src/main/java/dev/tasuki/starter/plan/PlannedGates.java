@@ -3,7 +3,7 @@ package dev.tasuki.starter.plan;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.protocol.api.PlanAnswer.Question;
+import dev.tasuki.protocol.api.PlanAnswer.PlannedGate;
 import dev.tasuki.protocol.approval.GatePolicy;
 import dev.tasuki.protocol.approval.GateRequest;
 import dev.tasuki.protocol.policy.GatePolicies;
@@ -48,19 +48,19 @@ public final class PlannedGates {
    *
    * @param requester the user who starts the run, and so cannot approve
    */
-  public List<Question> of(
+  public List<PlannedGate> of(
       PinnedRunbook runbook, Target place, String requester, ShownTemplates shown) {
     return of(runbook, place, requester, Optional.empty(), shown);
   }
 
   /** The same in an incident of this severity. */
-  public List<Question> of(
+  public List<PlannedGate> of(
       PinnedRunbook runbook,
       Target place,
       String requester,
       Optional<String> severity,
       ShownTemplates shown) {
-    List<Question> questions = new ArrayList<>();
+    List<PlannedGate> questions = new ArrayList<>();
     List<PlacedStep> placedSteps = Outline.of(runbook.definition()).placedSteps();
     for (PlacedStep placed : placedSteps) {
       placed
@@ -100,7 +100,7 @@ public final class PlannedGates {
     return placed.step() instanceof Step.Action action ? Optional.of(action) : Optional.empty();
   }
 
-  private Question question(
+  private PlannedGate question(
       PinnedRunbook runbook,
       Target place,
       String requester,
@@ -129,7 +129,7 @@ public final class PlannedGates {
                   target.get(),
                   gate.approvers(),
                   severity));
-      return new Question(
+      return new PlannedGate(
           placed.step().name(),
           shown.at(placed).of(gate.ask()),
           risk.word(),
@@ -148,8 +148,9 @@ public final class PlannedGates {
     }
   }
 
-  private static Question nobody(PlacedStep placed, String ask, Risk risk, String where, Text why) {
-    return new Question(
+  private static PlannedGate nobody(
+      PlacedStep placed, String ask, Risk risk, String where, Text why) {
+    return new PlannedGate(
         placed.step().name(),
         ask,
         risk.word(),

@@ -21,7 +21,7 @@ public final class Plans {
 
   /** The approval requests of a runbook, and who may answer them. */
   public interface Gates {
-    List<PlanAnswer.Question> of(PinnedRunbook runbook, ShownTemplates shown);
+    List<PlanAnswer.PlannedGate> of(PinnedRunbook runbook, ShownTemplates shown);
   }
 
   /**

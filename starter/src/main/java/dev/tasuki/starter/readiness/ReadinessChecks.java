@@ -141,7 +141,7 @@ public final class ReadinessChecks implements ReadinessWorkflow.Steps {
         throw StarterTasks.notYet();
       }
       RunView view = temporal.view(start.id());
-      if (view.state().ended() || !view.held().isEmpty() || !view.forms().isEmpty()) {
+      if (view.state().ended() || !view.open().held().isEmpty() || !view.open().forms().isEmpty()) {
         return text.ofRun(view);
       }
       if (late) {

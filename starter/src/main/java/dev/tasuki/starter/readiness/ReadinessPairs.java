@@ -130,7 +130,7 @@ final class ReadinessPairs {
   /** Gates that nobody may pass, groups without members, and systems that are missing. */
   List<String> obstacles(PinnedRunbook runbook, Target target) {
     List<String> found = new ArrayList<>();
-    List<PlanAnswer.Question> gates =
+    List<PlanAnswer.PlannedGate> gates =
         new PlannedGates(configuration, targets)
             .of(runbook, target, ReadinessSettings.REQUESTER, Template::text);
     gates.stream()

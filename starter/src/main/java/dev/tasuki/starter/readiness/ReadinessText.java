@@ -29,9 +29,10 @@ record ReadinessText(Messages texts) {
 
   /** What went wrong in a run that has got as far as it can. */
   Optional<String> ofRun(RunView view) {
-    if (!view.held().isEmpty()) {
+    if (!view.open().held().isEmpty()) {
       return Optional.of(
-          atStep(view, view.held().getFirst().path(), view.held().getFirst().whyText()));
+          atStep(
+              view, view.open().held().getFirst().path(), view.open().held().getFirst().whyText()));
     }
     if (view.state().ended() && !view.state().good()) {
       RunCard card = RunCard.of(view, texts.language());

@@ -29,7 +29,7 @@ public final class FilledIn {
     if (request.wayOn() != WayOn.RETRY || request.fields().isEmpty()) {
       return request.fields();
     }
-    return run.get().held().stream()
+    return run.get().open().held().stream()
         .filter(held -> held.path().equals(request.step()))
         .findFirst()
         .map(held -> INPUTS.typed(held.action(), held.input(), request.fields()))

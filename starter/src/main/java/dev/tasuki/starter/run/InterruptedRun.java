@@ -3,10 +3,12 @@ package dev.tasuki.starter.run;
 import dev.tasuki.runs.view.CleanUp;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
-import dev.tasuki.runs.view.RunView.Change;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.StepView;
 import dev.tasuki.runs.view.UndoState;
+import dev.tasuki.runs.view.parts.OpenItems;
+import dev.tasuki.runs.view.parts.RunChange;
+import dev.tasuki.runs.view.parts.RunProgress;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
@@ -25,54 +27,28 @@ record InterruptedRun(RunView last, JournaledAttempts.Found journal) {
   private static final int LONGEST_LIST = 500;
 
   RunView ended(RunState state, Instant at, Text how) {
-    List<Change> changes = last.changes().stream().map(this::change).toList();
+    List<RunChange> changes = last.changes().stream().map(this::change).toList();
     Text wrong = wrong(how, changes);
     Text now = Text.of("now.ended", state.word(), how);
-    List<Text> notes = Stream.concat(journal.notes().stream(), last.noteTexts().stream()).toList();
+    List<Text> notes =
+        Stream.concat(journal.notes().stream(), last.progress().noteTexts().stream()).toList();
     return new RunView(
         last.id(),
-        last.firstRunId(),
         last.runbook(),
         last.title(),
-        last.definitionDigest(),
         last.target(),
-        last.requester(),
-        last.mode(),
-        last.reason(),
-        last.parameters(),
-        last.alert(),
-        last.started(),
-        Optional.of(at),
-        state,
-        wrong.english(),
+        last.start(),
+        new RunProgress(state, Optional.of(at), wrong, now, notes),
+        OpenItems.NONE,
         changes,
-        now.english(),
-        List.of(),
-        List.of(),
         last.steps().stream().map(step -> step(step, at)).toList(),
-        Text.inEnglish(notes),
-        List.of(),
-        List.of(),
-        last.evidence(),
-        last.proposals(),
-        last.outputs(),
-        last.bundle(),
         last.answers(),
-        last.triage(),
-        last.agent(),
-        last.drill(),
-        Optional.empty(),
-        last.finding(),
-        last.fix(),
-        last.origin(),
-        wrong,
-        now,
-        notes);
+        last.results().withoutVerification());
   }
 
   /** An undo that was cut short counts as failed: somebody has to finish it. */
-  private Change change(Change change) {
-    return new Change(
+  private RunChange change(RunChange change) {
+    return new RunChange(
         change.path(),
         change.action(),
         change.what(),
@@ -83,8 +59,8 @@ record InterruptedRun(RunView last, JournaledAttempts.Found journal) {
         change.cleanUp());
   }
 
-  private Text wrong(Text how, List<Change> changes) {
-    List<Change> left =
+  private Text wrong(Text how, List<RunChange> changes) {
+    List<RunChange> left =
         changes.stream()
             .filter(change -> change.undo() != UndoState.UNDONE)
             .filter(change -> change.cleanUp().filter(CleanUp::done).isEmpty())
@@ -92,15 +68,18 @@ record InterruptedRun(RunView last, JournaledAttempts.Found journal) {
     List<Text> parts = new ArrayList<>(List.of(how));
     paths(left, true).ifPresent(paths -> parts.add(Text.of("ending.left-changed", paths)));
     paths(left, false).ifPresent(paths -> parts.add(Text.of("ending.unknown-changes", paths)));
-    if (!last.wrong().isEmpty()) {
-      parts.add(last.wrongText());
+    if (!last.progress().wrong().isEmpty()) {
+      parts.add(last.progress().wrongText());
     }
     return Text.join(" · ", parts);
   }
 
-  private static Optional<String> paths(List<Change> changes, boolean certain) {
+  private static Optional<String> paths(List<RunChange> changes, boolean certain) {
     List<String> paths =
-        changes.stream().filter(change -> change.certain() == certain).map(Change::path).toList();
+        changes.stream()
+            .filter(change -> change.certain() == certain)
+            .map(RunChange::path)
+            .toList();
     return paths.isEmpty()
         ? Optional.empty()
         : Optional.of(Bounded.line(String.join(", ", paths), LONGEST_LIST));

@@ -5,6 +5,7 @@ import dev.tasuki.journal.chain.JournalSearch;
 import dev.tasuki.journal.chain.JournalSegment;
 import dev.tasuki.journal.chain.JournalStore;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.RunChange;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
@@ -53,7 +54,7 @@ public record JournaledAttempts(Optional<Supplier<JournalStore>> store) {
   /** A journal that cannot be read in time leaves them unknown, and a note says why. */
   Found ofUncertain(RunView run, Instant closed) {
     List<String> paths =
-        run.changes().stream().filter(it -> !it.certain()).map(RunView.Change::path).toList();
+        run.changes().stream().filter(it -> !it.certain()).map(RunChange::path).toList();
     if (store.isEmpty() || paths.isEmpty()) {
       return new Found(Set.of(), List.of());
     }
@@ -80,7 +81,7 @@ public record JournaledAttempts(Optional<Supplier<JournalStore>> store) {
   private Found search(RunView run, Instant closed, List<String> paths) throws IOException {
     JournalSearch search =
         new JournalSearch(
-            run.started(),
+            run.start().at(),
             closed.plus(LATEST_OUTCOME),
             List.of("intent", "outcome", "probe"),
             "",

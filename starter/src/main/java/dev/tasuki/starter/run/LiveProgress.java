@@ -27,7 +27,7 @@ final class LiveProgress {
   /** The view, with that line on the step that runs; as it was if no attempt has said anything. */
   static RunView in(RunView view, List<PendingActivityInfo> pending, DataConverter data) {
     List<StepView> steps = new ArrayList<>(view.steps());
-    Text now = view.nowText();
+    Text now = view.progress().nowText();
     for (PendingActivityInfo activity : pending) {
       Optional<Text> line = line(activity, data);
       for (int i = 0; line.isPresent() && i < steps.size(); i++) {

@@ -8,6 +8,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.breaker.AdmittedStart;
 import dev.tasuki.runs.breaker.StormBoard;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.RunChange;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -118,9 +119,9 @@ public final class RunCauses {
       RunView view = temporal.within(left, () -> temporal.view(run));
       Changes changes =
           new Changes(
-              view.changes().stream().map(RunView.Change::at).min(Instant::compareTo),
-              view.ended());
-      if (view.ended().isPresent()) {
+              view.changes().stream().map(RunChange::at).min(Instant::compareTo),
+              view.progress().ended());
+      if (view.progress().ended().isPresent()) {
         over.put(run, changes);
       }
       return changes;

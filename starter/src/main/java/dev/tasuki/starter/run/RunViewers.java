@@ -15,6 +15,7 @@ import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.SwitchScope;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.RunLock;
 import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.run.listing.ListedRun;
 import dev.tasuki.values.json.Json;
@@ -134,7 +135,7 @@ public final class RunViewers {
   /** A run's view, without the ids of lock holders that its reader may not view. */
   RunView view(Person person, RunView view) {
     RunView shown = view;
-    for (RunView.Lock lock : view.locks()) {
+    for (RunLock lock : view.open().locks()) {
       Optional<String> holder = lock.holder().filter(id -> !text(person, id).equals(id));
       if (holder.isPresent() && !view.id().startsWith(holder.get())) {
         // The id also stands in what the run and its steps say that they wait for.

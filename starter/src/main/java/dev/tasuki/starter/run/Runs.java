@@ -22,6 +22,7 @@ import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.view.ChatNotes;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.library.Runbooks;
 import dev.tasuki.starter.lock.RunLocks;
@@ -326,24 +327,25 @@ public final class Runs {
     }
     allowances.checkView(person, view.runbook(), view.target());
     boolean commanderAsked =
-        view.questions().stream()
-            .flatMap(question -> question.approvals().stream())
+        view.open().approvals().stream()
+            .flatMap(approval -> approval.approvals().stream())
             .anyMatch(groups -> groups.contains(IncidentView.COMMANDER));
     Person deciding =
         commanderAsked ? occasions.deciding(person, temporal.known(id).incident()) : person;
     List<String> yours =
-        view.questions().stream()
-            .filter(question -> mayAnswer(deciding, view, question))
-            .map(RunView.Question::gate)
+        view.open().approvals().stream()
+            .filter(approval -> mayAnswer(deciding, view, approval))
+            .map(OpenApproval::gate)
             .toList();
     boolean delivered =
         view.state().ended()
             && ChatNotes.isBehind(view)
-            && temporal.presence(FinalUpdateWorkflow.idOf(view.firstRunId())) == Presence.OVER;
+            && temporal.presence(FinalUpdateWorkflow.idOf(view.start().firstRunId()))
+                == Presence.OVER;
     RunView shown = delivered ? ChatNotes.caughtUp(view) : view;
     List<Text> notes =
-        Stream.concat(restore.about(id).stream(), shown.noteTexts().stream()).toList();
-    return new RunPage(shown.withNotes(notes), links.of(id, view.firstRunId()), yours);
+        Stream.concat(restore.about(id).stream(), shown.progress().noteTexts().stream()).toList();
+    return new RunPage(shown.withNotes(notes), links.of(id, view.start().firstRunId()), yours);
   }
 
   /** Whether a run id is unknown, open or closed in Temporal. */
@@ -367,11 +369,11 @@ public final class Runs {
   }
 
   /** Whether the person is one of those whom this approval request still waits for. */
-  public static boolean mayAnswer(Person person, RunView view, RunView.Question question) {
-    return !view.requester().name().equals(person.name())
-        && question.excluded().stream().noneMatch(one -> one.person().equals(person.name()))
-        && !question.approved().contains(person.name())
-        && question.approvals().stream()
+  public static boolean mayAnswer(Person person, RunView view, OpenApproval approval) {
+    return !view.start().requester().name().equals(person.name())
+        && approval.excluded().stream().noneMatch(one -> one.person().equals(person.name()))
+        && !approval.approved().contains(person.name())
+        && approval.approvals().stream()
             .flatMap(List::stream)
             .anyMatch(group -> person.groups().contains(group));
   }

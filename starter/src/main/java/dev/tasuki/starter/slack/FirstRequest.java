@@ -41,13 +41,13 @@ record FirstRequest(Function<String, RunPage> pages) {
   }
 
   private static boolean goesOn(RunView view) {
-    return view.forms().isEmpty()
+    return view.open().forms().isEmpty()
         && (view.state() == RunState.RUNNING || view.state() == RunState.WAITING);
   }
 
   private Optional<RunPage> asking(RunPage page) {
     RunView view = page.view();
-    if (!view.questions().isEmpty()) {
+    if (!view.open().approvals().isEmpty()) {
       return Optional.of(page);
     }
     // A step that has started a run names it in its detail.

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.outbound.Outbound;
+import dev.tasuki.configuration.policy.SlackConfiguration;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -67,7 +68,7 @@ public final class SlackEndpoint implements AutoCloseable {
       Function<String, Optional<Person>> people,
       BiConsumer<String, RunbookException> audit,
       Clock clock) {
-    TasukiConfiguration.Slack slack() {
+    SlackConfiguration slack() {
       return configuration.slack().orElseThrow();
     }
   }
@@ -77,7 +78,7 @@ public final class SlackEndpoint implements AutoCloseable {
 
   public SlackEndpoint(
       Settings settings, RunService service, IncidentService incidents, StatusService status) {
-    TasukiConfiguration.Slack slack = settings.slack();
+    SlackConfiguration slack = settings.slack();
     Secrets secrets = settings.secrets();
     this.settings = settings;
     this.signature =

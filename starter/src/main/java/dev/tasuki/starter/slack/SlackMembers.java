@@ -7,6 +7,7 @@ import com.google.common.cache.CacheBuilder;
 import com.slack.api.model.User;
 import com.slack.api.model.Usergroup;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.policy.Group;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.starter.slack.dialog.Declined;
@@ -114,7 +115,7 @@ final class SlackMembers {
   /** The same with the groups whose user group has the person now; throws if Slack does not say. */
   PersonRequest withUserGroups(PersonRequest visit) {
     List<String> all = new ArrayList<>(visit.listed().groups());
-    for (TasukiConfiguration.Group group : settings.configuration().people().groups().values()) {
+    for (Group group : settings.configuration().people().groups().values()) {
       if (!all.contains(group.name())
           && group.slackGroup().filter(id -> has(id, visit.request().user())).isPresent()) {
         all.add(group.name());

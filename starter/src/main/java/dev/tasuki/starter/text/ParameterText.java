@@ -2,7 +2,8 @@ package dev.tasuki.starter.text;
 
 import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.ParameterType;
-import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.AskedField;
+import dev.tasuki.runs.view.parts.OpenForm;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.type.DurationText;
@@ -23,7 +24,7 @@ public final class ParameterText {
   private ParameterText() {}
 
   /** The fields of a run's form. */
-  public static List<Parameter> of(RunView.Form form, Locale language) {
+  public static List<Parameter> of(OpenForm form, Locale language) {
     return form.fields().stream().map(field -> parameter(field, language)).toList();
   }
 
@@ -94,7 +95,7 @@ public final class ParameterText {
         : text;
   }
 
-  private static Parameter parameter(RunView.Field field, Locale language) {
+  private static Parameter parameter(AskedField field, Locale language) {
     List<ParameterType> types =
         Stream.of(field.type().split(" of ", -1))
             .map(word -> Json.convert(word, ParameterType.class))

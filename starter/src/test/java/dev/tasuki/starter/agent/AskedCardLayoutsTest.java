@@ -3,16 +3,24 @@ package dev.tasuki.starter.agent;
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.configuration.TasukiConfiguration.People;
-import dev.tasuki.configuration.TasukiConfiguration.Policy;
+import dev.tasuki.catalogue.Fidelity;
+import dev.tasuki.catalogue.Risk;
+import dev.tasuki.configuration.policy.People;
+import dev.tasuki.configuration.policy.Policy;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
 import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunText;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.asked.AskedCard;
 import dev.tasuki.runs.view.asked.CardRow;
+import dev.tasuki.runs.view.parts.CoveredStep;
+import dev.tasuki.runs.view.parts.ExcludedApprover;
+import dev.tasuki.runs.view.parts.HeldStep;
+import dev.tasuki.runs.view.parts.OpenApproval;
+import dev.tasuki.runs.view.parts.OpenForm;
 import dev.tasuki.slack.blockkit.Block;
 import dev.tasuki.slack.run.ApprovalRequestMessage;
 import dev.tasuki.slack.run.Mentions;
@@ -60,10 +68,10 @@ final class AskedCardLayoutsTest {
             throw new AssertionError("Nobody is paged.");
           });
 
-  private static final RunView.Question REQUEST =
+  private static final OpenApproval REQUEST =
       new SampleRequest("gate-id", 2, "sha256:" + "ab".repeat(32), "Replace it?", "@sre", ASKED)
           .with(
-              RunView.Question.class,
+              OpenApproval.class,
               Map.of(
                   "steps",
                   List.of(
@@ -88,13 +96,13 @@ final class AskedCardLayoutsTest {
                   "differences",
                   List.of("the instance is another one"),
                   "excluded",
-                  List.of(new RunView.Excluded("ken", RunView.Excluded.FORM, "form-id")),
+                  List.of(new ExcludedApprover("ken", ExcludedApprover.Why.FORM, "form-id")),
                   "escalated",
                   true,
                   "confirm",
                   "prod-a"));
-  private static final RunView.Form FORM =
-      new RunView.Form(
+  private static final OpenForm FORM =
+      new OpenForm(
           "form-id",
           1,
           "Which nodes?",
@@ -104,14 +112,14 @@ final class AskedCardLayoutsTest {
           ASKED,
           Optional.of(ASKED.plusSeconds(60)),
           Text.EMPTY);
-  private static final RunView.Held HELD =
-      new RunView.Held(
+  private static final HeldStep HELD =
+      new HeldStep(
           "held-id",
           1,
           "the answer was lost",
           "TSK408",
           true,
-          List.of("retry"),
+          List.of(WayOn.RETRY),
           ASKED,
           "kubernetes.cordon",
           new TreeMap<>(),
@@ -120,17 +128,17 @@ final class AskedCardLayoutsTest {
           false,
           Text.EMPTY);
 
-  private static RunView.PlannedStep change(
+  private static CoveredStep change(
       String path, String action, String risk, String effect, String undo) {
-    return new RunView.PlannedStep(
+    return new CoveredStep(
         path,
         action,
-        risk,
+        Risk.ofWord(risk),
         new TreeMap<>(),
         new TreeMap<>(),
         List.of(effect),
         undo,
-        "full",
+        Fidelity.FULL,
         List.of(),
         Text.EMPTY);
   }
@@ -227,7 +235,7 @@ final class AskedCardLayoutsTest {
 
   private static List<Block> slack(RunView run, Locale language) {
     Messages messages = Messages.of(WaitMessage.class, language);
-    if (!run.questions().isEmpty()) {
+    if (!run.open().approvals().isEmpty()) {
       return new ApprovalRequestMessage(messages, SLACK)
           .details(run, REQUEST).stream()
               .filter(block -> !(block instanceof Block.Actions))
@@ -247,11 +255,11 @@ final class AskedCardLayoutsTest {
             FormValues.NONE,
             "",
             Optional.empty());
-    String waiting = run.forms().isEmpty() ? "held" : "form";
+    String waiting = run.open().forms().isEmpty() ? "held" : "form";
     StringOutput page = new StringOutput();
     TemplateEngine.createPrecompiled(ContentType.Html)
         .render(
-            "run/" + (run.questions().isEmpty() ? waiting : "approval") + ".jte",
+            "run/" + (run.open().approvals().isEmpty() ? waiting : "approval") + ".jte",
             Map.of(
                 "visit",
                 visit,

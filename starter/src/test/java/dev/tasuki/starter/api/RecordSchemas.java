@@ -3,6 +3,7 @@ package dev.tasuki.starter.api;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -20,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Derives JSON schemas from what Jackson writes for a type: fields, types, formats and enum values.
@@ -171,6 +173,11 @@ final class RecordSchemas {
   private static List<BeanPropertyDefinition> fieldsOf(JavaType type) {
     return describe(type).findProperties().stream()
         .filter(BeanPropertyDefinition::couldSerialize)
+        .flatMap(
+            field ->
+                field.getAccessor().hasAnnotation(JsonUnwrapped.class)
+                    ? fieldsOf(field.getPrimaryType()).stream()
+                    : Stream.of(field))
         .toList();
   }
 

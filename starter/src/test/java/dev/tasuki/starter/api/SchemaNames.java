@@ -57,6 +57,9 @@ import dev.tasuki.runs.view.FixOffer;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepView;
+import dev.tasuki.runs.view.parts.HeldStep;
+import dev.tasuki.runs.view.parts.OpenApproval;
+import dev.tasuki.runs.view.parts.RunChange;
 import dev.tasuki.starter.alert.AlertAnswer;
 import dev.tasuki.values.message.Text;
 import java.util.Map;
@@ -87,9 +90,9 @@ final class SchemaNames {
           entry(Target.class, "Target"),
           entry(Person.class, "Person"),
           entry(RunView.class, "RunView"),
-          entry(RunView.Change.class, "RunChange"),
-          entry(RunView.Question.class, "RunQuestion"),
-          entry(RunView.Held.class, "HeldStep"),
+          entry(RunChange.class, "RunChange"),
+          entry(OpenApproval.class, "RunQuestion"),
+          entry(HeldStep.class, "HeldStep"),
           entry(StepView.class, "RunStep"),
           entry(RunStateChange.class, "RunStateChange"),
           entry(IncidentSeverity.class, "IncidentSeverity"),
@@ -104,7 +107,7 @@ final class SchemaNames {
           entry(IncidentView.OpenCall.class, "IncidentCall"),
           entry(IncidentRun.class, "IncidentRun"),
           entry(IncidentView.Prevention.class, "IncidentTodo"),
-          entry(IncidentView.DutyClock.class, "IncidentDuty"),
+          entry(IncidentView.NotificationClock.class, "IncidentDuty"),
           entry(IncidentView.Obstacle.class, "IncidentObstacle"),
           entry(IncidentView.Signature.class, "IncidentSignature"),
           entry(IncidentEntry.class, "IncidentEntry"),

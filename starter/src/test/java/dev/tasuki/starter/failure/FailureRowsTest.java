@@ -13,6 +13,10 @@ import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.view.FixOffer;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.OpenItems;
+import dev.tasuki.runs.view.parts.RunProgress;
+import dev.tasuki.runs.view.parts.RunResults;
+import dev.tasuki.runs.view.parts.StartDetails;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
@@ -71,40 +75,37 @@ class FailureRowsTest {
     RunView view =
         new RunView(
             run.id(),
-            "first",
             run.runbook(),
             "",
-            "",
             Target.none(),
-            new Person(run.requester(), List.of()),
-            Mode.DIAGNOSE,
-            "",
-            new TreeMap<>(),
-            Optional.of(new AlertOrigin("main", alert, alert, "", "", run.started()))
-                .filter(_ -> !alert.isEmpty()),
-            run.started(),
-            run.ended(),
-            state,
-            "",
+            new StartDetails(
+                "first",
+                "",
+                new Person(run.requester(), List.of()),
+                Mode.DIAGNOSE,
+                "",
+                new TreeMap<>(),
+                Optional.of(new AlertOrigin("main", alert, alert, "", "", run.started()))
+                    .filter(_ -> !alert.isEmpty()),
+                run.started(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                Optional.empty()),
+            new RunProgress(
+                state, run.ended(), "", "Looked.", List.of(), Text.EMPTY, Text.EMPTY, List.of()),
+            OpenItems.NONE,
             List.of(),
-            "Looked.",
             List.of(),
             List.of(),
-            List.of(),
-            List.of(),
-            List.of(),
-            List.of(),
-            List.of(),
-            List.of(),
-            new TreeMap<>(),
-            Optional.empty(),
-            List.of(),
-            Optional.empty(),
-            Optional.empty(),
-            false,
-            Text.EMPTY,
-            Text.EMPTY,
-            List.of());
+            new RunResults(
+                List.of(),
+                List.of(),
+                new TreeMap<>(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty()));
     views.put(
         run.id(),
         object.isEmpty()
@@ -206,8 +207,8 @@ class FailureRowsTest {
   }
 
   private static boolean asksFirst(String risk, boolean gated, List<String> unasked) {
-    PlanAnswer.Question gate =
-        new PlanAnswer.Question(
+    PlanAnswer.PlannedGate gate =
+        new PlanAnswer.PlannedGate(
             "go",
             "Go?",
             "disruptive",

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.protocol.api.PlanAnswer.Question;
+import dev.tasuki.protocol.api.PlanAnswer.PlannedGate;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.library.Library;
@@ -28,11 +28,11 @@ final class PlannedGatesTest {
 
   @TempDir Path folder;
 
-  private Question first(String policy) throws IOException {
+  private PlannedGate first(String policy) throws IOException {
     return first(policy, RUNBOOK);
   }
 
-  private Question first(String policy, PinnedRunbook runbook) throws IOException {
+  private PlannedGate first(String policy, PinnedRunbook runbook) throws IOException {
     Path file =
         Files.writeString(
             folder.resolve("tasuki.yml"),
@@ -51,7 +51,7 @@ final class PlannedGatesTest {
 
   @Test
   void aPlanNamesTheGroupsThePeopleAndTheTimeOfAGateAndWhoAsksIsNotAmongThem() throws IOException {
-    Question gate =
+    PlannedGate gate =
         first(
             """
             policy:
@@ -67,7 +67,7 @@ final class PlannedGatesTest {
 
   @Test
   void whereNobodyMayPassThePlanSaysWhy() throws IOException {
-    Question gate = first("policy:\n  gates:\n    - { risks: [read], approvers: [\"@sre\"] }\n");
+    PlannedGate gate = first("policy:\n  gates:\n    - { risks: [read], approvers: [\"@sre\"] }\n");
     assertThat(gate.nobody().orElseThrow()).contains("no rule fits");
     assertThat(gate.approvals()).isEmpty();
   }

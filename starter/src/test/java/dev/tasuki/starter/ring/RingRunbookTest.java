@@ -119,10 +119,10 @@ final class RingRunbookTest {
         .orElseThrow();
   }
 
-  private static List<PlanAnswer.Question> waves(RingRunbook ring) {
+  private static List<PlanAnswer.PlannedGate> waves(RingRunbook ring) {
     return new PlannedGates(english, new ConfiguredTargets(english))
         .of(ring.pin(), ring.target(), "c", Template::text).stream()
-            .filter(question -> question.step().startsWith("wave"))
+            .filter(approval -> approval.step().startsWith("wave"))
             .toList();
   }
 
@@ -149,7 +149,7 @@ final class RingRunbookTest {
   @Test
   void eachWaveIsAskedWithItsTargetsAndAMixedOneUnderThePolicyOfProduction() {
     assertThat(waves(over("fleet", Map.of())))
-        .extracting(question -> question.ask() + " " + question.approvals())
+        .extracting(approval -> approval.ask() + " " + approval.approvals())
         .containsExactly(
             "Wave 1 of 2: run cloud-audit-restore on dev? [[@dev]]",
             "Wave 2 of 2: run cloud-audit-restore on stage, prod? [[@sre]]");
@@ -176,7 +176,7 @@ final class RingRunbookTest {
   void aRunbookForClustersTakesThoseOfTheAccountsAndSkipsWavesWithout() {
     assertThat(
             waves(over(english, "eks-upgrade", "fleet", Map.of("version", "1.34"), Mode.EXECUTE)))
-        .extracting(PlanAnswer.Question::ask)
+        .extracting(PlanAnswer.PlannedGate::ask)
         .containsExactly("Wave 1 of 1: run eks-upgrade on shop?");
   }
 

@@ -8,6 +8,10 @@ import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.Triage;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.OpenItems;
+import dev.tasuki.runs.view.parts.RunProgress;
+import dev.tasuki.runs.view.parts.RunResults;
+import dev.tasuki.runs.view.parts.StartDetails;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.List;
@@ -23,45 +27,49 @@ class InterruptedRunTest {
     RunView last =
         new RunView(
             "r:prod-a:1",
-            "first",
             "r",
             "R",
-            "",
             Target.none(),
-            new Person("dai", List.of()),
-            Mode.DIAGNOSE,
-            "",
-            new TreeMap<>(Map.of("node", "n1", "watch", "PT1M")),
-            Optional.empty(),
-            Instant.EPOCH,
-            Optional.empty(),
-            RunState.RUNNING,
-            "",
+            new StartDetails(
+                "first",
+                "",
+                new Person("dai", List.of()),
+                Mode.DIAGNOSE,
+                "",
+                new TreeMap<>(Map.of("node", "n1", "watch", "PT1M")),
+                Optional.empty(),
+                Instant.EPOCH,
+                Optional.empty(),
+                Optional.of(triage),
+                Optional.empty(),
+                false,
+                Optional.empty()),
+            new RunProgress(
+                RunState.RUNNING,
+                Optional.empty(),
+                "",
+                "",
+                List.of(),
+                Text.EMPTY,
+                Text.EMPTY,
+                List.of()),
+            OpenItems.NONE,
             List.of(),
-            "",
             List.of(),
             List.of(),
-            List.of(),
-            List.of(),
-            List.of(),
-            List.of(),
-            List.of(),
-            List.of(),
-            new TreeMap<>(),
-            Optional.empty(),
-            List.of(),
-            Optional.of(triage),
-            Optional.empty(),
-            false,
-            Text.EMPTY,
-            Text.EMPTY,
-            List.of());
+            new RunResults(
+                List.of(),
+                List.of(),
+                new TreeMap<>(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty()));
 
     RunView ended =
         new InterruptedRun(last, JournaledAttempts.Found.only(Text.literal("none")))
             .ended(RunState.ABORTED, Instant.EPOCH, Text.literal("terminated"));
 
-    assertThat(ended.triage()).contains(triage);
+    assertThat(ended.start().triage()).contains(triage);
     assertThat(ended.parametersForExecution()).containsOnlyKeys("node");
   }
 }

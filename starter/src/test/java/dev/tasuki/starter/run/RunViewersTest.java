@@ -16,6 +16,11 @@ import dev.tasuki.record.Target;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.OpenItems;
+import dev.tasuki.runs.view.parts.RunLock;
+import dev.tasuki.runs.view.parts.RunProgress;
+import dev.tasuki.runs.view.parts.RunResults;
+import dev.tasuki.runs.view.parts.StartDetails;
 import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
@@ -105,44 +110,47 @@ final class RunViewersTest {
 
   @Test
   void aRunThatWaitsForALockDoesNotNameAHiddenHolder() {
-    RunView.Lock lock =
-        new RunView.Lock("prod-a/n1", false, "", Instant.EPOCH, Optional.of(OTHER), 1);
+    RunLock lock = new RunLock("prod-a/n1", false, "", Instant.EPOCH, Optional.of(OTHER), 1);
     RunView view =
         new RunView(
             OWN,
-            "first",
             "node-replace",
             "Replace",
-            "",
             Target.none(),
-            DAI,
-            Mode.EXECUTE,
-            "",
-            new TreeMap<>(),
-            Optional.empty(),
-            Instant.EPOCH,
-            Optional.empty(),
-            RunState.WAITING,
-            "",
+            new StartDetails(
+                "first",
+                "",
+                DAI,
+                Mode.EXECUTE,
+                "",
+                new TreeMap<>(),
+                Optional.empty(),
+                Instant.EPOCH,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                Optional.empty()),
+            new RunProgress(
+                RunState.WAITING,
+                Optional.empty(),
+                "",
+                "held by " + OTHER,
+                List.of(),
+                Text.EMPTY,
+                Text.EMPTY,
+                List.of()),
+            new OpenItems(List.of(), List.of(), List.of(), List.of(lock)),
             List.of(),
-            "held by " + OTHER,
             List.of(),
             List.of(),
-            List.of(),
-            List.of(),
-            List.of(),
-            List.of(lock),
-            List.of(),
-            List.of(),
-            new TreeMap<>(),
-            Optional.empty(),
-            List.of(),
-            Optional.empty(),
-            Optional.empty(),
-            false,
-            Text.EMPTY,
-            Text.EMPTY,
-            List.of());
+            new RunResults(
+                List.of(),
+                List.of(),
+                new TreeMap<>(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty()));
     assertThat(viewers.view(DAI, view).toString()).contains(OWN, "held by -").doesNotContain(OTHER);
   }
 }

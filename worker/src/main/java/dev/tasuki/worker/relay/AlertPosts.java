@@ -2,7 +2,7 @@ package dev.tasuki.worker.relay;
 
 import com.google.common.base.Suppliers;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.TasukiConfiguration.Integration;
+import dev.tasuki.configuration.alert.Integration;
 import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.values.problem.CauseText;

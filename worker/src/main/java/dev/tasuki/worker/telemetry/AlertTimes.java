@@ -1,6 +1,7 @@
 package dev.tasuki.worker.telemetry;
 
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.GivenAnswer;
 import dev.tasuki.runs.view.run.RunStatus;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
@@ -37,21 +38,22 @@ final class AlertTimes {
    * A child has the alert of its parent, and a fix the finding of its diagnosis: each counts once.
    */
   void record(RunView run) {
-    if (run.alert().isEmpty() || run.drill() || TraceIds.isChild(run)) {
+    if (run.start().alert().isEmpty() || run.start().drill() || TraceIds.isChild(run)) {
       return;
     }
-    Instant since = run.alert().get().since();
-    if (run.origin().isEmpty()) {
-      run.finding()
+    Instant since = run.start().alert().get().since();
+    if (run.start().origin().isEmpty()) {
+      run.results()
+          .finding()
           .filter(it -> !it.causes().isEmpty())
           .ifPresent(it -> add(finding, since, it.at()));
     }
     run.answers().stream()
-        .filter(it -> it.settled() && it.atGate() && !it.what().equals(RunView.Answered.DENY))
+        .filter(it -> it.settled() && it.atGate() && !it.what().equals(GivenAnswer.DENY))
         .findFirst()
         .ifPresent(it -> add(approval, since, it.at()));
     if (RunStatus.of(run, Locale.ENGLISH).verdict() == RunStatus.Verdict.FIXED) {
-      run.ended().ifPresent(at -> add(recovery, since, at));
+      run.progress().ended().ifPresent(at -> add(recovery, since, at));
     }
   }
 

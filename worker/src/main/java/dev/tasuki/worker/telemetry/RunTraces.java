@@ -6,6 +6,8 @@ import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.StepView;
+import dev.tasuki.runs.view.parts.GivenAnswer;
+import dev.tasuki.runs.view.parts.RunChange;
 import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanContext;
@@ -67,15 +69,15 @@ final class RunTraces implements AutoCloseable {
 
   void send(RunView run) {
     next.trace = TraceIds.traceOf(run);
-    Instant ended = run.ended().orElse(run.started());
+    Instant ended = run.progress().ended().orElse(run.start().at());
     Span span =
-        begin(run, run.runbook(), TraceIds.ofRun(run.id()), parentOf(run), run.started())
-            .setAttribute("tasuki.mode", run.mode().word())
+        begin(run, run.runbook(), TraceIds.ofRun(run.id()), parentOf(run), run.start().at())
+            .setAttribute("tasuki.mode", run.start().mode().word())
             .setAttribute("tasuki.state", run.shownState());
     if (run.state() == RunState.FAILED) {
       span.setStatus(StatusCode.ERROR);
     }
-    for (RunView.Answered answer : run.answers()) {
+    for (GivenAnswer answer : run.answers()) {
       span.addEvent(
           answer.what(),
           Attributes.builder()
@@ -93,30 +95,30 @@ final class RunTraces implements AutoCloseable {
     if (TraceIds.isChild(run)) {
       return TraceIds.ofStepThatRuns(run.id());
     }
-    if (run.origin().isPresent()) {
-      return TraceIds.ofRun(run.origin().get().diagnosis());
+    if (run.start().origin().isPresent()) {
+      return TraceIds.ofRun(run.start().origin().get().diagnosis());
     }
-    if (run.alert().isEmpty()) {
+    if (run.start().alert().isEmpty()) {
       return NO_PARENT;
     }
-    AlertOrigin alert = run.alert().get();
+    AlertOrigin alert = run.start().alert().get();
     String id = TraceIds.ofAlert(run.id());
     begin(
             run,
             "alert " + alert.name(),
             id,
             NO_PARENT,
-            Collections.min(List.of(alert.since(), run.started())))
+            Collections.min(List.of(alert.since(), run.start().at())))
         .setAttribute("tasuki.integration", alert.integration())
-        .end(run.started());
+        .end(run.start().at());
     return id;
   }
 
   private void sendSteps(RunView run, Instant ended) {
     Set<String> changed =
         run.changes().stream()
-            .filter(RunView.Change::certain)
-            .map(RunView.Change::path)
+            .filter(RunChange::certain)
+            .map(RunChange::path)
             .collect(Collectors.toSet());
     NavigableMap<Integer, String> above = new TreeMap<>(Map.of(-1, TraceIds.ofRun(run.id())));
     for (StepView step : run.steps()) {

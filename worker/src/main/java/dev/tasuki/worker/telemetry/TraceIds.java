@@ -21,7 +21,8 @@ final class TraceIds {
 
   /** A fix is in the trace of its diagnosis, and a child in that of its parent. */
   static String traceOf(RunView run) {
-    return digits(rootOf(run.origin().map(FixOrigin::diagnosis).orElse(run.id())), TRACE_DIGITS);
+    return digits(
+        rootOf(run.start().origin().map(FixOrigin::diagnosis).orElse(run.id())), TRACE_DIGITS);
   }
 
   static boolean isChild(RunView run) {

@@ -43,7 +43,7 @@ public final class NamespaceSetup {
     } catch (StatusRuntimeException e) {
       Diagnosis refused = TemporalCheckup.refused(namespace.place(), e.getStatus(), language);
       tell.accept(messages.text("setup.refused", refused.text()));
-      refused.mend().map(mend -> "  " + mend).ifPresent(tell);
+      refused.fix().map(fix -> "  " + fix).ifPresent(tell);
       return false;
     }
     String name = namespace.place().namespace();

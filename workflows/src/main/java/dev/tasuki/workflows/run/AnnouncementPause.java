@@ -58,9 +58,9 @@ final class AnnouncementPause {
 
   private static SortedSet<String> asked(RunView view) {
     SortedSet<String> asked = new TreeSet<>();
-    view.questions().forEach(it -> asked.add("question " + it.gate() + " " + it.revision()));
-    view.forms().forEach(it -> asked.add("form " + it.path() + " " + it.revision()));
-    view.held().forEach(it -> asked.add("hold " + it.path() + " " + it.revision()));
+    view.open().approvals().forEach(it -> asked.add("question " + it.gate() + " " + it.revision()));
+    view.open().forms().forEach(it -> asked.add("form " + it.path() + " " + it.revision()));
+    view.open().held().forEach(it -> asked.add("hold " + it.path() + " " + it.revision()));
     return asked;
   }
 }

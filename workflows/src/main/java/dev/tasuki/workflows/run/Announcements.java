@@ -133,7 +133,7 @@ final class Announcements {
       if (behind.isPresent()
           && Workflow.getVersion(LAST_NEWS, Workflow.DEFAULT_VERSION, 1)
               != Workflow.DEFAULT_VERSION) {
-        leaveLastNews();
+        leaveLastUpdate();
       }
     }
   }
@@ -147,7 +147,7 @@ final class Announcements {
   }
 
   /** The run closes, and its parent goes on, without waiting for Slack. */
-  private void leaveLastNews() {
+  private void leaveLastUpdate() {
     ChildWorkflowStub child =
         Workflow.newUntypedChildWorkflowStub(
             FinalUpdateWorkflow.TYPE,
@@ -167,7 +167,9 @@ final class Announcements {
   private Announcement announcement(RunView now) {
     return reminders
         .announcement(
-            now.withFinding(now.finding().map(RunFinding::forMessages)), reference, messages)
+            now.withFinding(now.results().finding().map(RunFinding::forMessages)),
+            reference,
+            messages)
         .on(occasion)
         .knowing(
             messages, complete && Workflow.getInfo().getRunId().equals(reference.firstRunId()));

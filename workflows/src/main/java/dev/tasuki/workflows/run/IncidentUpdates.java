@@ -33,11 +33,11 @@ final class IncidentUpdates {
     List<Object> now =
         List.of(
             excerpt.state(),
-            excerpt.questions().stream()
+            excerpt.open().approvals().stream()
                 .map(it -> List.of(it.gate(), it.revision(), it.approved()))
                 .toList(),
-            excerpt.forms().stream().map(it -> List.of(it.path(), it.revision())).toList(),
-            excerpt.held().stream().map(it -> List.of(it.path(), it.revision())).toList(),
+            excerpt.open().forms().stream().map(it -> List.of(it.path(), it.revision())).toList(),
+            excerpt.open().held().stream().map(it -> List.of(it.path(), it.revision())).toList(),
             excerpt.changes().stream()
                 .map(it -> List.of(it.path(), it.certain(), it.undo()))
                 .toList());

@@ -45,7 +45,7 @@ final class LiveLines {
       return view;
     }
     List<StepView> steps = new ArrayList<>();
-    Text now = view.nowText();
+    Text now = view.progress().nowText();
     for (StepView step : view.steps()) {
       Optional<Text> line =
           Optional.ofNullable(lines.get(step.path())).filter(_ -> runs(step, step.path()));

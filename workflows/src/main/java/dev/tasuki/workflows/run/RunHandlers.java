@@ -151,8 +151,8 @@ final class RunHandlers implements RunOperations {
   }
 
   @Override
-  public void lockNews(LockUpdate news) {
-    inbox.accept(new Event.LockTold(news));
+  public void lockNews(LockUpdate update) {
+    inbox.accept(new Event.LockTold(update));
   }
 
   @Override

@@ -79,7 +79,7 @@ final class RunJournal {
     if (run.isPresent()) {
       RunView view = run.get().interpreter().excerpt().view();
       notice(view);
-      due.add(entries -> entries.counted(order, clickId, view.questions()));
+      due.add(entries -> entries.counted(order, clickId, view.open().approvals()));
       write();
     }
   }
@@ -106,20 +106,23 @@ final class RunJournal {
   }
 
   private void notice(RunView view) {
-    view.evidence().stream()
+    view.results().evidence().stream()
         .skip(evidenceSeen)
         .forEach(it -> due.add(entries -> entries.evidence(it)));
-    evidenceSeen = view.evidence().size();
-    view.questions()
+    evidenceSeen = view.results().evidence().size();
+    view.open()
+        .approvals()
         .forEach(
             it ->
                 once(
                     "question " + it.gate() + " " + it.revision(),
                     entries -> entries.question(it)));
-    view.forms()
+    view.open()
+        .forms()
         .forEach(
             it -> once("form " + it.path() + " " + it.revision(), entries -> entries.form(it)));
-    view.held()
+    view.open()
+        .held()
         .forEach(
             it -> once("hold " + it.path() + " " + it.revision(), entries -> entries.hold(it)));
     if (view.state().ended()) {

@@ -83,7 +83,7 @@ public interface RunOperations {
   @SignalMethod(
       name = LockWorkflow.NEWS,
       description = "How the run's request for a lock stands. Sent by the lock.")
-  void lockNews(LockUpdate news);
+  void lockNews(LockUpdate update);
 
   /** Gives a lock up to the next run in its queue. The update id is the click id. */
   @UpdateMethod(

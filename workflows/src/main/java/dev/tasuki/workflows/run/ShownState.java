@@ -47,12 +47,14 @@ final class ShownState {
       Workflow.upsertTypedSearchAttributes(RunAttributes.RUN_STATE.valueSet(state.word()));
     } else if (tags.get().searchable()) {
       List<String> all = new ArrayList<>(tags.get().following(memory).in(state));
-      view.verified().ifPresent(it -> all.add(RunTags.tag(RunMemo.VERIFIED, it.toString())));
+      view.results()
+          .verified()
+          .ifPresent(it -> all.add(RunTags.tag(RunMemo.VERIFIED, it.toString())));
       Workflow.upsertTypedSearchAttributes(RunTags.KEY.valueSet(all));
     } else {
       SortedMap<String, Object> memo = new TreeMap<>();
       memo.put(RunMemo.STATE, state.word());
-      view.verified().ifPresent(it -> memo.put(RunMemo.VERIFIED, it.toString()));
+      view.results().verified().ifPresent(it -> memo.put(RunMemo.VERIFIED, it.toString()));
       Workflow.upsertMemo(memo);
     }
   }

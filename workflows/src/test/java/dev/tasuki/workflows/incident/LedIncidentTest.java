@@ -128,7 +128,7 @@ final class LedIncidentTest {
     say(
         id,
         HANAKO,
-        new IncidentCommand.Todo(
+        new IncidentCommand.ActionItem(
             "Alert on the pool", "hanako", Instant.parse("2027-01-01T00:00:00Z"), ""));
     assertThatThrownBy(() -> say(id, TARO, new IncidentCommand.Close("")))
         .rootCause()

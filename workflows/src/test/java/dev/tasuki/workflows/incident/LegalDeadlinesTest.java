@@ -86,7 +86,9 @@ final class LegalDeadlinesTest {
                     HANAKO, SimulatedIncident.opening(IncidentSeverity.SEV4, ""), "open"));
     origin.put("version", version);
     if (version < IncidentOrigin.CALENDAR_DAYS) {
-      origin.at("/rules/reporting").forEach(duty -> ((ObjectNode) duty).remove("calendar"));
+      origin
+          .at("/rules/reporting")
+          .forEach(notification -> ((ObjectNode) notification).remove("calendar"));
     }
     return incidents.open(
         KEYS.signer().sign(Json.read(origin.toString(), IncidentOrigin.class)), UsedIds.NONE);
@@ -118,7 +120,7 @@ final class LegalDeadlinesTest {
     LocalDate last = dayOne.plusDays(29);
     Instant end = last.atTime(23, 59, 59).atZone(TOKYO).toInstant();
     assertThat(incidents.view(id).duties())
-        .extracting(IncidentView.DutyClock::deadline)
+        .extracting(IncidentView.NotificationClock::deadline)
         .containsExactly(end.minus(Duration.ofDays(27)), end.minus(Duration.ofDays(25)), end);
     List<IncidentNotice> reminders =
         told.stream()

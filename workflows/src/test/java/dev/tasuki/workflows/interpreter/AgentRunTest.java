@@ -17,7 +17,8 @@ import dev.tasuki.runs.signed.ContainFirst;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.view.RunState;
-import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.CleanupStep;
+import dev.tasuki.runs.view.parts.OpenApproval;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -25,15 +26,15 @@ import org.junit.jupiter.api.Test;
 
 /** Every change of a run that an agent started is approved first. */
 final class AgentRunTest {
-  private static RunView.Question question(World world) {
-    return world.view().questions().getFirst();
+  private static OpenApproval question(World world) {
+    return world.view().open().approvals().getFirst();
   }
 
   @Test
   void aChangeWithoutAGateGetsOneAndAReadDoesNot() {
     World world = World.proposed(action("read", "look"), action("cordon", "cordon")).go();
-    assertThat(world.hasRan().view().agent()).contains("api:holmes");
-    assertThat(question(world).asides()).extracting(RunView.Aside::action).contains("uncordon");
+    assertThat(world.hasRan().view().start().agent()).contains("api:holmes");
+    assertThat(question(world).asides()).extracting(CleanupStep::action).contains("uncordon");
     world.approve(World.HANAKO).hasRan("cordon").ended(RunState.DONE);
   }
 
@@ -61,7 +62,7 @@ final class AgentRunTest {
   void whatComesFinallyIsApprovedBeforeItsGroupBegins() {
     World world =
         World.proposed(group("all", lastly(action("tidy", "unmail")), action("a", "cordon"))).go();
-    assertThat(question(world).asides()).extracting(RunView.Aside::path).containsExactly("tidy");
+    assertThat(question(world).asides()).extracting(CleanupStep::path).containsExactly("tidy");
     world.approve(World.HANAKO).hasRan();
     world.approve(World.HANAKO).hasRan("a", "tidy").ended(RunState.DONE);
   }

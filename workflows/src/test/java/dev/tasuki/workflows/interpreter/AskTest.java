@@ -19,8 +19,9 @@ import dev.tasuki.runs.signed.AnswerRecord;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.view.RunState;
-import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepState;
+import dev.tasuki.runs.view.parts.ExcludedApprover;
+import dev.tasuki.runs.view.parts.OpenForm;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -78,11 +79,11 @@ final class AskTest {
   @Test
   void aFormShowsItsFieldsAndTheRunWaits() {
     World world = asked(READ, pick(Optional.of("30m"), OnTimeout.HOLD), USE);
-    RunView.Form form = world.view().forms().getFirst();
+    OpenForm form = world.view().open().forms().getFirst();
     assertThat(form.text()).isEqualTo("Which of n1, n2, n3?");
     assertThat(form.fields().getFirst().choices()).containsExactly("n1", "n2", "n3");
     assertThat(world.view().state()).isEqualTo(RunState.WAITING);
-    assertThat(world.view().now()).contains("@sre");
+    assertThat(world.view().progress().now()).contains("@sre");
     assertThat(form.expires()).isPresent();
   }
 
@@ -153,7 +154,7 @@ final class AskTest {
   void withoutAnAnswerInTimeItIsHeldAndAskedAgain() {
     World world = asked(READ, pick(Optional.of("30m"), OnTimeout.HOLD), USE);
     world.pass(Duration.ofMinutes(30)).heldAt("pick", "retry", "undo", "abort").retry("pick");
-    assertThat(world.view().forms().getFirst().revision()).isEqualTo(2);
+    assertThat(world.view().open().forms().getFirst().revision()).isEqualTo(2);
   }
 
   @Test
@@ -174,10 +175,10 @@ final class AskTest {
   void whoAnsweredAFormCannotPassAGateAfterIt() {
     World world = asked(READ, pick(Optional.empty(), OnTimeout.HOLD), gated(USE));
     world.send(world.answer(World.HANAKO, "pick", nodes("n1"))).askedAt("a", 1);
-    assertThat(world.view().questions().getFirst().excluded())
+    assertThat(world.view().open().approvals().getFirst().excluded())
         .containsExactly(
-            new RunView.Excluded(World.HANAKO.name(), RunView.Excluded.FORM, "pick"),
-            new RunView.Excluded(World.REQUESTER.name(), RunView.Excluded.REQUESTER, ""));
+            new ExcludedApprover(World.HANAKO.name(), ExcludedApprover.Why.FORM, "pick"),
+            new ExcludedApprover(World.REQUESTER.name(), ExcludedApprover.Why.REQUESTER, ""));
     world.refused(world.decision(World.HANAKO, Verdict.APPROVE), RunbookError.REQUESTER_EXCLUDED);
     world.approve(World.TARO).ended(RunState.DONE);
   }
@@ -195,7 +196,7 @@ final class AskTest {
   void anAbortClosesTheForm() {
     World world = asked(READ, pick(Optional.of("30m"), OnTimeout.HOLD), USE);
     world.abort("", true).ended(RunState.ABORTED);
-    assertThat(world.view().forms()).isEmpty();
+    assertThat(world.view().open().forms()).isEmpty();
     Person late = World.HANAKO;
     assertThat(world.refusal(world.answer(late, "pick", nodes("n1")))).contains("closed");
   }

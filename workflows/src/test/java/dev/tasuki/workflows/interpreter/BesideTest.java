@@ -167,7 +167,7 @@ final class BesideTest {
   void aGateAroundALoopIsAskedOnceForTheWholeList() {
     World world =
         World.of(gatedGroup("act", each("each", "['n1', 'n2']", ITEM))).go().askedAt("act", 1);
-    assertThat(world.view().questions().getFirst().steps())
+    assertThat(world.view().open().approvals().getFirst().steps())
         .extracting(s -> s.path() + " " + s.input().get("node"))
         .containsExactly("each.0/cordon n1", "each.1/cordon n2");
     world.approve(World.HANAKO).hasRan("each.0/cordon", "each.1/cordon").ended(RunState.DONE);
@@ -186,7 +186,8 @@ final class BesideTest {
 
     RunView end = world.ended(RunState.DONE).view();
     assertThat(end.answers()).hasSize(50);
-    assertThat(end.notes()).contains("Earlier answers and orders that are not listed: 3");
+    assertThat(end.progress().notes())
+        .contains("Earlier answers and orders that are not listed: 3");
     assertThat(IncidentRun.of(end).changes()).hasSize(50);
     assertThat(IncidentRun.of(end).now()).contains("lists only its last 50 changes");
   }

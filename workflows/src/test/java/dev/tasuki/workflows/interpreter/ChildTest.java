@@ -17,7 +17,7 @@ import dev.tasuki.runbook.definition.OnFailure;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runs.view.RunState;
-import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.RunProposal;
 import dev.tasuki.workflows.interpreter.protocol.RunOrder;
 import java.util.Map;
 import java.util.Optional;
@@ -49,7 +49,9 @@ final class ChildTest {
     assertThat(child.start().workflowId()).isEqualTo(World.ID + ":sub");
     assertThat(child.start().requester()).isEqualTo(World.REQUESTER);
     assertThat(child.start().mode()).isEqualTo(Mode.EXECUTE);
-    assertThat(child.start().bundle()).contains(World.BUNDLE).isEqualTo(world.view().bundle());
+    assertThat(child.start().bundle())
+        .contains(World.BUNDLE)
+        .isEqualTo(world.view().start().bundle());
     assertThat(child.start().definitionDigest()).isEqualTo(child.runbook().digest());
     world.childEnds(RunState.DONE, count(3)).ended(RunState.DONE);
   }
@@ -68,7 +70,8 @@ final class ChildTest {
   void aChildThatFailedFailsTheStepAndARetryRunsItAnew() {
     World world = world(runs("sub", "child", Optional.empty(), true)).go();
     world.childEnds(RunState.REFUSED, new TreeMap<>()).heldAt("sub", "retry", "undo", "abort");
-    assertThat(world.view().held().getFirst().code()).isEqualTo(RunbookError.CHILD_FAILED.id());
+    assertThat(world.view().open().held().getFirst().code())
+        .isEqualTo(RunbookError.CHILD_FAILED.id());
     world.retry("sub");
     assertThat(world.children.getLast().start().workflowId()).isEqualTo(World.ID + ":sub.2");
     world.childEnds(RunState.NO_ACTION, new TreeMap<>()).ended(RunState.DONE);
@@ -78,10 +81,10 @@ final class ChildTest {
   void oneThatIsChosenOnTheWayIsProposedAndHeldOlderRuns() {
     Step chosen = runs("sub", "${'other'}", Optional.of(ChildMode.DIAGNOSE), true);
     World now = world(chosen).go().ended(RunState.DONE);
-    assertThat(now.view().proposals()).hasSize(1);
+    assertThat(now.view().results().proposals()).hasSize(1);
     World older = world(chosen).goBy(2);
     assertThat(older.view().state()).isEqualTo(RunState.HELD);
-    assertThat(older.view().proposals()).isEmpty();
+    assertThat(older.view().results().proposals()).isEmpty();
   }
 
   @Test
@@ -113,8 +116,8 @@ final class ChildTest {
     World world = world(runs("sub", "child", Optional.of(ChildMode.PROPOSE), true)).go();
     world.ended(RunState.DONE);
     assertThat(world.children).isEmpty();
-    assertThat(world.view().proposals())
-        .extracting(RunView.Proposal::command)
+    assertThat(world.view().results().proposals())
+        .extracting(RunProposal::command)
         .containsExactly("./tasuki start child --target prod-a --mode execute");
   }
 
@@ -161,7 +164,7 @@ final class ChildTest {
                 finish(FinishOutcome.FAILED))
             .go();
     world.childEnds(RunState.DONE, count(3), "x", "y").heldAt("sub", "done", "abort");
-    assertThat(world.view().held().getFirst().why()).contains("x, y");
+    assertThat(world.view().open().held().getFirst().why()).contains("x, y");
     world.hasRan("a", "a/undo").happened("sub").ended(RunState.FAILED);
   }
 

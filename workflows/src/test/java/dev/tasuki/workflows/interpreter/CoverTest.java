@@ -21,8 +21,8 @@ import dev.tasuki.runbook.definition.FinishOutcome;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.view.RunState;
-import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepState;
+import dev.tasuki.runs.view.parts.RunLock;
 import dev.tasuki.workflows.interpreter.protocol.RunOrder;
 import java.time.Duration;
 import java.util.Map;
@@ -45,7 +45,8 @@ final class CoverTest {
             .go()
             .hasRan("each.0/drain")
             .heldAt("each.1/drain", "retry", "skip", "done", "undo", "abort");
-    assertThat(world.view().held().getFirst().why()).contains("fleet", "the fleet is too small");
+    assertThat(world.view().open().held().getFirst().why())
+        .contains("fleet", "the fleet is too small");
     world
         .says("look", "ok", true)
         .retry("each.1/drain")
@@ -101,7 +102,7 @@ final class CoverTest {
     world.busy.add("prod-a/nodes");
     world.go().hasRan();
     assertThat(world.view().state()).isEqualTo(RunState.WAITING);
-    assertThat(world.view().locks()).extracting(RunView.Lock::held).containsExactly(false);
+    assertThat(world.view().open().locks()).extracting(RunLock::held).containsExactly(false);
     world.granted("prod-a/nodes").hasRan("a").ended(RunState.DONE);
     assertThat(world.released).containsExactly("prod-a/nodes");
   }
@@ -111,7 +112,7 @@ final class CoverTest {
     World world = World.of(group("act", locked("nodes"), action("a", "cordon")));
     world.busy.add("prod-a/nodes");
     world.go().pass(Duration.ofMinutes(30)).heldAt("a", "retry", "skip", "done", "undo", "abort");
-    assertThat(world.view().held().getFirst().code()).isEqualTo(RunbookError.LOCK_BUSY.id());
+    assertThat(world.view().open().held().getFirst().code()).isEqualTo(RunbookError.LOCK_BUSY.id());
     world.busy.clear();
     world.retry("a").hasRan("a").ended(RunState.DONE);
   }
@@ -189,7 +190,7 @@ final class CoverTest {
                 group("all", gated(Cover.NONE), group("act", on("staging"), action("a", "cordon"))))
             .go()
             .askedAt("all", 1);
-    String digest = world.view().questions().getFirst().digest();
+    String digest = world.view().open().approvals().getFirst().digest();
     assertThat(digest).isNotBlank();
     assertThat(world.lastCall("cordon/look").target().name()).isEqualTo("staging");
     world.approve(World.HANAKO).hasRan("a").ended(RunState.DONE);

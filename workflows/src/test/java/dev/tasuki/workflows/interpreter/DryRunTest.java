@@ -46,7 +46,7 @@ final class DryRunTest {
             .state("cordon", StepState.DONE);
     assertThat(detail(world, "drain")).isEqualTo("dry run (full): evicts 7 pods");
     assertThat(detail(world, "act")).contains("would ask @sre or @dba: Replace it?");
-    assertThat(world.view().now())
+    assertThat(world.view().progress().now())
         .contains(
             "nothing was changed. Changes previewed: 2 (full), 0 (permission-only), 0 (none).");
     assertThat(world.view().changes()).isEmpty();
@@ -79,7 +79,7 @@ final class DryRunTest {
             .state("none-blocked", StepState.NOT_RUN)
             .state("mail", StepState.NOT_RUN);
     assertThat(detail(world, "cordon")).isEqualTo("not simulated: needs what drain would give");
-    assertThat(world.view().now()).contains("Not simulated: 3 steps.");
+    assertThat(world.view().progress().now()).contains("Not simulated: 3 steps.");
   }
 
   @Test
@@ -122,7 +122,7 @@ final class DryRunTest {
             .hasRan()
             .ended(RunState.FAILED)
             .state("cordon", StepState.NOT_RUN);
-    assertThat(world.view().now()).contains("The dry run stops at");
+    assertThat(world.view().progress().now()).contains("The dry run stops at");
   }
 
   @Test

@@ -16,7 +16,7 @@ import dev.tasuki.runs.signed.DecisionRecord;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.view.RunState;
-import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.protocol.CallFailure;
 import java.time.Duration;
@@ -38,8 +38,8 @@ final class EscalationTest {
         .go();
   }
 
-  private static RunView.Question question(World world) {
-    return world.view().questions().getFirst();
+  private static OpenApproval question(World world) {
+    return world.view().open().approvals().getFirst();
   }
 
   private static <T> List<T> asked(World world, String activity, Class<T> type) {
@@ -97,7 +97,7 @@ final class EscalationTest {
                     List.of("@net"),
                     List.of(new Paged.Failed("@dba", Text.literal("400")))))
             .pass(HALF_AN_HOUR);
-    assertThat(world.view().notes())
+    assertThat(world.view().progress().notes())
         .containsExactly(
             "No pager is configured for @net; whoever reads this, wake them.",
             "@dba was not reached: 400");
@@ -133,7 +133,8 @@ final class EscalationTest {
               assertThat(gate.reason()).isEqualTo("fire");
               assertThat(gate.review()).isEqualTo("@chiefs");
             });
-    assertThat(world.view().notes()).anyMatch(note -> note.contains("Break-glass at drain"));
+    assertThat(world.view().progress().notes())
+        .anyMatch(note -> note.contains("Break-glass at drain"));
   }
 
   private static World containing(String... actions) {
@@ -160,7 +161,8 @@ final class EscalationTest {
     assertThat(asked(world, ActivityNames.REVIEW, BrokenGate.class))
         .singleElement()
         .satisfies(gate -> assertThat(gate.within()).contains(Duration.ofMinutes(20)));
-    assertThat(world.view().notes()).anyMatch(note -> note.contains("without an approval"));
+    assertThat(world.view().progress().notes())
+        .anyMatch(note -> note.contains("without an approval"));
   }
 
   @Test
@@ -189,12 +191,13 @@ final class EscalationTest {
             .hangs(ActivityNames.REVIEW)
             .go();
     world.send(broken(world, BREAKER, "fire")).hasRan("drain");
-    assertThat(world.view().ended()).isEmpty();
+    assertThat(world.view().progress().ended()).isEmpty();
     world.ends(
         ActivityNames.REVIEW,
         CallFailure.reported(RunbookError.TEMPORAL_UNREACHABLE, Text.unkeyed("no")));
     world.ended(RunState.DONE);
-    assertThat(world.view().notes()).anyMatch(note -> note.contains("ask for it by hand"));
+    assertThat(world.view().progress().notes())
+        .anyMatch(note -> note.contains("ask for it by hand"));
   }
 
   @Test

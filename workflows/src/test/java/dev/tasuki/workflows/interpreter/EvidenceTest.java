@@ -20,8 +20,9 @@ import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.view.RunState;
-import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepState;
+import dev.tasuki.runs.view.parts.RunProposal;
+import dev.tasuki.runs.view.parts.StoredEvidence;
 import dev.tasuki.workflows.interpreter.protocol.CallKind;
 import java.time.Duration;
 import java.util.List;
@@ -53,8 +54,8 @@ final class EvidenceTest {
     assertThat(stored.title()).isEqualTo("Nodes before");
     assertThat(stored.answer()).containsEntry("nodes", List.of("n1", "n2"));
     assertThat(stored.input()).containsEntry("node", "n1");
-    assertThat(world.view().evidence())
-        .extracting(RunView.Evidence::title)
+    assertThat(world.view().results().evidence())
+        .extracting(StoredEvidence::title)
         .containsExactly("Nodes before");
     assertThat(world.memory()).doesNotContain("n2");
   }
@@ -89,8 +90,8 @@ final class EvidenceTest {
             .hasRan("a")
             .ended(RunState.DONE);
     assertThat(world.made).noneMatch(c -> c.kind() == CallKind.EVIDENCE);
-    assertThat(world.view().evidence())
-        .extracting(RunView.Evidence::digest)
+    assertThat(world.view().results().evidence())
+        .extracting(StoredEvidence::digest)
         .containsExactly("sha256:abc");
     assertThat(world.lastCall("cordon").input()).containsEntry("node", "n1");
   }
@@ -103,7 +104,8 @@ final class EvidenceTest {
             .go()
             .hasRan()
             .heldAt("seen", "retry", "undo", "abort");
-    assertThat(world.view().held().getFirst().code()).isEqualTo(RunbookError.EVIDENCE_LOST.id());
+    assertThat(world.view().open().held().getFirst().code())
+        .isEqualTo(RunbookError.EVIDENCE_LOST.id());
     world.retry("seen").hasRan("a").ended(RunState.DONE);
   }
 
@@ -158,7 +160,7 @@ final class EvidenceTest {
             SampleRunbooks.of().actions());
     World world = World.of(runbook).says("look", "nodes", List.of("n1")).go().ended(RunState.DONE);
     assertThat(world.finish().outputs()).containsEntry("first", "n1");
-    assertThat(world.view().outputs()).containsEntry("first", "n1");
+    assertThat(world.view().results().outputs()).containsEntry("first", "n1");
   }
 
   @Test
@@ -194,8 +196,8 @@ final class EvidenceTest {
             .says("look", "nodes", List.of("n1"))
             .go()
             .ended(RunState.HANDED_OVER);
-    assertThat(world.view().proposals())
-        .extracting(RunView.Proposal::command)
+    assertThat(world.view().results().proposals())
+        .extracting(RunProposal::command)
         .containsExactly(
             "./tasuki start node-drain --target prod-a -p 'node=it'\\''s n1' --mode execute");
   }

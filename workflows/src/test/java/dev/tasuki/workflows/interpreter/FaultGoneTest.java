@@ -13,6 +13,7 @@ import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -54,8 +55,8 @@ final class FaultGoneTest {
         .pass(SECOND);
   }
 
-  private static RunView.Held hold(World world) {
-    return world.view().held().getFirst();
+  private static HeldStep hold(World world) {
+    return world.view().open().held().getFirst();
   }
 
   private static long readings(World world) {
@@ -65,9 +66,9 @@ final class FaultGoneTest {
   @Test
   void aFaultThatSomebodyElseHasRemovedIsSaidToBeGone() {
     World world = faultRemoved();
-    assertThat(world.view().wrong())
+    assertThat(world.view().progress().wrong())
         .contains(GONE, "the fleet is too small", "tasuki close " + World.ID, "it said so");
-    assertThat(hold(world).ways()).startsWith("close");
+    assertThat(hold(world).wayWords()).startsWith("close");
     assertThat(world.view().state()).isEqualTo(RunState.HELD);
   }
 
@@ -96,7 +97,7 @@ final class FaultGoneTest {
     assertThat(hold(world).why())
         .contains("the changes of this run may be the reason")
         .doesNotContain(GONE);
-    assertThat(hold(world).ways()).doesNotContain("close");
+    assertThat(hold(world).wayWords()).doesNotContain("close");
   }
 
   @Test

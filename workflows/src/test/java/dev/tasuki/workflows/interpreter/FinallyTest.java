@@ -77,7 +77,7 @@ final class FinallyTest {
             .hasRan("a", "tidy", "b")
             .heldAt("tidy", "retry", "done", "abort");
     world.happened("tidy").ended(RunState.DONE);
-    assertThat(world.view().now()).contains("Every step is done");
+    assertThat(world.view().progress().now()).contains("Every step is done");
   }
 
   @Test

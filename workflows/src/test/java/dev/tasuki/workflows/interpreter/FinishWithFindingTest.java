@@ -119,13 +119,14 @@ final class FinishWithFindingTest {
   @Test
   void theFixShowsTheFindingOfItsDiagnosisWithoutValuesThatMayBeOutdated() {
     FixOrigin origin =
-        new FixOrigin("a:b:c", "", World.HANAKO, stated().finding().flatMap(RunFinding::forItsFix));
+        new FixOrigin(
+            "a:b:c", "", World.HANAKO, stated().results().finding().flatMap(RunFinding::forItsFix));
     RunView view =
         World.fixing(origin, SampleRunbooks.gated(SampleRunbooks.action("drain", "drain")))
             .go()
             .view();
 
-    assertThat(view.questions()).hasSize(1);
+    assertThat(view.open().approvals()).hasSize(1);
     assertThat(card(view).harm()).isEqualTo("42 writes fail.");
     assertThat(card(view).evidence()).containsExactly("It has 5 units.");
     assertThat(card(view).change()).isEmpty();

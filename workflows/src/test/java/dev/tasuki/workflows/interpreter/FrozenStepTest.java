@@ -53,7 +53,7 @@ final class FrozenStepTest {
     world.pass("a").hasRan("a", "a").ended(RunState.DONE);
     assertThat(world.lastCall("cordon").pass().orElseThrow().body().person())
         .isEqualTo(World.HANAKO);
-    assertThat(world.view().notes()).anyMatch(note -> note.contains("pass a freeze"));
+    assertThat(world.view().progress().notes()).anyMatch(note -> note.contains("pass a freeze"));
   }
 
   @Test

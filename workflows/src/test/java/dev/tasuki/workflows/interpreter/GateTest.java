@@ -8,6 +8,7 @@ import static dev.tasuki.workflows.interpreter.Seen.covers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.catalogue.Risk;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.approval.GatePolicy;
 import dev.tasuki.protocol.approval.GateProof;
@@ -16,8 +17,10 @@ import dev.tasuki.runbook.definition.OnDenied;
 import dev.tasuki.runs.signed.DecisionRecord;
 import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.view.RunState;
-import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepState;
+import dev.tasuki.runs.view.parts.CoveredStep;
+import dev.tasuki.runs.view.parts.OpenApproval;
+import dev.tasuki.runs.view.parts.RunChange;
 import dev.tasuki.values.json.Json;
 import java.time.Duration;
 import java.util.List;
@@ -35,7 +38,7 @@ final class GateTest {
     World world = gatedDrain().go().askedAt("act", 1).hasRan();
     world.approve(World.HANAKO).hasRan("cordon", "drain").ended(RunState.DONE);
     assertThat(world.view().changes())
-        .extracting(RunView.Change::approvedBy)
+        .extracting(RunChange::approvedBy)
         .containsOnly(List.of("hanako"));
     assertThat(world.lastCall("drain").approval().orElseThrow().decisions()).hasSize(1);
     assertThat(world.lastCall("drain").approvedFacts().orElseThrow()).containsEntry("uid", "u1");
@@ -43,16 +46,14 @@ final class GateTest {
 
   @Test
   void theQuestionShowsWhatHowRiskyAndHowItIsUndone() {
-    RunView.Question question =
-        gatedDrain().seesUid("cordon", "u1").go().view().questions().getFirst();
-    assertThat(question.risk()).isEqualTo("disruptive");
-    assertThat(question.steps())
-        .extracting(RunView.PlannedStep::path)
-        .containsExactly("cordon", "drain");
-    assertThat(question.steps().getFirst().input()).containsEntry("node", "n1");
-    assertThat(question.steps().getFirst().effects()).containsExactly("evicts 7 pods");
-    assertThat(question.steps().getFirst().undo()).isEqualTo("uncordon");
-    assertThat(question.steps().getFirst().facts()).containsOnlyKeys("uid");
+    OpenApproval request =
+        gatedDrain().seesUid("cordon", "u1").go().view().open().approvals().getFirst();
+    assertThat(request.risk()).isEqualTo(Risk.DISRUPTIVE);
+    assertThat(request.steps()).extracting(CoveredStep::path).containsExactly("cordon", "drain");
+    assertThat(request.steps().getFirst().input()).containsEntry("node", "n1");
+    assertThat(request.steps().getFirst().effects()).containsExactly("evicts 7 pods");
+    assertThat(request.steps().getFirst().undo()).isEqualTo("uncordon");
+    assertThat(request.steps().getFirst().facts()).containsOnlyKeys("uid");
   }
 
   @Test
@@ -94,11 +95,11 @@ final class GateTest {
             .go()
             .approve(World.HANAKO)
             .askedAt("act", 2);
-    assertThat(world.view().changes()).extracting(RunView.Change::path).containsExactly("cordon");
-    assertThat(world.view().questions().getFirst().differences())
+    assertThat(world.view().changes()).extracting(RunChange::path).containsExactly("cordon");
+    assertThat(world.view().open().approvals().getFirst().differences())
         .containsExactly("uid: was u1, is u2");
-    assertThat(world.view().questions().getFirst().steps())
-        .extracting(RunView.PlannedStep::path)
+    assertThat(world.view().open().approvals().getFirst().steps())
+        .extracting(CoveredStep::path)
         .containsExactly("drain");
     world.approve(World.TARO).ended(RunState.DONE);
   }
@@ -111,7 +112,7 @@ final class GateTest {
             .go()
             .pass(Duration.ofMinutes(5));
     world.approve(World.HANAKO).hasRan().askedAt("act", 2);
-    assertThat(world.view().questions().getFirst().differences())
+    assertThat(world.view().open().approvals().getFirst().differences())
         .singleElement()
         .asString()
         .startsWith("drain since: was ");
@@ -136,7 +137,7 @@ final class GateTest {
                     with(action("drain", "drain"), "grace", "${steps.cordon.grace}")))
             .says("cordon", "grace", "60s")
             .go();
-    assertThat(world.view().questions().getFirst().steps().getLast().input())
+    assertThat(world.view().open().approvals().getFirst().steps().getLast().input())
         .containsEntry("grace", "known after cordon");
     world.approve(World.HANAKO).hasRan("cordon", "drain").ended(RunState.DONE);
     assertThat(world.lastCall("drain").input()).containsEntry("grace", "60s");

@@ -19,8 +19,11 @@ import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunState;
-import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepState;
+import dev.tasuki.runs.view.parts.CleanupStep;
+import dev.tasuki.runs.view.parts.ExcludedApprover;
+import dev.tasuki.runs.view.parts.HeldStep;
+import dev.tasuki.runs.view.parts.OpenApproval;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +55,7 @@ class HeldByRespondersTest {
   void aRetryRunsWithTheInputsThatAPersonChangedUnderANewToken() {
     World world =
         World.of(action("cordon", "cordon")).fails("cordon", RunbookError.TARGET_NOT_FOUND).go();
-    assertThat(world.view().held().getFirst().changeable()).containsExactly("node");
+    assertThat(world.view().open().held().getFirst().changeable()).containsExactly("node");
     other(world, "cordon", "n2").ended(RunState.DONE);
     assertThat(nodes(world, "cordon")).containsExactly("n1", "n2");
     List<ActionCall> calls = calls(world, "cordon");
@@ -60,7 +63,10 @@ class HeldByRespondersTest {
     assertThat(calls.get(1).token()).isNotEqualTo(calls.get(0).token());
     assertThat(calls.get(0).changes()).isEmpty();
     assertThat(calls.get(1).changes()).hasSize(1);
-    assertThat(world.view().notes()).singleElement().asString().startsWith("hanako changed inputs");
+    assertThat(world.view().progress().notes())
+        .singleElement()
+        .asString()
+        .startsWith("hanako changed inputs");
   }
 
   @Test
@@ -80,7 +86,8 @@ class HeldByRespondersTest {
         .hasSize(20)
         .startsWith("hanako retry cordon 3")
         .endsWith("hanako skip cordon 22");
-    assertThat(world.view().notes()).contains("Earlier answers and orders that are not listed: 2");
+    assertThat(world.view().progress().notes())
+        .contains("Earlier answers and orders that are not listed: 2");
   }
 
   @Test
@@ -114,11 +121,11 @@ class HeldByRespondersTest {
             .go()
             .approve(World.HANAKO);
     other(world, "drain", "n2").askedAt("drain", 2);
-    RunView.Question question = world.view().questions().getFirst();
-    assertThat(question.steps().getFirst().input()).containsEntry("node", "n2");
-    assertThat(question.differences()).containsExactly("drain node: was \"n1\", is \"n2\"");
-    assertThat(question.excluded())
-        .contains(new RunView.Excluded(World.HANAKO.name(), RunView.Excluded.INPUT, ""));
+    OpenApproval request = world.view().open().approvals().getFirst();
+    assertThat(request.steps().getFirst().input()).containsEntry("node", "n2");
+    assertThat(request.differences()).containsExactly("drain node: was \"n1\", is \"n2\"");
+    assertThat(request.excluded())
+        .contains(new ExcludedApprover(World.HANAKO.name(), ExcludedApprover.Why.INPUT, ""));
     world.refused(world.decision(World.HANAKO, Verdict.APPROVE), RunbookError.REQUESTER_EXCLUDED);
     world.approve(World.TARO).ended(RunState.DONE);
     assertThat(nodes(world, "drain")).containsExactly("n1", "n2");
@@ -131,7 +138,7 @@ class HeldByRespondersTest {
       token.loses("tokened");
     }
     token.go().pass(Duration.ofHours(1));
-    assertThat(token.view().held().getFirst().changeable()).isEmpty();
+    assertThat(token.view().open().held().getFirst().changeable()).isEmpty();
     token.refused(token.order(WayOn.RETRY, "t", fields("node", "n2"), ""), RunbookError.NOT_HELD);
   }
 
@@ -149,7 +156,7 @@ class HeldByRespondersTest {
                 action("seen", "look"), with(action("more", "tokened"), "x", "${steps.seen.count}"))
             .fails("look", RunbookError.TARGET_DENIED)
             .go();
-    RunView.Held held = world.view().held().getFirst();
+    HeldStep held = world.view().open().held().getFirst();
     assertThat(held.needed()).containsExactly("count");
     assertThat(held.proof()).isTrue();
     assertThat(world.refusal(world.order(WayOn.DONE, "seen", new TreeMap<>(), "TICKET-7")))
@@ -186,7 +193,7 @@ class HeldByRespondersTest {
             .says("look", "broken", "evicting took too long")
             .says("look", "ok", true)
             .go();
-    assertThat(world.view().held().getFirst().why())
+    assertThat(world.view().open().held().getFirst().why())
         .endsWith(
             "gave up: broken = \"evicting took too long\"; a retry checks again, and does not repeat renew");
     world.retry("renewed").hasRan("renew").ended(RunState.DONE);
@@ -204,7 +211,7 @@ class HeldByRespondersTest {
             .says("look", "node", "n4")
             .says("look", "broken", true)
             .go();
-    assertThat(world.view().held().getFirst().why()).endsWith("gave up: broken = true");
+    assertThat(world.view().open().held().getFirst().why()).endsWith("gave up: broken = true");
   }
 
   @Test
@@ -232,7 +239,7 @@ class HeldByRespondersTest {
                         action("cordon", "cordon"),
                         undoneBy(action("drain", "drain"), own))))
             .go();
-    List<RunView.Aside> asides = world.view().questions().getFirst().asides();
+    List<CleanupStep> asides = world.view().open().approvals().getFirst().asides();
     assertThat(asides)
         .extracting(a -> a.role() + " " + a.path() + " " + a.action() + " " + a.input().get("node"))
         .containsExactly(
@@ -278,8 +285,8 @@ class HeldByRespondersTest {
                             with(action("read", "look"), "node", "${node}")))))
             .says("look", "nodes", List.of("a", "b"))
             .go();
-    assertThat(world.view().questions().getFirst().asides())
-        .extracting(RunView.Aside::path)
+    assertThat(world.view().open().approvals().getFirst().asides())
+        .extracting(CleanupStep::path)
         .containsExactly("cordon/undo", "each.*/tidy");
     world.approve(World.HANAKO).ended(RunState.DONE);
     assertThat(nodes(world, "tokened")).containsExactly("a", "b");

@@ -16,6 +16,8 @@ import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepState;
+import dev.tasuki.runs.view.parts.HeldStep;
+import dev.tasuki.runs.view.parts.RunLock;
 import dev.tasuki.workflows.interpreter.views.RunMarkdown;
 import java.time.Duration;
 import java.util.List;
@@ -43,8 +45,8 @@ final class LockTest {
     world.busy.add(NODES);
     world.go().told(NODES, LockUpdate.Word.QUEUED, 3);
     RunView view = world.view();
-    assertThat(view.now()).contains(NODES, "number 3", "another-run");
-    assertThat(view.locks()).extracting(RunView.Lock::place).containsExactly(3);
+    assertThat(view.progress().now()).contains(NODES, "number 3", "another-run");
+    assertThat(view.open().locks()).extracting(RunLock::place).containsExactly(3);
     assertThat(RunMarkdown.of(view)).contains("number 3 in the queue", "another-run");
   }
 
@@ -56,7 +58,7 @@ final class LockTest {
         .go()
         .told(NODES, LockUpdate.Word.FULL, 0)
         .heldAt("a", "retry", "skip", "done", "undo", "abort");
-    assertThat(world.view().held().getFirst().code()).isEqualTo(RunbookError.LOCK_BUSY.id());
+    assertThat(world.view().open().held().getFirst().code()).isEqualTo(RunbookError.LOCK_BUSY.id());
     world.busy.clear();
     world.retry("a").hasRan("a").ended(RunState.DONE);
   }
@@ -79,10 +81,11 @@ final class LockTest {
     world.busy.add(NODES);
     world.send(world.take(NODES));
     assertThat(world.released).containsExactly(NODES);
-    assertThat(world.view().questions()).isEmpty();
-    assertThat(world.view().notes().getLast()).contains(NODES, "taro", "urgent");
+    assertThat(world.view().open().approvals()).isEmpty();
+    assertThat(world.view().progress().notes().getLast()).contains(NODES, "taro", "urgent");
     world.hasRan().granted(NODES).askedAt("act", 2);
-    assertThat(world.view().questions().getFirst().differences().getFirst()).contains("taken");
+    assertThat(world.view().open().approvals().getFirst().differences().getFirst())
+        .contains("taken");
     world.approve(World.HANAKO).hasRan("a", "b").ended(RunState.DONE);
   }
 
@@ -109,11 +112,11 @@ final class LockTest {
             .loses("mail")
             .go()
             .pass(Duration.ofSeconds(20));
-    assertThat(world.view().held()).extracting(RunView.Held::unknown).containsExactly(true);
+    assertThat(world.view().open().held()).extracting(HeldStep::unknown).containsExactly(true);
     world.busy.add(NODES);
     world.send(world.take(NODES)).retry("a");
     world.state("a", StepState.WAITING);
-    assertThat(world.view().held()).isEmpty();
+    assertThat(world.view().open().held()).isEmpty();
     world.granted(NODES).ended(RunState.DONE);
   }
 
@@ -124,10 +127,10 @@ final class LockTest {
       world.loses("cordon");
     }
     world.go().pass(Duration.ofMinutes(21));
-    assertThat(world.view().held()).extracting(RunView.Held::unknown).containsExactly(true);
+    assertThat(world.view().open().held()).extracting(HeldStep::unknown).containsExactly(true);
     world.busy.add(NODES);
     world.send(world.take(NODES)).retry("a").state("a", StepState.UNKNOWN);
-    assertThat(world.view().held()).isEmpty();
+    assertThat(world.view().open().held()).isEmpty();
     world.abort("", true).heldAt("a", "done", "skip", "abort");
     world.busy.clear();
     world.happened("a");
@@ -184,7 +187,7 @@ final class LockTest {
   void aLockIsNotTakenFromAHeldItemWhileAnotherItemWorksUnderIt() {
     World world =
         twoItemsOfOneLock().fails("cordon", RunbookError.TARGET_DENIED).hangs("cordon").go();
-    assertThat(world.view().held()).extracting(RunView.Held::path).containsExactly("each.0/a");
+    assertThat(world.view().open().held()).extracting(HeldStep::path).containsExactly("each.0/a");
     assertThat(world.refusal(world.take(NODES))).contains("LOCK_KEPT", "at work under it");
   }
 
@@ -206,7 +209,7 @@ final class LockTest {
             .fails("cordon", RunbookError.TARGET_DENIED)
             .hangs("drain")
             .go();
-    assertThat(world.view().held()).hasSize(1);
+    assertThat(world.view().open().held()).hasSize(1);
     assertThat(world.refusal(world.take(NODES))).contains("LOCK_KEPT", "at work under it");
   }
 
@@ -227,7 +230,7 @@ final class LockTest {
     world.busy.add(NODES);
     world.pass(Duration.ofSeconds(20)).retry("a");
     assertThat(world.released).as("what it had sent may still come through").isEmpty();
-    assertThat(world.view().locks()).extracting(RunView.Lock::held).containsExactly(false);
+    assertThat(world.view().open().locks()).extracting(RunLock::held).containsExactly(false);
     world.granted(NODES).hasRan("a", "a").ended(RunState.DONE);
   }
 }

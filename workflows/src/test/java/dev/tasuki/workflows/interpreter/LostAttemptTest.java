@@ -142,7 +142,8 @@ final class LostAttemptTest {
             .heldAt("replace", "done", "retry", "undo", "abort")
             .state("replace", StepState.UNKNOWN)
             .hasRan("replace");
-    assertThat(world.view().held().getFirst().why()).contains("the check for its effect failed");
+    assertThat(world.view().open().held().getFirst().why())
+        .contains("the check for its effect failed");
   }
 
   @Test
@@ -228,7 +229,7 @@ final class LostAttemptTest {
             .approve(World.HANAKO)
             .pass(Duration.ofSeconds(2));
     world.askedAt("replace", 2).hasRan("replace");
-    assertThat(world.view().questions().getFirst().differences())
+    assertThat(world.view().open().approvals().getFirst().differences())
         .containsExactly("replace uid: was \"u1\", is \"u2\"");
   }
 
@@ -250,7 +251,7 @@ final class LostAttemptTest {
     assertThat(List.of(unsafe, probed))
         .allSatisfy(
             world ->
-                assertThat(world.view().held().getFirst().why())
+                assertThat(world.view().open().held().getFirst().why())
                     .contains("503 the queue is full")
                     .doesNotContain("was lost"));
   }

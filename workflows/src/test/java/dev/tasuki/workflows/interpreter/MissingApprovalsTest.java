@@ -56,10 +56,11 @@ final class MissingApprovalsTest {
   @Test
   void afterOneOfTwoApprovalsOnlyTheOtherIsNeeded() {
     World world = asking("@sre", "@sre");
-    assertThat(world.view().now()).startsWith("waits for 2 members of @sre to answer");
+    assertThat(world.view().progress().now()).startsWith("waits for 2 members of @sre to answer");
     assertThat(approve(world, World.HANAKO))
         .isEqualTo("Counted: 1 of 2 approvals. Still needed: @sre.");
-    assertThat(world.view().now()).startsWith("has 1 of 2 approvals and waits for @sre to answer");
+    assertThat(world.view().progress().now())
+        .startsWith("has 1 of 2 approvals and waits for @sre to answer");
     assertThat(NowText.of(world.view(), Locale.JAPANESE)).contains("2 件中 1 件");
   }
 
@@ -69,7 +70,7 @@ final class MissingApprovalsTest {
     String said = approve(world, World.HANAKO);
     assertThat(said).isEqualTo("Counted: 1 of 3 approvals. Still needed: 2 members of @sales.");
     assertThat(Sentences.in(said, Locale.JAPANESE)).contains("3 件中 1 件", "@sales のうち 2 名");
-    assertThat(world.view().questions().getFirst().awaited()).containsExactly("@sales");
+    assertThat(world.view().open().approvals().getFirst().awaited()).containsExactly("@sales");
   }
 
   @Test
@@ -88,7 +89,7 @@ final class MissingApprovalsTest {
   @Test
   void aRequestThatExpiresHalfApprovedSaysWhatWasMissing() {
     World world = asking("@sre", "@dba").approve(World.HANAKO).pass(Duration.ofMinutes(31));
-    assertThat(world.view().held().getFirst().why())
+    assertThat(world.view().open().held().getFirst().why())
         .startsWith("Only 1 of 2 approvals came in time. Still needed: @dba.");
   }
 
@@ -105,7 +106,7 @@ final class MissingApprovalsTest {
     assertThat(world.refusal(world.decision(World.STRANGER, Verdict.APPROVE)))
         .endsWith("tasuki retry " + World.RUN.workflowId() + " act");
     world.send(retry(1)).askedAt("act", 2).hasRan();
-    assertThat(world.view().questions().getFirst().approved()).isEmpty();
+    assertThat(world.view().open().approvals().getFirst().approved()).isEmpty();
     world.approve(World.STRANGER).ended(RunState.DONE);
   }
 

@@ -11,6 +11,9 @@ import dev.tasuki.runs.signed.TakeRecord;
 import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.HeldStep;
+import dev.tasuki.runs.view.parts.OpenApproval;
+import dev.tasuki.runs.view.parts.OpenForm;
 import java.time.Instant;
 import java.util.List;
 import java.util.SortedMap;
@@ -36,13 +39,13 @@ final class Papers {
   }
 
   DecisionRecord decision(Person person, Verdict verdict) {
-    RunView.Question question = view.get().questions().getFirst();
+    OpenApproval request = view.get().open().approvals().getFirst();
     return new DecisionRecord(
         run.workflowId(),
         run.firstRunId(),
-        question.gate(),
-        question.revision(),
-        question.digest(),
+        request.gate(),
+        request.revision(),
+        request.digest(),
         person,
         verdict,
         verdict == Verdict.DENY ? "not now" : "",
@@ -52,9 +55,9 @@ final class Papers {
 
   CommandRecord order(WayOn way, String step, boolean undo) {
     int revision =
-        view.get().held().stream()
+        view.get().open().held().stream()
             .filter(h -> h.path().equals(step))
-            .map(RunView.Held::revision)
+            .map(HeldStep::revision)
             .findFirst()
             .orElse(0);
     return new CommandRecord(
@@ -80,9 +83,9 @@ final class Papers {
 
   AnswerRecord answer(Person person, String step, SortedMap<String, Object> fields) {
     int revision =
-        view.get().forms().stream()
+        view.get().open().forms().stream()
             .filter(f -> f.path().equals(step))
-            .map(RunView.Form::revision)
+            .map(OpenForm::revision)
             .findFirst()
             .orElse(0);
     return new AnswerRecord(

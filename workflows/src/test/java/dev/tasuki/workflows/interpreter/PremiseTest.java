@@ -16,7 +16,7 @@ import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.signed.DecisionRecord;
 import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.view.RunState;
-import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.workflows.interpreter.protocol.CallKind;
 import dev.tasuki.workflows.interpreter.protocol.RunOrder;
 import java.time.Duration;
@@ -126,7 +126,7 @@ final class PremiseTest {
             .fails("look", RunbookError.TARGET_DENIED)
             .go()
             .heldAt("act", "retry", "undo", "abort");
-    assertThat(world.view().held().getFirst().why()).contains("The guard ill says: TSK405");
+    assertThat(world.view().open().held().getFirst().why()).contains("The guard ill says: TSK405");
     still(world, 4).retry("act").askedAt("act", 1).approve(World.HANAKO);
     world.hasRan("cordon", "drain").ended(RunState.DONE);
   }
@@ -176,10 +176,10 @@ final class PremiseTest {
     World world = still(World.alerted(REPLACE), 2).go().askedAt("act", 1);
     DecisionRecord before = world.decision(World.HANAKO, Verdict.APPROVE);
     world.alertResolved().askedAt("act", 2);
-    RunView.Question question = world.view().questions().getFirst();
-    assertThat(question.differences())
+    OpenApproval request = world.view().open().approvals().getFirst();
+    assertThat(request.differences())
         .containsExactly("the alert KubeNodeNotReady is resolved since 2026-11-22T09:00:00Z");
-    assertThat(world.view().wrong()).contains("is resolved since 2026-11-22T09:00:00Z");
+    assertThat(world.view().progress().wrong()).contains("is resolved since 2026-11-22T09:00:00Z");
     world.refused(before, RunbookError.QUESTION_CHANGED);
     assertThat(world.refusal(before))
         .contains("revision 1, now revision 2", "\nis: the alert KubeNodeNotReady is resolved");
@@ -191,7 +191,7 @@ final class PremiseTest {
     World world =
         World.alerted(SampleRunbooks.of(action("first", "look"), gated(action("d", "drain"))));
     world.hangs("look").go().alertResolved().answers("look", Map.of("ok", true)).askedAt("d", 1);
-    assertThat(world.view().questions().getFirst().differences())
+    assertThat(world.view().open().approvals().getFirst().differences())
         .singleElement()
         .asString()
         .startsWith("the alert KubeNodeNotReady is resolved");
@@ -212,7 +212,7 @@ final class PremiseTest {
   void aRunThatAnOlderBuildBeganKeepsToItsRules() {
     World world = World.alerted(REPLACE).goBy(1).askedAt("act", 1);
     world.alertResolved().askedAt("act", 1);
-    assertThat(world.view().wrong()).doesNotContain("resolved");
+    assertThat(world.view().progress().wrong()).doesNotContain("resolved");
     world.approve(World.HANAKO).hasRan("cordon", "drain").ended(RunState.DONE);
   }
 }

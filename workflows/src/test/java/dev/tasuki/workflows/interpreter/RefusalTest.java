@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunState;
-import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.RunChange;
 import dev.tasuki.workflows.interpreter.protocol.CallFailure;
 import java.time.Duration;
 import java.util.Map;
@@ -41,7 +41,7 @@ final class RefusalTest {
             .says("cordon", "changed", true)
             .refuses("cordon", error, why)
             .go();
-    assertThat(world.view().changes()).extracting(RunView.Change::path).containsExactly("a");
+    assertThat(world.view().changes()).extracting(RunChange::path).containsExactly("a");
     world.abort("", true).hasRan("a", "b", "a/undo").ended(RunState.ABORTED);
   }
 
@@ -53,7 +53,7 @@ final class RefusalTest {
             .refuses("tokened", RunbookError.TARGET_DENIED, "no")
             .go()
             .pass(Duration.ofMinutes(1));
-    assertThat(world.view().held().getFirst().unknown()).isTrue();
+    assertThat(world.view().open().held().getFirst().unknown()).isTrue();
     assertThat(world.view().changes())
         .singleElement()
         .satisfies(change -> assertThat(change.certain()).isFalse());
@@ -76,7 +76,7 @@ final class RefusalTest {
             .go()
             .heldAt("drain", "retry", "undo", "abort");
     world.send(world.order(WayOn.RETRY, "drain", fields("force", true), "")).askedAt("drain", 1);
-    assertThat(world.view().questions().getFirst().steps().getFirst().input())
+    assertThat(world.view().open().approvals().getFirst().steps().getFirst().input())
         .containsEntry("force", true);
     world.approve(World.TARO).hasRan("drain").ended(RunState.DONE);
   }
@@ -116,7 +116,7 @@ final class RefusalTest {
             .hangs("cordon")
             .go();
     world.send(world.order(WayOn.RETRY, "a", fields("node", "n2"), ""));
-    assertThat(world.view().notes())
+    assertThat(world.view().progress().notes())
         .contains("node is changed for a alone; these steps keep what the runbook gives them: b");
   }
 
@@ -131,6 +131,7 @@ final class RefusalTest {
             .result();
     World world = World.of(timeout(action("drain", "drain"), "1m")).hangs("drain").go();
     world.pass(Duration.ofMinutes(1)).ends("drain", cutOff).pass(Duration.ofMinutes(1));
-    assertThat(world.view().held().getFirst().why()).contains("shop/db-0 waits for budget db");
+    assertThat(world.view().open().held().getFirst().why())
+        .contains("shop/db-0 waits for budget db");
   }
 }

@@ -13,8 +13,8 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runs.signed.DecisionRecord;
 import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.view.RunState;
-import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepState;
+import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.protocol.CallFailure;
 import dev.tasuki.workflows.interpreter.protocol.CallKind;
@@ -31,9 +31,9 @@ final class ResetTest {
   void whatIsSafeIsNotRepeatedBeforeAPersonSaysSo() {
     World world = World.of(action("cordon", "cordon")).setBack("cordon", RESET).go();
     world.state("cordon", StepState.UNKNOWN).pass(SETTLE.minusSeconds(1));
-    assertThat(world.view().held()).isEmpty();
+    assertThat(world.view().open().held()).isEmpty();
     world.pass(Duration.ofSeconds(1)).heldAt("cordon", "done", "retry", "undo", "abort");
-    assertThat(world.view().held().getFirst().code()).isEqualTo(RunbookError.RUN_RESET.id());
+    assertThat(world.view().open().held().getFirst().code()).isEqualTo(RunbookError.RUN_RESET.id());
     world.pass(Duration.ofDays(2)).hasRan("cordon");
     world.retry("cordon").hasRan("cordon", "cordon").ended(RunState.DONE);
     assertThat(world.lastCall("cordon").cleared()).containsExactly(RESET);
@@ -57,7 +57,8 @@ final class ResetTest {
   void aTokenIsNotSentAgainSinceNobodyKnowsWhichOneWasUsedLast() {
     World world = World.of(action("t", "tokened")).setBack("tokened", RESET).go().pass(SETTLE);
     world.hasRan("t").heldAt("t", "done", "retry", "undo", "abort");
-    assertThat(world.view().held().getFirst().code()).isEqualTo(RunbookError.OUTCOME_UNKNOWN.id());
+    assertThat(world.view().open().held().getFirst().code())
+        .isEqualTo(RunbookError.OUTCOME_UNKNOWN.id());
     world.retry("t").hasRan("t", "t").ended(RunState.DONE);
     assertThat(world.lastCall("tokened").cleared()).containsExactly(RESET);
   }
@@ -145,8 +146,8 @@ final class ResetTest {
         .extracting(call -> ((ActionCall) call.input()).approvedFacts().orElseThrow().get("uid"))
         .as("what it would have been done to")
         .containsExactly("u1");
-    RunView.Question question = world.view().questions().getFirst();
-    assertThat(question.differences()).singleElement().asString().contains("set back");
+    OpenApproval request = world.view().open().approvals().getFirst();
+    assertThat(request.differences()).singleElement().asString().contains("set back");
     world.refused(
         Copy.of(before).with("person", World.TARO).with("clickId", "replayed").result(),
         RunbookError.QUESTION_CHANGED);

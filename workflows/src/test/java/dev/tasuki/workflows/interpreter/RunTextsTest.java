@@ -63,7 +63,7 @@ final class RunTextsTest {
       })
   void anAuthorsMessageStaysAsItIs(String message) {
     RunView held = sent(refusing(message, OnFailure.HOLD));
-    assertThat(held.held().getFirst().whyText().in(JAPANESE)).isEqualTo(message);
+    assertThat(held.open().held().getFirst().whyText().in(JAPANESE)).isEqualTo(message);
     assertThat(terminal(held)).contains("条件の確認: " + message);
     assertThat(NowText.of(sent(refusing(message, OnFailure.UNDO)), JAPANESE, RunTextsTest::inTokyo))
         .isEqualTo("拒否: " + message);

@@ -10,6 +10,7 @@ import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.StepView;
+import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.workflows.interpreter.protocol.CallKind;
 import dev.tasuki.workflows.interpreter.protocol.RunOrder;
 import java.util.List;
@@ -57,27 +58,27 @@ abstract class Seen<W> extends ScriptedCalls<W> {
   }
 
   W askedAt(String gate, int revision) {
-    assertThat(view().questions()).hasSize(1);
-    assertThat(view().questions().getFirst().gate()).isEqualTo(gate);
-    assertThat(view().questions().getFirst().revision()).isEqualTo(revision);
+    assertThat(view().open().approvals()).hasSize(1);
+    assertThat(view().open().approvals().getFirst().gate()).isEqualTo(gate);
+    assertThat(view().open().approvals().getFirst().revision()).isEqualTo(revision);
     assertThat(view().state()).isEqualTo(RunState.WAITING);
     return self();
   }
 
   W heldAt(String step, String... ways) {
-    assertThat(view().held()).extracting(RunView.Held::path).containsExactly(step);
-    assertThat(view().held().getFirst().ways()).containsExactly(ways);
+    assertThat(view().open().held()).extracting(HeldStep::path).containsExactly(step);
+    assertThat(view().open().held().getFirst().wayWords()).containsExactly(ways);
     assertThat(finished()).isEmpty();
     return self();
   }
 
   W ended(RunState outcome) {
     assertThat(finished())
-        .as("the end; the run is %s: %s", view().state(), view().now())
+        .as("the end; the run is %s: %s", view().state(), view().progress().now())
         .isPresent();
     assertThat(finished().orElseThrow().outcome()).isEqualTo(outcome);
-    assertThat(view().held()).isEmpty();
-    assertThat(view().questions()).isEmpty();
+    assertThat(view().open().held()).isEmpty();
+    assertThat(view().open().approvals()).isEmpty();
     return self();
   }
 

@@ -109,7 +109,7 @@ final class ShippedNodeReplaceTest {
       world.says("kubernetes.list", whole());
     }
     world.go().pass(Duration.ofSeconds(30)).askedAt("replace", 1).hasRan();
-    assertThat(world.view().questions().getFirst().steps()).hasSize(3);
+    assertThat(world.view().open().approvals().getFirst().steps()).hasSize(3);
     world.approve(World.HANAKO).pass(Duration.ofMinutes(1));
     world.hasRan("cordon", "drain", "terminate").ended(RunState.DONE);
     assertThat(world.view().steps()).noneMatch(step -> step.detail().contains("guards are read"));
@@ -174,8 +174,8 @@ final class ShippedNodeReplaceTest {
             .pass(Duration.ofSeconds(30))
             .approve(World.HANAKO)
             .hasRan("cordon", "drain");
-    assertThat(world.view().wrong()).contains("shop/api-1 (budget api)");
-    String held = world.view().held().getFirst().path();
+    assertThat(world.view().progress().wrong()).contains("shop/api-1 (budget api)");
+    String held = world.view().open().held().getFirst().path();
     world.retry(held).hasRan("cordon", "drain", "drain", "terminate");
   }
 

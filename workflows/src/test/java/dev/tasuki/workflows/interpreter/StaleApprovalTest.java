@@ -31,7 +31,7 @@ final class StaleApprovalTest {
   }
 
   private static List<String> differences(World world) {
-    return world.view().questions().getFirst().differences();
+    return world.view().open().approvals().getFirst().differences();
   }
 
   /** The digest that the handler reckons from its call is one of those that were approved. */
@@ -75,7 +75,7 @@ final class StaleApprovalTest {
     World world = World.of(SampleRunbooks.withTasks(gated(task))).go().approve(World.HANAKO);
 
     assertThat(previews(world)).isEqualTo(2);
-    assertThat(world.view().forms()).hasSize(1);
+    assertThat(world.view().open().forms()).hasSize(1);
   }
 
   @Test
@@ -123,7 +123,7 @@ final class StaleApprovalTest {
             .approve(World.HANAKO)
             .askedAt("drain", 2);
     assertThat(differences(world)).containsExactly(SAID);
-    assertThat(world.view().questions().getFirst().steps().getFirst().facts())
+    assertThat(world.view().open().approvals().getFirst().steps().getFirst().facts())
         .containsEntry("uid", "u2");
 
     world.hasRan("drain").approve(World.HANAKO).hasRan("drain", "drain").ended(RunState.DONE);

@@ -34,7 +34,7 @@ final class StandstillTest {
   void aChangeThatAHandRefusedWaitsAndSaysForWhat() {
     World world = World.of(A).switchedOff("cordon", BEFORE).go();
     assertThat(world.view().state()).isEqualTo(RunState.PAUSED);
-    assertThat(world.view().now()).isEqualTo("paused: target prod-a is paused by taro");
+    assertThat(world.view().progress().now()).isEqualTo("paused: target prod-a is paused by taro");
     assertThat(world.state("a", StepState.WAITING).view().changes()).isEmpty();
     assertThat(world.made.getLast().input())
         .isInstanceOfSatisfying(SwitchWait.class, wait -> assertThat(wait.revision()).isEqualTo(7));
@@ -96,8 +96,8 @@ final class StandstillTest {
       world.fails("drain", RunbookError.JOURNAL_UNREACHABLE);
     }
     world.approve(World.HANAKO).pass(Duration.ofMinutes(1));
-    assertThat(world.view().now()).contains("TSK520");
-    for (int i = 0; i < 180 && world.view().questions().isEmpty(); i++) {
+    assertThat(world.view().progress().now()).contains("TSK520");
+    for (int i = 0; i < 180 && world.view().open().approvals().isEmpty(); i++) {
       world.pass(Duration.ofMinutes(1));
     }
     assertThat(world.askedAt("b", 2).view().changes()).isEmpty();
@@ -132,7 +132,7 @@ final class StandstillTest {
     world.switchedOff("uncordon", BEFORE).abort("", true);
     world.ends("drain", CallFailure.reported(RunbookError.CANCELLED, Text.unkeyed("stopped")));
     assertThat(world.view().state()).isEqualTo(RunState.PAUSED);
-    assertThat(world.view().now()).endsWith("What was done is undone then");
+    assertThat(world.view().progress().now()).endsWith("What was done is undone then");
     world.lifted().hasRan("a", "b", "a/undo", "a/undo").ended(RunState.ABORTED);
   }
 
@@ -160,7 +160,8 @@ final class StandstillTest {
     World world = World.of(action("r", "look"), A).hangs("look").go();
     world.turn(true).ends("look").hasRan();
     assertThat(world.view().state()).isEqualTo(RunState.PAUSED);
-    assertThat(world.view().now()).contains("is paused by taro", "tasuki resume " + World.ID);
+    assertThat(world.view().progress().now())
+        .contains("is paused by taro", "tasuki resume " + World.ID);
     world.turn(false).hasRan("a").ended(RunState.DONE);
   }
 

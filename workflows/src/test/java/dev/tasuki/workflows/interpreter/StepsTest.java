@@ -81,7 +81,7 @@ final class StepsTest {
     world.hasRan().ended(RunState.DONE).state("fleet", StepState.DONE);
     world.state("act", StepState.NOT_RUN).state("cordon", StepState.NOT_RUN);
     assertThat(world.made).hasSize(1);
-    assertThat(world.view().now()).contains("nothing was changed", "act");
+    assertThat(world.view().progress().now()).contains("nothing was changed", "act");
   }
 
   @Test
@@ -91,7 +91,7 @@ final class StepsTest {
             .fails("cordon", RunbookError.TARGET_DENIED)
             .go()
             .heldAt("cordon", "retry", "skip", "done", "undo", "abort");
-    assertThat(world.view().wrong()).contains("cordon", "it said so");
+    assertThat(world.view().progress().wrong()).contains("cordon", "it said so");
     world.retry("cordon").hasRan("cordon", "cordon").ended(RunState.DONE);
     assertThat(world.tokens().get(0)).isNotEqualTo(world.tokens().get(1));
     assertThat(world.lastCall("cordon").group()).isEqualTo(2);
@@ -307,7 +307,7 @@ final class StepsTest {
   @Test
   void thePageOfARunHasTheTimesOfItsReaders() {
     RunView asking = World.of(gated(action("drain", "drain"))).go().view();
-    Instant until = asking.questions().getFirst().expires();
+    Instant until = asking.open().approvals().getFirst().expires();
     String page =
         RunMarkdown.of(
             new RunExcerpt(asking, 0, 0, false), Locale.JAPANESE, ZoneId.of("Asia/Tokyo"));

@@ -114,7 +114,7 @@ final class ThinkingTest {
                         with(action("cordon", "cordon"), "node", "${params.node}"))))
             .go()
             .askedAt("act", 1);
-    assertThat(world.view().questions().getFirst().steps().getFirst().input())
+    assertThat(world.view().open().approvals().getFirst().steps().getFirst().input())
         .containsEntry("node", "n9");
     world.approve(World.HANAKO).hasRan("prepare/cordon").ended(RunState.DONE);
   }

@@ -69,7 +69,8 @@ final class TokenTest {
             .pass(SETTLE);
     world.heldAt("t", "done", "retry", "undo", "abort");
     assertThat(world.made).anyMatch(call -> call.kind() == CallKind.PROBE);
-    assertThat(world.view().held().getFirst().code()).isEqualTo(RunbookError.OUTCOME_UNKNOWN.id());
+    assertThat(world.view().open().held().getFirst().code())
+        .isEqualTo(RunbookError.OUTCOME_UNKNOWN.id());
   }
 
   @Test
@@ -81,7 +82,7 @@ final class TokenTest {
             .go()
             .pass(SETTLE);
     world.hasRan("t", "t").heldAt("t", "done", "retry", "undo", "abort");
-    assertThat(world.view().held().getFirst().unknown()).isTrue();
+    assertThat(world.view().open().held().getFirst().unknown()).isTrue();
     world.happened("t").ended(RunState.DONE);
   }
 }

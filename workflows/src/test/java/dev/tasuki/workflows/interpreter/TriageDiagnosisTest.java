@@ -21,6 +21,7 @@ import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.signed.Triage;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.RunProposal;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.protocol.CallFailure;
 import dev.tasuki.workflows.interpreter.protocol.Event;
@@ -74,8 +75,9 @@ final class TriageDiagnosisTest {
   void itEndsWithTheCauseAndAsksNobody() {
     RunView view = diagnose(RuleChange.LATEST, action("dns", "look"));
     assertThat(view.state()).isEqualTo(RunState.FAILED);
-    assertThat(view.now()).contains("The diagnosis could not check dns", "there is no coredns");
-    assertThat(view.held()).isEmpty();
+    assertThat(view.progress().now())
+        .contains("The diagnosis could not check dns", "there is no coredns");
+    assertThat(view.open().held()).isEmpty();
     assertThat(IncidentRun.of(view).unattended()).contains(true);
   }
 
@@ -87,7 +89,7 @@ final class TriageDiagnosisTest {
   @Test
   void anAssertThatWouldHoldItEndsItWithItsMessage() {
     RunView view = diagnose(RuleChange.LATEST, check("few", "false", OnFailure.HOLD));
-    assertThat(view.now()).isEqualTo("refused: it must be so");
+    assertThat(view.progress().now()).isEqualTo("refused: it must be so");
   }
 
   @Test
@@ -99,8 +101,8 @@ final class TriageDiagnosisTest {
             new Template("Replace it."),
             Optional.of(new Template("node-replace")),
             new TreeMap<>(Map.of("node", "n1", "wait", "${duration('5s')}")));
-    assertThat(diagnose(RuleChange.LATEST, proposing).proposals())
-        .extracting(RunView.Proposal::command)
+    assertThat(diagnose(RuleChange.LATEST, proposing).results().proposals())
+        .extracting(RunProposal::command)
         .containsExactly("./tasuki start node-replace -p node=n1 --mode execute");
   }
 }

@@ -20,9 +20,9 @@ import dev.tasuki.runbook.definition.OnFailure;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunState;
-import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.UndoState;
+import dev.tasuki.runs.view.parts.RunChange;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.protocol.CallFailure;
@@ -42,7 +42,7 @@ final class UndoTest {
     world.hasRan("a", "b", "c", "b/undo", "a/undo").ended(RunState.FAILED);
     assertThat(world.view().changes())
         .filteredOn(c -> !c.path().equals("c"))
-        .extracting(RunView.Change::undo)
+        .extracting(RunChange::undo)
         .containsOnly(UndoState.UNDONE);
     assertThat(world.lastCall("uncordon").input()).containsEntry("node", "n1");
   }
@@ -55,7 +55,8 @@ final class UndoTest {
             .go()
             .hasRan("a", "k", "c")
             .heldAt("k/undo", "retry", "abort");
-    assertThat(world.view().held().getFirst().code()).isEqualTo(RunbookError.UNDO_ASKED.id());
+    assertThat(world.view().open().held().getFirst().code())
+        .isEqualTo(RunbookError.UNDO_ASKED.id());
     world.pass(Duration.ofDays(3)).hasRan("a", "k", "c");
     world.retry("k/undo").hasRan("a", "k", "c", "k/undo", "a/undo").ended(RunState.FAILED);
   }
@@ -69,7 +70,7 @@ final class UndoTest {
             .abort("", false)
             .hasRan("a", "k", "c")
             .ended(RunState.FAILED);
-    assertThat(world.view().now()).contains("Left as is: [a, k, c]");
+    assertThat(world.view().progress().now()).contains("Left as is: [a, k, c]");
   }
 
   @Test
@@ -87,8 +88,8 @@ final class UndoTest {
             .hasRan("a", "c", "a/undo")
             .ended(RunState.FAILED);
 
-    assertThat(stays.view().now()).endsWith(" Edit the chart.");
-    assertThat(undone.view().now()).doesNotContain("Edit the chart.");
+    assertThat(stays.view().progress().now()).endsWith(" Edit the chart.");
+    assertThat(undone.view().progress().now()).doesNotContain("Edit the chart.");
   }
 
   @Test
@@ -187,7 +188,7 @@ final class UndoTest {
             .go()
             .heldAt("c", "retry", "skip", "done", "undo", "abort");
     world.undo("c").hasRan("a", "c", "a/undo").ended(RunState.FAILED);
-    assertThat(world.view().wrong()).contains("Undone by ");
+    assertThat(world.view().progress().wrong()).contains("Undone by ");
   }
 
   @Test
@@ -227,9 +228,7 @@ final class UndoTest {
             .go();
     world.hasRan("a", "b", "b/undo", "a/undo").heldAt("b/undo", "retry", "done", "abort");
     world.retry("b/undo").hasRan("a", "b", "b/undo", "a/undo", "b/undo").ended(RunState.FAILED);
-    assertThat(world.view().changes())
-        .extracting(RunView.Change::undo)
-        .containsOnly(UndoState.UNDONE);
+    assertThat(world.view().changes()).extracting(RunChange::undo).containsOnly(UndoState.UNDONE);
   }
 
   @Test
@@ -241,9 +240,7 @@ final class UndoTest {
             .heldAt("a/undo", "retry", "done", "abort");
     world.refused(world.order(WayOn.ABORT, "a/undo", true), RunbookError.NOT_HELD);
     world.abort("a/undo", false).ended(RunState.FAILED);
-    assertThat(world.view().changes())
-        .extracting(RunView.Change::undo)
-        .containsOnly(UndoState.DEBT);
+    assertThat(world.view().changes()).extracting(RunChange::undo).containsOnly(UndoState.DEBT);
   }
 
   @Test
@@ -312,7 +309,7 @@ final class UndoTest {
             .abort("drain", false)
             .hasRan("a", "drain")
             .ended(RunState.ABORTED);
-    assertThat(world.view().now()).contains("Left as is: [a, drain]");
+    assertThat(world.view().progress().now()).contains("Left as is: [a, drain]");
   }
 
   @Test
@@ -324,7 +321,7 @@ final class UndoTest {
             .cancelInTemporal()
             .hasRan("a", "a/undo")
             .ended(RunState.ABORTED);
-    assertThat(world.view().now()).contains("Cancelled in Temporal by tctl@night");
+    assertThat(world.view().progress().now()).contains("Cancelled in Temporal by tctl@night");
   }
 
   @Test
@@ -336,7 +333,7 @@ final class UndoTest {
             .cancelInTemporal()
             .hasRan("a", "a/undo")
             .ended(RunState.ABORTED);
-    assertThat(world.view().now()).contains("Cancelled in Temporal by unknown");
+    assertThat(world.view().progress().now()).contains("Cancelled in Temporal by unknown");
   }
 
   @Test

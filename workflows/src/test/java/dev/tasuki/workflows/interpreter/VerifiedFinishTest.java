@@ -36,8 +36,8 @@ final class VerifiedFinishTest {
   void aVerifiedChangeKeepsItsMessage(String verified) {
     RunView view = end(SampleRunbooks.done(verified), Mode.EXECUTE);
 
-    assertThat(view.verified()).contains(true);
-    assertThat(view.now()).isEqualTo("done: so be it");
+    assertThat(view.results().verified()).contains(true);
+    assertThat(view.progress().now()).isEqualTo("done: so be it");
   }
 
   @ParameterizedTest
@@ -45,8 +45,8 @@ final class VerifiedFinishTest {
   void aRunThatChangesNothingDoesNotClaimAChange(Mode mode) {
     RunView view = end(SampleRunbooks.done("false"), mode);
 
-    assertThat(view.verified()).isEmpty();
-    assertThat(view.now()).doesNotContain("Changed");
+    assertThat(view.results().verified()).isEmpty();
+    assertThat(view.progress().now()).doesNotContain("Changed");
   }
 
   @Test

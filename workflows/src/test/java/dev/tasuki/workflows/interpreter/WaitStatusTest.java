@@ -24,8 +24,9 @@ class WaitStatusTest {
   void aWaitSaysItsStatusAtEachTryAndWhenItsTimeRunsOut() {
     World world = World.of(saying(AVAILABLE, waits("result.available == 3", "0s")));
     List.of(0, 1, 2).forEach(available -> world.says("look", "available", available));
-    assertThat(world.go().view().now()).endsWith("0 of 3 available");
-    assertThat(world.pass(Duration.ofSeconds(20)).view().now()).endsWith("1 of 3 available");
+    assertThat(world.go().view().progress().now()).endsWith("0 of 3 available");
+    assertThat(world.pass(Duration.ofSeconds(20)).view().progress().now())
+        .endsWith("1 of 3 available");
     assertThat(why(world.pass(Duration.ofMinutes(1))))
         .startsWith("was not done by ")
         .endsWith(": 2 of 3 available");
@@ -59,11 +60,12 @@ class WaitStatusTest {
                 "update", Map.of("status", "In \"progress\"", "id", "not read"),
                 "nodes", List.of(Map.of("ready", true), Map.of("ready", false)),
                 "pods", List.of(Map.of("name", "not read"))));
-    assertThat(world.view().now())
+    assertThat(world.view().progress().now())
         .endsWith(
             "waiting: update.status = \"In \\\"progress\\\"\", why = (absent),"
                 + " nodes[].ready = [true, false], pods = (1 in all)");
-    assertThat(world.view().nowText().in(Locale.JAPANESE)).contains("待機中: ", "why = (値なし)");
+    assertThat(world.view().progress().nowText().in(Locale.JAPANESE))
+        .contains("待機中: ", "why = (値なし)");
   }
 
   @Test
@@ -73,7 +75,7 @@ class WaitStatusTest {
             "result.apiToken == '' && result.log == '' && result.left.all(n, n == 0)",
             Map.of(
                 "apiToken", "s3cr3t", "log", "x".repeat(9000), "left", Collections.nCopies(99, 7)));
-    assertThat(world.view().now())
+    assertThat(world.view().progress().now())
         .contains("apiToken = (hidden)", "x…\"", "left = [7, 7, 7, 7, 7, and 94 more]")
         .doesNotContain("s3cr3t")
         .hasSizeLessThan(250);
@@ -86,7 +88,7 @@ class WaitStatusTest {
             .says("look", "ready", false)
             .says("look", "ready", true)
             .go();
-    assertThat(world.view().now()).contains("ready = false", "\"status\" has no value");
+    assertThat(world.view().progress().now()).contains("ready = false", "\"status\" has no value");
     world.pass(Duration.ofSeconds(20)).ended(RunState.DONE);
   }
 
@@ -119,6 +121,6 @@ class WaitStatusTest {
   }
 
   private static String why(World world) {
-    return world.view().held().getFirst().why();
+    return world.view().open().held().getFirst().why();
   }
 }

@@ -16,7 +16,7 @@ public interface Asker {
   void run();
 
   @SignalMethod(name = LockWorkflow.NEWS)
-  void told(LockUpdate news);
+  void told(LockUpdate update);
 
   @QueryMethod(name = "heard")
   List<String> heard();
@@ -31,9 +31,9 @@ public interface Asker {
     }
 
     @Override
-    public void told(LockUpdate news) {
-      String place = news.place() == 0 ? "" : " " + news.place();
-      heard.add(news.word() + place + news.holder().map(h -> " of " + h).orElse(""));
+    public void told(LockUpdate update) {
+      String place = update.place() == 0 ? "" : " " + update.place();
+      heard.add(update.word() + place + update.holder().map(h -> " of " + h).orElse(""));
     }
 
     @Override

@@ -171,7 +171,7 @@ final class LargeValuesTest extends OnTestServer {
             SampleRunbooks.of().actions());
     assertDone(start(tells));
     List<String> before = List.copyOf(store.digests);
-    assertThat(stub(ID).query(RunOperations.VIEW, RunView.class).outputs())
+    assertThat(stub(ID).query(RunOperations.VIEW, RunView.class).results().outputs())
         .containsEntry("told", LARGE);
     assertThat(store.digests).containsExactlyElementsOf(before);
   }

@@ -28,11 +28,11 @@ final class AnnouncementsTest extends OnTestServer {
     WorkflowStub run = start(SampleRunbooks.of(action("fleet", "look")), ID, true);
     assertThat(run.getResult(RunOutcome.class).outcome()).isEqualTo(RunState.DONE);
     RunView end = run.query(RunOperations.VIEW, RunView.class);
-    assertThat(end.notes().getFirst()).startsWith("Slack is behind");
+    assertThat(end.progress().notes().getFirst()).startsWith("Slack is behind");
 
     temporal.sleep(Duration.ofHours(1));
     handlers.restoreSlack();
-    stub(FinalUpdateWorkflow.idOf(end.firstRunId())).getResult(Void.class);
+    stub(FinalUpdateWorkflow.idOf(end.start().firstRunId())).getResult(Void.class);
 
     assertThat(handlers.announced)
         .singleElement()
@@ -49,7 +49,7 @@ final class AnnouncementsTest extends OnTestServer {
     handlers.outOfTurn.set(1_000);
     WorkflowStub run =
         start(SampleRunbooks.of(gatedGroup("act", action("cordon", "cordon"))), ID, true);
-    await(run, view -> ChatNotes.isBehind(view) && !view.questions().isEmpty());
+    await(run, view -> ChatNotes.isBehind(view) && !view.open().approvals().isEmpty());
     temporal.sleep(Duration.ofMinutes(1));
     handlers.outOfTurn.set(0);
 
@@ -58,7 +58,7 @@ final class AnnouncementsTest extends OnTestServer {
     await(run, view -> !ChatNotes.isBehind(view));
     assertThat(handlers.announced)
         .singleElement()
-        .matches(news -> !news.view().questions().isEmpty());
+        .matches(news -> !news.view().open().approvals().isEmpty());
     replays(ID);
   }
 
@@ -71,7 +71,7 @@ final class AnnouncementsTest extends OnTestServer {
                 action("fleet", "look"), gatedGroup("act", action("cordon", "cordon"))),
             ID,
             true);
-    awaitAnnounced(view -> !view.questions().isEmpty());
+    awaitAnnounced(view -> !view.open().approvals().isEmpty());
     RunView asking = run.query(RunOperations.VIEW, RunView.class);
     send(run, KEYS.signer().sign(approval(asking, "click")), "click");
     run.getResult(RunOutcome.class);
@@ -128,6 +128,8 @@ final class AnnouncementsTest extends OnTestServer {
         .hasSizeLessThanOrEqualTo(
             2
                 + Math.toIntExact(
-                    Duration.between(last.started(), last.ended().orElseThrow()).toSeconds() / 3));
+                    Duration.between(last.start().at(), last.progress().ended().orElseThrow())
+                            .toSeconds()
+                        / 3));
   }
 }

@@ -89,12 +89,12 @@ final class BegunAnewTest extends OnTestServer {
   void whatAPersonDidStaysDoneWhileAChangeIsBegunAnew() throws Exception {
     handlers.answer("look", "ready", false);
     WorkflowStub run = start(runbook(), ID, false);
-    RunView asks = await(run, view -> !view.forms().isEmpty());
-    assertThat(asks.forms().getFirst().text()).isEqualTo("Move the site.");
+    RunView asks = await(run, view -> !view.open().forms().isEmpty());
+    assertThat(asks.open().forms().getFirst().text()).isEqualTo("Move the site.");
     AnswerRecord done =
         new AnswerRecord(
             ID,
-            asks.firstRunId(),
+            asks.start().firstRunId(),
             "move",
             1,
             new TreeMap<>(),
@@ -106,12 +106,12 @@ final class BegunAnewTest extends OnTestServer {
         .isTrue();
 
     RunView held = await(run, view -> view.state() == RunState.HELD);
-    assertThat(held.held().getFirst().why()).contains("the update failed");
+    assertThat(held.open().held().getFirst().why()).contains("the update failed");
     handlers.answer("look", "ready", true);
     CommandRecord retry =
         new CommandRecord(
             ID,
-            held.firstRunId(),
+            held.start().firstRunId(),
             "seen",
             1,
             WayOn.RETRY,

@@ -73,18 +73,18 @@ final class ContinuedRunTest extends OnTestServer {
   }
 
   private Signed<DecisionRecord> approve(String gate, String click) {
-    RunView asking = awaitQuestion(gate);
+    RunView asking = awaitApprovalRequest(gate);
     Signed<DecisionRecord> decision = KEYS.signer().sign(approval(asking, click));
     assertThat(send(stub(ID), decision, click).counted()).isTrue();
     return decision;
   }
 
-  private RunView awaitQuestion(String gate) {
+  private RunView awaitApprovalRequest(String gate) {
     return await(
         stub(ID),
         view -> {
-          assertThat(view.held()).isEmpty();
-          return view.questions().stream().anyMatch(q -> q.gate().equals(gate));
+          assertThat(view.open().held()).isEmpty();
+          return view.open().approvals().stream().anyMatch(q -> q.gate().equals(gate));
         });
   }
 

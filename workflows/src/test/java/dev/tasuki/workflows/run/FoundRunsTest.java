@@ -28,7 +28,7 @@ final class FoundRunsTest extends OnTestServer {
   @Test
   void aRunKeepsTheStateInItsTagsUpToDate() throws Exception {
     WorkflowStub run = start(GATED, ID, false);
-    await(run, view -> !view.questions().isEmpty());
+    await(run, view -> !view.open().approvals().isEmpty());
 
     assertThat(found(run).get(RunTags.KEY))
         .containsExactly(
@@ -48,7 +48,7 @@ final class FoundRunsTest extends OnTestServer {
   @Test
   void aRunOfTheFirstReleaseKeepsItsOwnAttributesUpToDate() throws Exception {
     WorkflowStub run = start(ID, input(Optional.empty()));
-    await(run, view -> !view.questions().isEmpty());
+    await(run, view -> !view.open().approvals().isEmpty());
 
     assertThat(found(run).get(RunAttributes.RUN_STATE)).isEqualTo("waiting");
     assertThat(found(run).get(RunAttributes.TARGET)).isEqualTo("prod-a");
@@ -60,7 +60,7 @@ final class FoundRunsTest extends OnTestServer {
   @Test
   void aRunThatAnOlderWorkerMayBeginSaysItsFirstStateAsThatOneWould() throws Exception {
     WorkflowStub run = start(ID, input(Optional.of(new RunTags(true, true, List.of()))));
-    await(run, view -> !view.questions().isEmpty());
+    await(run, view -> !view.open().approvals().isEmpty());
 
     assertThat(found(run).get(RunTags.KEY))
         .containsExactly("state:waiting", "rules:" + RuleChange.LATEST);

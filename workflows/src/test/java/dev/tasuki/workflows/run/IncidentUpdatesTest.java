@@ -10,6 +10,7 @@ import dev.tasuki.runs.signed.Occasion;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.RunChange;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.workflows.incident.IncidentWorkflow;
 import dev.tasuki.workflows.interpreter.SampleRunbooks;
@@ -41,7 +42,7 @@ final class IncidentUpdatesTest extends OnTestServer {
             Optional.of(new Occasion(INCIDENT, false, Optional.empty(), Optional.of("SEV2"))));
     WorkflowStub run =
         start(ID, new RunInput(KEYS.signer().sign(start), REPLACE, false, Optional.empty()));
-    RunView asking = await(run, view -> !view.questions().isEmpty());
+    RunView asking = await(run, view -> !view.open().approvals().isEmpty());
     send(run, KEYS.signer().sign(approval(asking, "click")), "click");
     assertThat(run.getResult(RunOutcome.class).outcome()).isEqualTo(RunState.DONE);
   }
@@ -70,7 +71,7 @@ final class IncidentUpdatesTest extends OnTestServer {
         .containsExactly("act");
     assertThat(told.getLast().state()).isEqualTo("done");
     assertThat(told.getLast().changes())
-        .extracting(RunView.Change::approvedBy)
+        .extracting(RunChange::approvedBy)
         .containsExactly(List.of("hanako"));
     replays(ID);
   }

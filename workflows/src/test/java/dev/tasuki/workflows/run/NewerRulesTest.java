@@ -81,7 +81,7 @@ final class NewerRulesTest extends OnTestServer {
 
   @Test
   void aHistoryThatRecordsNewerRulesIsNotReplayed() {
-    await(start(GATED, ID, false), view -> !view.questions().isEmpty());
+    await(start(GATED, ID, false), view -> !view.open().approvals().isEmpty());
     History.Builder history =
         temporal.getWorkflowClient().fetchHistory(ID).getHistory().toBuilder();
     var marker =

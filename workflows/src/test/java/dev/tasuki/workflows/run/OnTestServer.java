@@ -15,6 +15,7 @@ import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.workflows.lock.FairLock;
 import dev.tasuki.workflows.lock.LockState;
 import dev.tasuki.workflows.lock.LockWorkflow;
@@ -192,7 +193,7 @@ public abstract class OnTestServer {
         return view;
       }
       if (view.state().ended()) {
-        throw new AssertionError("the run is over: " + view.now());
+        throw new AssertionError("the run is over: " + view.progress().now());
       }
       Looks.pause();
     }
@@ -251,13 +252,13 @@ public abstract class OnTestServer {
 
   /** Hanako's, of the first open approval request. */
   static DecisionRecord approval(RunView view, String click) {
-    RunView.Question question = view.questions().getFirst();
+    OpenApproval approvalRequest = view.open().approvals().getFirst();
     return new DecisionRecord(
         view.id(),
-        view.firstRunId(),
-        question.gate(),
-        question.revision(),
-        question.digest(),
+        view.start().firstRunId(),
+        approvalRequest.gate(),
+        approvalRequest.revision(),
+        approvalRequest.digest(),
         HANAKO,
         Verdict.APPROVE,
         "",

@@ -100,7 +100,8 @@ final class ProvenRunsTest extends OnTestServer {
   private static void approve(WorkflowStub run) {
     send(
         run,
-        KEYS.signer().sign(approval(await(run, view -> !view.questions().isEmpty()), "click")),
+        KEYS.signer()
+            .sign(approval(await(run, view -> !view.open().approvals().isEmpty()), "click")),
         "click");
   }
 
@@ -112,7 +113,8 @@ final class ProvenRunsTest extends OnTestServer {
     stranger().newUntypedWorkflowStub(ID).signal(SwitchesWorkflow.LIFTED);
     approve(run);
 
-    assertThat(await(run, view -> view.state() == RunState.HELD).wrong()).contains("it said so");
+    assertThat(await(run, view -> view.state() == RunState.HELD).progress().wrong())
+        .contains("it said so");
     assertThat(handlers.acted).containsExactly("fleet", "cordon", "drain");
     assertThat(history().getEvents().toString())
         .doesNotContain("hanako", "it is ill", "it said so", "evicts 7 pods");
@@ -125,7 +127,7 @@ final class ProvenRunsTest extends OnTestServer {
   @Test
   void aRefusalReachesItsCallerInWordsThoughHistoriesAreEncrypted() {
     WorkflowStub run = start(GATED, ID, false);
-    RunView asking = await(run, view -> !view.questions().isEmpty());
+    RunView asking = await(run, view -> !view.open().approvals().isEmpty());
     assertThatThrownBy(() -> send(run, Signed.unsigned(approval(asking, "click")), "click"))
         .cause()
         .isInstanceOfSatisfying(
@@ -144,7 +146,7 @@ final class ProvenRunsTest extends OnTestServer {
       work();
     }
     WorkflowStub run = start(GATED, ID, false);
-    DecisionRecord seen = approval(await(run, view -> !view.questions().isEmpty()), "click");
+    DecisionRecord seen = approval(await(run, view -> !view.open().approvals().isEmpty()), "click");
     DecisionRecord stale = Copy.of(seen).with("revision", 7).with("digest", "sha256:0").result();
     assertThatThrownBy(() -> send(run, KEYS.signer().sign(stale), "click"))
         .cause()

@@ -127,7 +127,7 @@ final class ReadsTogetherTest extends OnTestServer {
 
   @Test
   void nothingIsReadBehindAGate() {
-    await(start(read("a"), gated(read("b"))), view -> !view.questions().isEmpty());
+    await(start(read("a"), gated(read("b"))), view -> !view.open().approvals().isEmpty());
     assertThat(handlers.activities).containsExactly("a");
   }
 
@@ -149,8 +149,8 @@ final class ReadsTogetherTest extends OnTestServer {
                 read("c"),
                 read("d"),
                 read("e")),
-            held -> !held.held().isEmpty());
-    assertThat(view.held())
+            held -> !held.open().held().isEmpty());
+    assertThat(view.open().held())
         .singleElement()
         .satisfies(
             held -> {

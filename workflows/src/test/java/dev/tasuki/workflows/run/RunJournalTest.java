@@ -57,7 +57,7 @@ final class RunJournalTest extends OnTestServer {
     handlers.failOnce("drain", RunbookError.TARGET_DENIED);
     WorkflowStub run =
         start(SampleRunbooks.of(gatedGroup("act", action("drain", "drain"))), ID, false);
-    RunView asking = await(run, view -> !view.questions().isEmpty());
+    RunView asking = await(run, view -> !view.open().approvals().isEmpty());
     assertThat(stored()).containsExactly("start//ichiro", "question/act/");
 
     Signed<DecisionRecord> approval = KEYS.signer().sign(approval(asking, "click"));
@@ -66,7 +66,7 @@ final class RunJournalTest extends OnTestServer {
     CommandRecord retry =
         new CommandRecord(
             ID,
-            asking.firstRunId(),
+            asking.start().firstRunId(),
             "drain",
             1,
             WayOn.RETRY,

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.RunChange;
 import dev.tasuki.workflows.namespace.replay.RunReplay;
 import io.temporal.api.enums.v1.EventType;
 import io.temporal.api.history.v1.History;
@@ -74,7 +75,7 @@ final class RunReplayTest {
       if (event.hasWorkflowTaskScheduledEventAttributes()
           || event.hasWorkflowTaskStartedEventAttributes()) {
         RunView view = endedAfter(whole, i + 1, i % 2 == 0 ? TERMINATED : TIMED_OUT);
-        assertThat(view.changes()).map(RunView.Change::path).as("event %d", i).isEqualTo(sent);
+        assertThat(view.changes()).map(RunChange::path).as("event %d", i).isEqualTo(sent);
         view.changes().stream().limit(1).forEach(first -> cordonCertain.add(first.certain()));
       }
     }
@@ -83,7 +84,7 @@ final class RunReplayTest {
     RunView ended = replay.lastView(whole);
     assertThat(ended.state()).isEqualTo(RunState.DONE);
     assertThat(ended.changes())
-        .extracting(RunView.Change::path, RunView.Change::approvedBy)
+        .extracting(RunChange::path, RunChange::approvedBy)
         .containsExactly(tuple("cordon", List.of("hanako")), tuple("drain", List.of("hanako")));
   }
 
@@ -105,7 +106,7 @@ final class RunReplayTest {
             .findFirst()
             .orElseThrow();
     assertThat(endedAfter(continuing, 2, TERMINATED).changes())
-        .extracting(RunView.Change::path, RunView.Change::certain)
+        .extracting(RunChange::path, RunChange::certain)
         .startsWith(tuple("first", true), tuple("each.0/cordon", true));
   }
 }

@@ -27,6 +27,9 @@ import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.GivenAnswer;
+import dev.tasuki.runs.view.parts.HeldStep;
+import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.Copy;
 import dev.tasuki.workflows.interpreter.SampleRunbooks;
@@ -63,17 +66,17 @@ final class RunbookWorkflowTest extends OnTestServer {
   }
 
   private String first() {
-    return stub(ID).query(RunOperations.VIEW, RunView.class).firstRunId();
+    return stub(ID).query(RunOperations.VIEW, RunView.class).start().firstRunId();
   }
 
-  private DecisionRecord decision(RunView.Question question, Person person) {
+  private DecisionRecord decision(OpenApproval request, Person person) {
     clicks++;
     return new DecisionRecord(
         ID,
         first(),
-        question.gate(),
-        question.revision(),
-        question.digest(),
+        request.gate(),
+        request.revision(),
+        request.digest(),
         person,
         Verdict.APPROVE,
         "",
@@ -86,8 +89,8 @@ final class RunbookWorkflowTest extends OnTestServer {
   }
 
   private Answer approve(WorkflowStub run) {
-    RunView view = await(run, v -> !v.questions().isEmpty());
-    DecisionRecord decision = decision(view.questions().getFirst(), HANAKO);
+    RunView view = await(run, v -> !v.open().approvals().isEmpty());
+    DecisionRecord decision = decision(view.open().approvals().getFirst(), HANAKO);
     return decide(run, decision, decision.clickId());
   }
 
@@ -120,8 +123,9 @@ final class RunbookWorkflowTest extends OnTestServer {
           run[0].signal(
               LiveLine.SIGNAL,
               new LiveLine("drain", Text.literal("web waits for budget shop/web")));
-          await(run[0], view -> view.now().contains("web waits for budget shop/web"));
-          while (handlers.announced.stream().noneMatch(a -> a.view().now().contains("budget"))) {
+          await(run[0], view -> view.progress().now().contains("web waits for budget shop/web"));
+          while (handlers.announced.stream()
+              .noneMatch(a -> a.view().progress().now().contains("budget"))) {
             Looks.pause();
           }
         });
@@ -151,16 +155,17 @@ final class RunbookWorkflowTest extends OnTestServer {
   @Test
   void aRefusedDecisionTellsWhyByCodeAndLeavesNothing() {
     WorkflowStub run = start(ASKS_TWICE, false);
-    RunView.Question question = await(run, v -> !v.questions().isEmpty()).questions().getFirst();
-    DecisionRecord own = decision(question, REQUESTER);
+    OpenApproval request =
+        await(run, v -> !v.open().approvals().isEmpty()).open().approvals().getFirst();
+    DecisionRecord own = decision(request, REQUESTER);
     assertThat(refusal(catchThrowable(() -> decide(run, own, "a"))))
         .contains("TSK313: \"ichiro\" asked for this run");
-    DecisionRecord good = decision(question, HANAKO);
+    DecisionRecord good = decision(request, HANAKO);
     DecisionRecord stale =
         new DecisionRecord(
             ID, first(), "act", 7, good.digest(), HANAKO, Verdict.APPROVE, "", "x", Instant.EPOCH);
     assertThat(refusal(catchThrowable(() -> decide(run, stale, "b")))).contains("TSK315: ");
-    assertThat(run.query(RunOperations.VIEW, RunView.class).questions()).hasSize(1);
+    assertThat(run.query(RunOperations.VIEW, RunView.class).open().approvals()).hasSize(1);
     assertThat(decide(run, good, "c").counted()).isTrue();
     assertThat(decide(run, good, "d").counted()).isFalse();
   }
@@ -177,24 +182,27 @@ final class RunbookWorkflowTest extends OnTestServer {
   @Test
   void aDecisionLeftAsASignalCountsByTheSameRulesAndOnce() throws Exception {
     WorkflowStub run = start(ASKS_TWICE, false);
-    RunView.Question question = await(run, v -> !v.questions().isEmpty()).questions().getFirst();
-    DecisionRecord decision = decision(question, HANAKO);
+    OpenApproval request =
+        await(run, v -> !v.open().approvals().isEmpty()).open().approvals().getFirst();
+    DecisionRecord decision = decision(request, HANAKO);
     run.signal(RunOperations.DECIDE_LATER, Signed.unsigned(decision));
     run.signal(
         RunOperations.DECIDE_LATER,
-        KEYS.signer().sign(decision(question, new Person("jiro", List.of("@sales")))));
-    RunView refused = await(run, v -> v.notes().size() == 2);
-    assertThat(refused.notes().getFirst()).contains("hanako", "TSK321");
-    assertThat(refused.notes().getLast()).contains("is in none of the groups");
-    assertThat(refused.questions()).hasSize(1);
+        KEYS.signer().sign(decision(request, new Person("jiro", List.of("@sales")))));
+    RunView refused = await(run, v -> v.progress().notes().size() == 2);
+    assertThat(refused.progress().notes().getFirst()).contains("hanako", "TSK321");
+    assertThat(refused.progress().notes().getLast()).contains("is in none of the groups");
+    assertThat(refused.open().approvals()).hasSize(1);
     run.signal(RunOperations.DECIDE_LATER, KEYS.signer().sign(decision));
     run.signal(RunOperations.DECIDE_LATER, KEYS.signer().sign(decision));
-    await(run, v -> v.questions().stream().anyMatch(next -> next.gate().equals("drain")));
+    await(run, v -> v.open().approvals().stream().anyMatch(next -> next.gate().equals("drain")));
     approve(run);
     assertThat(run.getResult(RunOutcome.class).outcome()).isEqualTo(RunState.DONE);
     RunView end = run.query(RunOperations.VIEW, RunView.class);
-    assertThat(end.answers()).extracting(RunView.Answered::path).containsExactly("act", "drain");
-    assertThat(end.notes()).as("the repeated decision is not refused").isEqualTo(refused.notes());
+    assertThat(end.answers()).extracting(GivenAnswer::path).containsExactly("act", "drain");
+    assertThat(end.progress().notes())
+        .as("the repeated decision is not refused")
+        .isEqualTo(refused.progress().notes());
     replays();
   }
 
@@ -204,7 +212,7 @@ final class RunbookWorkflowTest extends OnTestServer {
     WorkflowStub run = start(REPLACE, false);
     approve(run);
     RunView held = await(run, v -> v.state() == RunState.HELD);
-    assertThat(held.held().getFirst().path()).isEqualTo("drain");
+    assertThat(held.open().held().getFirst().path()).isEqualTo("drain");
     assertThat(refusal(catchThrowable(() -> command(run, WayOn.RETRY, "cordon", 1, false))))
         .contains("TSK317: nothing is held at \"cordon\"");
     assertThat(command(run, WayOn.RETRY, "drain", 1, false).counted()).isTrue();
@@ -243,10 +251,10 @@ final class RunbookWorkflowTest extends OnTestServer {
   @Test
   void silenceAtAGateHoldsTheRun() {
     WorkflowStub run = start(REPLACE, false);
-    await(run, v -> !v.questions().isEmpty());
+    await(run, v -> !v.open().approvals().isEmpty());
     temporal.sleep(Duration.ofMinutes(31));
     RunView view = await(run, v -> v.state() == RunState.HELD);
-    assertThat(view.held().getFirst().ways()).containsExactly("retry", "undo", "abort");
+    assertThat(view.open().held().getFirst().wayWords()).containsExactly("retry", "undo", "abort");
   }
 
   @Test
@@ -262,7 +270,7 @@ final class RunbookWorkflowTest extends OnTestServer {
     handlers.answer("look", "ok", false);
     temporal.sleep(Duration.ofMinutes(6));
 
-    var _ = await(run, v -> v.wrong().contains("is gone"));
+    var _ = await(run, v -> v.progress().wrong().contains("is gone"));
     assertThat(command(run, WayOn.CLOSE, "drain", 1, false).counted()).isTrue();
     assertThat(await(run, v -> v.state().ended()).state()).isEqualTo(RunState.ABORTED);
     assertThat(handlers.acted)
@@ -275,7 +283,7 @@ final class RunbookWorkflowTest extends OnTestServer {
     handlers.failOnce("drain", RunbookError.TARGET_DENIED);
     WorkflowStub run = start(REPLACE, true);
     approve(run);
-    Instant since = await(run, v -> v.state() == RunState.HELD).held().getFirst().since();
+    Instant since = await(run, v -> v.state() == RunState.HELD).open().held().getFirst().since();
     temporal.sleep(Duration.ofMinutes(31));
     for (int minutes : List.of(15, 30)) {
       Instant due = since.plus(Duration.ofMinutes(minutes));
@@ -299,7 +307,7 @@ final class RunbookWorkflowTest extends OnTestServer {
     WorkflowStub run = start(REPLACE, true);
     approve(run);
     assertThat(run.getResult(RunOutcome.class).outcome()).isEqualTo(RunState.DONE);
-    assertThat(run.query(RunOperations.VIEW, RunView.class).notes())
+    assertThat(run.query(RunOperations.VIEW, RunView.class).progress().notes())
         .anyMatch(note -> note.contains("no such channel"));
   }
 
@@ -307,13 +315,13 @@ final class RunbookWorkflowTest extends OnTestServer {
   void whatPeopleCouldNotBeToldIsToldAgainOnceChatIsBack() throws Exception {
     handlers.killSlack();
     WorkflowStub run = start(REPLACE, true);
-    await(run, v -> !v.questions().isEmpty());
+    await(run, v -> !v.open().approvals().isEmpty());
     assertThat(awaitMemo(2)).extracting(Waiting::what).containsExactly(QUESTION, MESSAGE);
     handlers.restoreSlack();
     temporal.sleep(Duration.ofMinutes(2));
     assertThat(awaitMemo(1)).extracting(Waiting::what).containsExactly(QUESTION);
     assertThat(handlers.announced.stream().map(Announcement::view))
-        .anyMatch(view -> !view.questions().isEmpty());
+        .anyMatch(view -> !view.open().approvals().isEmpty());
     approve(run);
     assertThat(run.getResult(RunOutcome.class).outcome()).isEqualTo(RunState.DONE);
     replays();
@@ -323,11 +331,12 @@ final class RunbookWorkflowTest extends OnTestServer {
   void theMemoSaysWhoIsWaitedForAndSinceWhen() throws Exception {
     handlers.failOnce("drain", RunbookError.TARGET_DENIED);
     WorkflowStub run = start(REPLACE, false);
-    RunView.Question question = await(run, v -> !v.questions().isEmpty()).questions().getFirst();
+    OpenApproval request =
+        await(run, v -> !v.open().approvals().isEmpty()).open().approvals().getFirst();
     assertThat(awaitMemo(1))
-        .containsExactly(new Waiting(QUESTION, List.of("@sre"), 1, question.asked()));
+        .containsExactly(new Waiting(QUESTION, List.of("@sre"), 1, request.asked()));
     approve(run);
-    RunView.Held held = await(run, v -> v.state() == RunState.HELD).held().getFirst();
+    HeldStep held = await(run, v -> v.state() == RunState.HELD).open().held().getFirst();
     while (!awaitMemo(1).equals(List.of(new Waiting(HOLD, List.of(), 1, held.since())))) {
       Looks.pause();
     }
@@ -375,8 +384,9 @@ final class RunbookWorkflowTest extends OnTestServer {
   @Test
   void aDecisionOfNobodyOrOfAnEarlierRunIsRefused() {
     WorkflowStub run = start(REPLACE, false);
-    RunView.Question question = await(run, v -> !v.questions().isEmpty()).questions().getFirst();
-    DecisionRecord good = decision(question, HANAKO);
+    OpenApproval request =
+        await(run, v -> !v.open().approvals().isEmpty()).open().approvals().getFirst();
+    DecisionRecord good = decision(request, HANAKO);
     assertThat(refusal(catchThrowable(() -> send(run, Signed.unsigned(good), "a"))))
         .contains("TSK321: ");
     Signed<DecisionRecord> forged = SigningKeys.make("starter-1").signer().sign(good);

@@ -41,7 +41,7 @@ final class StandingRunsTest extends OnTestServer {
               "act", locked("nodes"), action("cordon", "cordon"), gated(action("drain", "drain"))));
 
   private void approve(String id) {
-    RunView view = await(stub(id), v -> !v.questions().isEmpty());
+    RunView view = await(stub(id), v -> !v.open().approvals().isEmpty());
     DecisionRecord decision = approval(view, "click-" + id);
     assertThat(
             stub(id)
@@ -72,7 +72,7 @@ final class StandingRunsTest extends OnTestServer {
   @Test
   void aPausedRunTakesDecisionsAndGoesOnWhenItIsResumed() throws Exception {
     WorkflowStub run = start(CHANGES, ID, false);
-    await(run, view -> !view.questions().isEmpty());
+    await(run, view -> !view.open().approvals().isEmpty());
     order(run, true);
     await(run, view -> view.state() == RunState.PAUSED);
     approve(ID);
@@ -112,9 +112,9 @@ final class StandingRunsTest extends OnTestServer {
   @Test
   void aRunThatWaitsForALockGetsItFromTheOneBefore() throws Exception {
     start(LOCKED, ID, false);
-    await(stub(ID), view -> !view.questions().isEmpty());
+    await(stub(ID), view -> !view.open().approvals().isEmpty());
     start(LOCKED, NEXT, false);
-    await(stub(NEXT), view -> view.now().contains("prod-a/nodes"));
+    await(stub(NEXT), view -> view.progress().now().contains("prod-a/nodes"));
     assertThat(handlers.acted).containsExactly("cordon");
     approve(ID);
     assertDone(ID);

@@ -76,7 +76,7 @@ final class WholeLanguageTest extends OnTestServer {
   }
 
   private Answer answer(String id, String step) {
-    String first = await(id, _ -> true).firstRunId();
+    String first = await(id, _ -> true).start().firstRunId();
     AnswerRecord answer =
         new AnswerRecord(
             id, first, step, 1, new TreeMap<>(), List.of(1), HANAKO, "click-" + id, Instant.EPOCH);
@@ -114,7 +114,7 @@ final class WholeLanguageTest extends OnTestServer {
     temporal.sleep(Duration.ofDays(7));
     String child = id + ":sub";
     awaitStarted(child);
-    await(child, v -> !v.forms().isEmpty());
+    await(child, v -> !v.open().forms().isEmpty());
     assertThat(answer(child, "sure").counted()).isTrue();
     assertThat(run.getResult(RunOutcome.class).outcome()).isEqualTo(RunState.DONE);
     assertThat(handlers.acted)
@@ -160,11 +160,12 @@ final class WholeLanguageTest extends OnTestServer {
                 false,
                 Optional.of(RunTags.of(true, false, runbook.definition(), record, ""))));
     run.signal(RunOperations.ALERT_RESOLVED, Instant.parse("2026-11-22T09:30:00Z"));
-    await(id, v -> v.wrong().contains("is resolved since 2026-11-22T09:30:00Z"));
+    await(id, v -> v.progress().wrong().contains("is resolved since 2026-11-22T09:30:00Z"));
     temporal.sleep(Duration.ofDays(7));
     awaitStarted(id + ":sub");
-    await(id + ":sub", v -> v.wrong().contains("is resolved since 2026-11-22T09:30:00Z"));
-    await(id + ":sub", v -> !v.forms().isEmpty());
+    await(
+        id + ":sub", v -> v.progress().wrong().contains("is resolved since 2026-11-22T09:30:00Z"));
+    await(id + ":sub", v -> !v.open().forms().isEmpty());
     assertThat(answer(id + ":sub", "sure").counted()).isTrue();
     assertThat(run.getResult(RunOutcome.class).outcome()).isEqualTo(RunState.DONE);
     replays(id);
@@ -178,7 +179,7 @@ final class WholeLanguageTest extends OnTestServer {
     await(id, v -> v.state() == RunState.WAITING);
     temporal.sleep(Duration.ofDays(7));
     awaitStarted(id + ":sub");
-    await(id + ":sub", v -> !v.forms().isEmpty());
+    await(id + ":sub", v -> !v.open().forms().isEmpty());
     run.cancel("enough");
     assertThatThrownBy(() -> run.getResult(RunOutcome.class))
         .isInstanceOf(WorkflowFailedException.class)
@@ -200,7 +201,7 @@ final class WholeLanguageTest extends OnTestServer {
     WorkflowStub one = start(runbook, first);
     await(first, v -> v.state() == RunState.HELD);
     WorkflowStub two = start(runbook, second);
-    await(second, v -> v.locks().stream().anyMatch(lock -> !lock.held()));
+    await(second, v -> v.open().locks().stream().anyMatch(lock -> !lock.held()));
     LockState lock =
         temporal
             .getWorkflowClient()
@@ -220,7 +221,7 @@ final class WholeLanguageTest extends OnTestServer {
     String id = "node-replace:prod-a:guarded";
     start(runbook, id);
     RunView view = await(id, v -> v.state() == RunState.HELD);
-    assertThat(view.held().getFirst().path()).isEqualTo("drain");
+    assertThat(view.open().held().getFirst().path()).isEqualTo("drain");
     assertThat(handlers.acted).doesNotContain("drain");
     replays(id);
   }

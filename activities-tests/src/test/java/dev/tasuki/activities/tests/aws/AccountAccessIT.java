@@ -9,7 +9,7 @@ import ch.qos.logback.core.read.ListAppender;
 import dev.tasuki.activities.aws.AccountCheckup;
 import dev.tasuki.activities.aws.call.AwsCall;
 import dev.tasuki.catalogue.StandardCatalogue;
-import dev.tasuki.configuration.TasukiConfiguration.Account;
+import dev.tasuki.configuration.targets.Account;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.record.Mode;
 import dev.tasuki.runbook.iam.LeastRights;

@@ -4,10 +4,10 @@ import com.google.common.base.Suppliers;
 import com.google.common.io.Closer;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
+import dev.tasuki.harness.GiteaServer;
+import dev.tasuki.harness.TestTools;
 import dev.tasuki.sandbox.git.FakeGitServer;
-import dev.tasuki.sandbox.process.GiteaServer;
 import dev.tasuki.sandbox.tools.NeededTool;
-import dev.tasuki.sandbox.tools.ToolsCache;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -40,7 +40,7 @@ final class GitHosts implements AutoCloseable {
   }
 
   private GiteaServer startGitea() {
-    Path program = NeededTool.fetch("Gitea", ToolsCache::fetchGitea).get();
+    Path program = NeededTool.fetch("Gitea", TestTools::fetchGitea).get();
     try {
       Path folder = Files.createTempDirectory("tasuki-gitea");
       started.register(

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.harness.GiteaServer;
 import dev.tasuki.sandbox.process.Await;
-import dev.tasuki.sandbox.process.GiteaServer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;

@@ -7,9 +7,9 @@ import dev.tasuki.activities.kubernetes.access.ConfiguredClusters;
 import dev.tasuki.catalogue.Permission.Rbac;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.catalogue.permission.ClusterRoles;
-import dev.tasuki.configuration.TasukiConfiguration.Cluster;
 import dev.tasuki.configuration.targets.ClusterAccess;
 import dev.tasuki.configuration.targets.ClusterAccess.Login;
+import dev.tasuki.configuration.targets.ClusterSettings;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.runbook.library.Library;
 import dev.tasuki.sandbox.controlplane.ApiAccess;
@@ -40,8 +40,8 @@ class ClusterCheckupIT {
   }
 
   private List<Diagnosis> look(ApiAccess reads, ApiAccess changes) throws IOException {
-    Cluster cluster =
-        new Cluster(
+    ClusterSettings cluster =
+        new ClusterSettings(
             "real",
             "test",
             "",

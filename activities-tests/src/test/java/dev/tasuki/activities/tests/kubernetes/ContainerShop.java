@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.tasuki.activities.kubernetes.container.PodWorks;
+import dev.tasuki.harness.TestTools;
 import dev.tasuki.sandbox.containers.ContainerCluster;
 import dev.tasuki.sandbox.containers.ImageRegistry;
 import dev.tasuki.sandbox.process.Await;
@@ -77,7 +78,8 @@ final class ContainerShop implements BeforeEachCallback, AfterEachCallback {
   void enforcePolicies() {
     Running.CLUSTER
         .node("n1")
-        .enforcePolicies(TOOLS.fetchController("kube-router").resolve("bin/kube-router"));
+        .enforcePolicies(
+            TestTools.fetchController(TOOLS, "kube-router").resolve("bin/kube-router"));
   }
 
   KubernetesClient client() {

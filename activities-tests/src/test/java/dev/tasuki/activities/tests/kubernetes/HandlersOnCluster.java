@@ -9,9 +9,9 @@ import dev.tasuki.activity.Hand.Outcome;
 import dev.tasuki.attempt.Look;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Permission;
-import dev.tasuki.configuration.TasukiConfiguration.Cluster;
 import dev.tasuki.configuration.targets.ClusterAccess;
 import dev.tasuki.configuration.targets.ClusterAccess.Login;
+import dev.tasuki.configuration.targets.ClusterSettings;
 import dev.tasuki.configuration.targets.Guarded;
 import dev.tasuki.record.Target;
 import dev.tasuki.sandbox.controlplane.ApiAccess;
@@ -34,8 +34,8 @@ final class HandlersOnCluster implements AutoCloseable {
 
   private HandlersOnCluster(Logins logins, PodWorks works, List<Guarded> mayChange) {
     this.kubeconfig = written(logins);
-    Cluster cluster =
-        new Cluster(
+    ClusterSettings cluster =
+        new ClusterSettings(
             RealAttempt.CLUSTER,
             "test",
             "",

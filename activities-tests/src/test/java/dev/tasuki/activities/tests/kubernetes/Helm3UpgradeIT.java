@@ -8,9 +8,9 @@ import dev.tasuki.catalogue.kubernetes.ApplyObject;
 import dev.tasuki.catalogue.kubernetes.PatchObject;
 import dev.tasuki.catalogue.kubernetes.SetField;
 import dev.tasuki.catalogue.kubernetes.workload.Rollout;
+import dev.tasuki.harness.TestTools;
 import dev.tasuki.sandbox.process.ProgramOutput;
 import dev.tasuki.sandbox.tools.NeededTool;
-import dev.tasuki.sandbox.tools.ToolsCache;
 import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerPort;
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Where the real Helm 3 cannot repair a change by Tasuki, following Tasuki's advice does. */
 @EnabledIfSystemProperty(named = "tasuki.kill-matrix", matches = "true")
 class Helm3UpgradeIT {
-  private static final NeededTool<Path> HELM_3 = NeededTool.fetch("Helm 3", ToolsCache::fetchHelm3);
+  private static final NeededTool<Path> HELM_3 = NeededTool.fetch("Helm 3", TestTools::fetchHelm3);
   private static final String SERVICE =
       """
       apiVersion: v1

@@ -1,8 +1,8 @@
 package dev.tasuki.activities.tests.kubernetes;
 
+import dev.tasuki.harness.TestTools;
 import dev.tasuki.sandbox.process.ProgramOutput;
 import dev.tasuki.sandbox.tools.NeededTool;
-import dev.tasuki.sandbox.tools.ToolsCache;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -59,6 +59,6 @@ record HelmChart(Path folder) {
   }
 
   private static final class Held {
-    private static final NeededTool<Path> HELM = NeededTool.fetch("Helm", ToolsCache::fetchHelm);
+    private static final NeededTool<Path> HELM = NeededTool.fetch("Helm", TestTools::fetchHelm);
   }
 }

@@ -9,10 +9,10 @@ import dev.tasuki.activities.kubernetes.access.ConfiguredClusters;
 import dev.tasuki.activities.kubernetes.access.EksTokens;
 import dev.tasuki.activities.kubernetes.access.Identity;
 import dev.tasuki.catalogue.Permission;
-import dev.tasuki.configuration.TasukiConfiguration.Cluster;
 import dev.tasuki.configuration.targets.ClusterAccess;
 import dev.tasuki.configuration.targets.ClusterAccess.Authority;
 import dev.tasuki.configuration.targets.ClusterAccess.Login;
+import dev.tasuki.configuration.targets.ClusterSettings;
 import dev.tasuki.sandbox.controlplane.ApiAccess;
 import java.io.IOException;
 import java.net.URI;
@@ -50,8 +50,8 @@ class WaysToAClusterIT {
 
   /** Lists nodes by that way; who is on EKS has the reader's token. */
   private static void list(ClusterAccess access) {
-    Cluster cluster =
-        new Cluster(
+    ClusterSettings cluster =
+        new ClusterSettings(
             "real",
             "test",
             "",

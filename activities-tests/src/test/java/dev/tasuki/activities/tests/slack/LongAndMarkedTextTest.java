@@ -3,9 +3,12 @@ package dev.tasuki.activities.tests.slack;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.catalogue.Fidelity;
+import dev.tasuki.catalogue.Risk;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepState;
+import dev.tasuki.runs.view.parts.CoveredStep;
 import dev.tasuki.sandbox.slack.ChannelPage;
 import dev.tasuki.sandbox.slack.Markup;
 import dev.tasuki.sandbox.slack.SlackFixture;
@@ -58,21 +61,21 @@ class LongAndMarkedTextTest {
     }
   }
 
-  private static RunView.PlannedStep step(int number, String risk, String effect, String undo) {
-    return new RunView.PlannedStep(
+  private static CoveredStep step(int number, String risk, String effect, String undo) {
+    return new CoveredStep(
         "all/r" + number,
         "kubernetes.rollout",
-        risk,
+        Risk.ofWord(risk),
         new TreeMap<>(),
         new TreeMap<>(),
         List.of(effect),
         undo,
-        "full",
+        Fidelity.FULL,
         List.of(),
         Text.EMPTY);
   }
 
-  private void asked(List<RunView.PlannedStep> steps, String... seen) throws Exception {
+  private void asked(List<CoveredStep> steps, String... seen) throws Exception {
     try (SlackFixture fixture = new SlackFixture()) {
       fixture.announce(
           Views.asking(now, Views.question(now, "Restart all parts?", steps)), new TreeMap<>());
@@ -101,7 +104,7 @@ class LongAndMarkedTextTest {
   @Test
   void theRiskiestStepIsShownEvenIfItComesLast() throws Exception {
     String undo = "A restart cannot be taken back. ".repeat(10);
-    List<RunView.PlannedStep> steps =
+    List<CoveredStep> steps =
         new ArrayList<>(
             IntStream.range(0, 60).mapToObj(i -> step(i, "reversible", "mild", undo)).toList());
     steps.add(step(60, "irreversible", "deletes the volume", undo));
@@ -114,16 +117,16 @@ class LongAndMarkedTextTest {
     TreeMap<String, Object> inputs = new TreeMap<>();
     IntStream.range(0, 50).forEach(i -> inputs.put("input" + i, sign.repeat(500)));
     List<String> effects = IntStream.range(0, 300).mapToObj(i -> sign.repeat(200) + i).toList();
-    RunView.PlannedStep step =
-        new RunView.PlannedStep(
+    CoveredStep step =
+        new CoveredStep(
             "all/r0",
             "kubernetes.apply",
-            "disruptive",
+            Risk.DISRUPTIVE,
             inputs,
             new TreeMap<>(),
             effects,
             sign.repeat(5_000),
-            "full",
+            Fidelity.FULL,
             List.of(),
             Text.EMPTY);
     try (SlackFixture fixture = new SlackFixture()) {
@@ -138,23 +141,23 @@ class LongAndMarkedTextTest {
     }
   }
 
-  private static RunView.PlannedStep doing(String action, String risk, String... effects) {
-    return new RunView.PlannedStep(
+  private static CoveredStep doing(String action, String risk, String... effects) {
+    return new CoveredStep(
         action,
         action,
-        risk,
+        Risk.ofWord(risk),
         new TreeMap<>(),
         new TreeMap<>(),
         List.of(effects),
         "none",
-        "full",
+        Fidelity.FULL,
         List.of(),
         Text.EMPTY);
   }
 
   @Test
   void theDetailsOfADrainDoNotPushATerminationOutOfTheEffectLine() throws Exception {
-    List<RunView.PlannedStep> steps =
+    List<CoveredStep> steps =
         List.of(
             doing("kubernetes.cordon", "reversible", "no new pods"),
             doing(

@@ -6,7 +6,7 @@ import dev.tasuki.activities.aws.call.AwsCall;
 import dev.tasuki.activities.aws.call.AwsCalls;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.attempt.ActionCall;
-import dev.tasuki.configuration.TasukiConfiguration.Account;
+import dev.tasuki.configuration.targets.Account;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.TargetClaim;

@@ -4,7 +4,7 @@ import com.google.common.collect.Lists;
 import dev.tasuki.activities.aws.call.AwsAnswer;
 import dev.tasuki.activities.aws.call.AwsCall;
 import dev.tasuki.catalogue.aws.operation.AwsServices;
-import dev.tasuki.configuration.TasukiConfiguration.Account;
+import dev.tasuki.configuration.targets.Account;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.iam.Wildcards;

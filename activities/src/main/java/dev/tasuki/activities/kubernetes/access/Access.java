@@ -1,9 +1,9 @@
 package dev.tasuki.activities.kubernetes.access;
 
-import dev.tasuki.configuration.TasukiConfiguration.Cluster;
 import dev.tasuki.configuration.targets.ClusterAccess;
 import dev.tasuki.configuration.targets.ClusterAccess.Authority;
 import dev.tasuki.configuration.targets.ClusterAccess.Login;
+import dev.tasuki.configuration.targets.ClusterSettings;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Text;
@@ -33,7 +33,7 @@ record Access(Config config, Optional<BearerToken> token) {
    * @throws RunbookException {@code TARGET_UNCONFIGURED}
    */
   static Access of(
-      Cluster cluster,
+      ClusterSettings cluster,
       ClusterAccess access,
       EksTokens eks,
       Function<String, @Nullable String> environment,
@@ -55,7 +55,7 @@ record Access(Config config, Optional<BearerToken> token) {
     return "Access[" + config.getMasterUrl() + "]";
   }
 
-  private Access told(Cluster cluster, ClusterAccess access) {
+  private Access told(ClusterSettings cluster, ClusterAccess access) {
     Optional<BearerToken> own =
         access
             .tokenFile()
@@ -104,7 +104,8 @@ record Access(Config config, Optional<BearerToken> token) {
         .build();
   }
 
-  private static Access kubeconfig(Cluster cluster, ClusterAccess access, Login.Kubeconfig at) {
+  private static Access kubeconfig(
+      ClusterSettings cluster, ClusterAccess access, Login.Kubeconfig at) {
     at.file().ifPresent(file -> readable(cluster, Text.literal("kubeconfig"), file));
     Optional<KubeconfigFields> found = Kubeconfigs.fields(cluster.name(), at);
     found.ifPresent(KubeconfigFields::check);
@@ -119,7 +120,8 @@ record Access(Config config, Optional<BearerToken> token) {
             .map(file -> new FileToken(cluster.name(), file)));
   }
 
-  private static Access inCluster(Cluster cluster, Function<String, @Nullable String> environment) {
+  private static Access inCluster(
+      ClusterSettings cluster, Function<String, @Nullable String> environment) {
     String host = environment.apply("KUBERNETES_SERVICE_HOST");
     String port = environment.apply("KUBERNETES_SERVICE_PORT");
     if (host == null || port == null) {
@@ -136,7 +138,7 @@ record Access(Config config, Optional<BearerToken> token) {
         config, Optional.of(new FileToken(cluster.name(), SERVICE_ACCOUNT.resolve("token"))));
   }
 
-  private static Path readable(Cluster cluster, Text what, Path file) {
+  private static Path readable(ClusterSettings cluster, Text what, Path file) {
     if (!Files.isReadable(file)) {
       throw new RunbookException(
           RunbookError.TARGET_UNCONFIGURED,

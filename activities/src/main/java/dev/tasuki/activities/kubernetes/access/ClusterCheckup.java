@@ -4,8 +4,8 @@ import dev.tasuki.activities.dispatch.NetworkFailures;
 import dev.tasuki.activities.dispatch.TargetFailure;
 import dev.tasuki.activities.kubernetes.access.NeededRights.Right;
 import dev.tasuki.catalogue.permission.ClusterRoles;
-import dev.tasuki.configuration.TasukiConfiguration.Cluster;
 import dev.tasuki.configuration.targets.ClusterAccess.Login;
+import dev.tasuki.configuration.targets.ClusterSettings;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.doctor.Checkup;
@@ -36,7 +36,7 @@ import java.util.stream.Collectors;
 public final class ClusterCheckup implements Checkup {
   private static final int NAMED = 3;
 
-  private final Cluster cluster;
+  private final ClusterSettings cluster;
   private final KubernetesClients clients;
   private final Optional<Supplier<SortedMap<String, ClusterRoles>>> roles;
   private final Messages messages;
@@ -47,7 +47,7 @@ public final class ClusterCheckup implements Checkup {
    * @param roles the permissions that each runbook needs, by runbook id
    */
   public ClusterCheckup(
-      Cluster cluster,
+      ClusterSettings cluster,
       KubernetesClients clients,
       Supplier<SortedMap<String, ClusterRoles>> roles,
       Locale language) {
@@ -55,7 +55,7 @@ public final class ClusterCheckup implements Checkup {
   }
 
   private ClusterCheckup(
-      Cluster cluster,
+      ClusterSettings cluster,
       KubernetesClients clients,
       Optional<Supplier<SortedMap<String, ClusterRoles>>> roles,
       Locale language) {
@@ -69,7 +69,8 @@ public final class ClusterCheckup implements Checkup {
    * Checks only that the read identity can reach the cluster. It sends one request, so it can run
    * often.
    */
-  public static ClusterCheckup brief(Cluster cluster, KubernetesClients clients, Locale language) {
+  public static ClusterCheckup brief(
+      ClusterSettings cluster, KubernetesClients clients, Locale language) {
     return new ClusterCheckup(cluster, clients, Optional.empty(), language);
   }
 

@@ -1,7 +1,7 @@
 package dev.tasuki.activities.kubernetes.access;
 
-import dev.tasuki.configuration.TasukiConfiguration.Cluster;
 import dev.tasuki.configuration.targets.ClusterAccess;
+import dev.tasuki.configuration.targets.ClusterSettings;
 import dev.tasuki.protocol.doctor.Expiry;
 import dev.tasuki.protocol.doctor.ExpiryCheckup;
 import dev.tasuki.values.message.Text;
@@ -25,7 +25,8 @@ import java.util.stream.Stream;
 public final class ClusterCredentials {
   private ClusterCredentials() {}
 
-  public static ExpiryCheckup checkup(Cluster cluster, InstantSource clock, Locale language) {
+  public static ExpiryCheckup checkup(
+      ClusterSettings cluster, InstantSource clock, Locale language) {
     String part = "clusters." + cluster.name() + ".credentials";
     return new ExpiryCheckup(
         part,

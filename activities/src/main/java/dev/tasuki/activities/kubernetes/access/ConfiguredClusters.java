@@ -1,8 +1,8 @@
 package dev.tasuki.activities.kubernetes.access;
 
-import dev.tasuki.configuration.TasukiConfiguration.Cluster;
 import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.targets.ClusterAccess;
+import dev.tasuki.configuration.targets.ClusterSettings;
 import dev.tasuki.configuration.targets.Guarded;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -33,25 +33,29 @@ public final class ConfiguredClusters implements KubernetesClients, AutoCloseabl
 
   private record Place(String cluster, Identity identity) {}
 
-  private final SortedMap<String, Cluster> clusters;
+  private final SortedMap<String, ClusterSettings> clusters;
   private final Map<Place, ClusterConnection> connections;
   private final Outbound outbound;
 
   /** Clusters that no proxy is named for. */
-  public ConfiguredClusters(SortedMap<String, Cluster> clusters, EksTokens eks) {
+  public ConfiguredClusters(SortedMap<String, ClusterSettings> clusters, EksTokens eks) {
     this(clusters, eks, Outbound.UNSET);
   }
 
-  public ConfiguredClusters(SortedMap<String, Cluster> clusters, EksTokens eks, Outbound outbound) {
+  public ConfiguredClusters(
+      SortedMap<String, ClusterSettings> clusters, EksTokens eks, Outbound outbound) {
     this(clusters, eks, outbound, Escalation::warn);
   }
 
   ConfiguredClusters(
-      SortedMap<String, Cluster> clusters, EksTokens eks, Outbound outbound, FirstLook first) {
+      SortedMap<String, ClusterSettings> clusters,
+      EksTokens eks,
+      Outbound outbound,
+      FirstLook first) {
     this.outbound = outbound;
     this.clusters = Collections.unmodifiableSortedMap(new TreeMap<>(clusters));
     this.connections = new HashMap<>();
-    for (Cluster cluster : clusters.values()) {
+    for (ClusterSettings cluster : clusters.values()) {
       connection(cluster, Identity.READ, cluster.access(), eks, first);
       cluster
           .change()
@@ -60,7 +64,7 @@ public final class ConfiguredClusters implements KubernetesClients, AutoCloseabl
   }
 
   /** Clusters of which none is on EKS. */
-  public ConfiguredClusters(SortedMap<String, Cluster> clusters) {
+  public ConfiguredClusters(SortedMap<String, ClusterSettings> clusters) {
     this(
         clusters,
         (_, login) -> {
@@ -76,7 +80,11 @@ public final class ConfiguredClusters implements KubernetesClients, AutoCloseabl
   }
 
   private void connection(
-      Cluster cluster, Identity identity, ClusterAccess access, EksTokens eks, FirstLook first) {
+      ClusterSettings cluster,
+      Identity identity,
+      ClusterAccess access,
+      EksTokens eks,
+      FirstLook first) {
     connections.put(
         new Place(cluster.name(), identity),
         new ClusterConnection(
@@ -118,7 +126,7 @@ public final class ConfiguredClusters implements KubernetesClients, AutoCloseabl
 
   @Override
   public Collection<Guarded> mayChange(String cluster) {
-    Cluster configured = clusters.get(cluster);
+    ClusterSettings configured = clusters.get(cluster);
     return configured == null ? List.of() : configured.mayChange();
   }
 

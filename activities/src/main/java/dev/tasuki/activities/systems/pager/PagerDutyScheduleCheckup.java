@@ -1,9 +1,9 @@
 package dev.tasuki.activities.systems.pager;
 
 import dev.tasuki.activities.outbound.SystemFailure;
-import dev.tasuki.configuration.TasukiConfiguration.People;
 import dev.tasuki.configuration.incident.OnCallSchedule;
 import dev.tasuki.configuration.incident.OutsideShifts;
+import dev.tasuki.configuration.policy.People;
 import dev.tasuki.protocol.doctor.Checkup;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.runs.oncall.PagerShifts;

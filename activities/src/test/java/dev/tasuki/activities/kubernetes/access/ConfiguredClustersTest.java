@@ -16,10 +16,10 @@ import dev.tasuki.activities.kubernetes.node.CordonNodeHandler;
 import dev.tasuki.activity.ActionHandler;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.catalogue.kubernetes.node.CordonNode;
-import dev.tasuki.configuration.TasukiConfiguration.Cluster;
 import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.targets.ClusterAccess;
 import dev.tasuki.configuration.targets.ClusterAccess.Login;
+import dev.tasuki.configuration.targets.ClusterSettings;
 import dev.tasuki.problem.RunbookError;
 import io.temporal.failure.ApplicationFailure;
 import java.io.IOException;
@@ -47,7 +47,7 @@ class ConfiguredClustersTest {
 
   @AutoClose private final RecordingApi api = new RecordingApi();
 
-  private static ConfiguredClusters clusters(Cluster cluster) {
+  private static ConfiguredClusters clusters(ClusterSettings cluster) {
     return new ConfiguredClusters(
         new TreeMap<>(Map.of(cluster.name(), cluster)),
         (_, login) -> {
@@ -108,7 +108,7 @@ class ConfiguredClustersTest {
           .hasMessageContainingAll(said, NAME)
           .hasMessageNotContaining("s3cr3t")
           .hasNoCause();
-      Cluster cluster = RecordingApi.cluster(NAME, access, Optional.empty());
+      ClusterSettings cluster = RecordingApi.cluster(NAME, access, Optional.empty());
       assertThat(ClusterCheckup.brief(cluster, clusters, Locale.ENGLISH).look().getFirst().line())
           .startsWith("clusters." + NAME + ".kubeconfig: ")
           .contains(said);
@@ -203,7 +203,7 @@ class ConfiguredClustersTest {
             Optional.of(api.url()),
             Optional.empty(),
             Optional.empty());
-    Cluster cluster = RecordingApi.cluster(NAME, access, Optional.empty());
+    ClusterSettings cluster = RecordingApi.cluster(NAME, access, Optional.empty());
     return new ConfiguredClusters(
         new TreeMap<>(Map.of(NAME, cluster)),
         (account, login) ->

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.tasuki.activities.dispatch.NetworkFailures;
 import dev.tasuki.activities.dispatch.TargetFailure;
-import dev.tasuki.configuration.TasukiConfiguration.Cluster;
+import dev.tasuki.configuration.targets.ClusterSettings;
 import dev.tasuki.problem.RunbookError;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -69,8 +69,9 @@ class HangingClusterIT {
     }
   }
 
-  private SortedMap<String, Cluster> clusters(String hangs, String answers) throws IOException {
-    SortedMap<String, Cluster> clusters = new TreeMap<>();
+  private SortedMap<String, ClusterSettings> clusters(String hangs, String answers)
+      throws IOException {
+    SortedMap<String, ClusterSettings> clusters = new TreeMap<>();
     clusters.put(
         "hangs",
         RecordingApi.cluster(

@@ -2,9 +2,9 @@ package dev.tasuki.activities.kubernetes.access;
 
 import com.sun.net.httpserver.HttpExchange;
 import dev.tasuki.activities.dispatch.LoopbackServer;
-import dev.tasuki.configuration.TasukiConfiguration.Cluster;
 import dev.tasuki.configuration.targets.ClusterAccess;
 import dev.tasuki.configuration.targets.ClusterAccess.Login;
+import dev.tasuki.configuration.targets.ClusterSettings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -99,8 +99,9 @@ final class RecordingApi implements AutoCloseable {
     return ClusterAccess.of(new Login.Kubeconfig(Optional.of(file), Optional.empty()));
   }
 
-  static Cluster cluster(String name, ClusterAccess reads, Optional<ClusterAccess> changes) {
-    return new Cluster(
+  static ClusterSettings cluster(
+      String name, ClusterAccess reads, Optional<ClusterAccess> changes) {
+    return new ClusterSettings(
         name,
         "production",
         "shop",

@@ -8,8 +8,8 @@ import dev.tasuki.activities.dispatch.NetworkFailures;
 import dev.tasuki.activities.dispatch.TargetFailure;
 import dev.tasuki.catalogue.kubernetes.node.CordonNode;
 import dev.tasuki.catalogue.permission.ClusterRoles;
-import dev.tasuki.configuration.TasukiConfiguration.Cluster;
 import dev.tasuki.configuration.installation.Ports;
+import dev.tasuki.configuration.targets.ClusterSettings;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import io.fabric8.kubernetes.client.Config;
@@ -59,7 +59,7 @@ class UnreachableClusterIT {
   void aCheckupCallsATimeoutATimeoutAndNotAMissingRight(@TempDir Path folder) throws IOException {
     try (ServerSocket silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
       String url = "https://127.0.0.1:" + silent.getLocalPort();
-      Cluster cluster =
+      ClusterSettings cluster =
           RecordingApi.cluster("busy", RecordingApi.access(folder, url, "t"), Optional.empty());
       try (ConfiguredClusters clusters =
           new ConfiguredClusters(new TreeMap<>(Map.of("busy", cluster)))) {

@@ -118,7 +118,7 @@ public final class Ways {
                         one.part(),
                         one.condition(),
                         messages.text("with-way", one.text(), words),
-                        one.mend())
+                        one.fix())
                     : one)
         .toList();
   }

@@ -3,7 +3,8 @@ package dev.tasuki.runbook.check.safety;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.TasukiConfiguration.Group;
+import dev.tasuki.configuration.policy.GateRule;
+import dev.tasuki.configuration.policy.Group;
 import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.record.Target;
@@ -103,7 +104,7 @@ public final class GatesPassable implements Rule {
             .allMatch(placed -> placed.step().cover().target().isEmpty());
   }
 
-  private Optional<TasukiConfiguration.Rule> rule(Risk risk, String environment) {
+  private Optional<GateRule> rule(Risk risk, String environment) {
     return configuration.policy().gates().stream()
         .filter(rule -> rule.severities().isEmpty())
         .filter(rule -> rule.risks().isEmpty() || rule.risks().contains(risk.word()))
@@ -126,12 +127,7 @@ public final class GatesPassable implements Rule {
   }
 
   private void people(
-      Subject subject,
-      Place place,
-      Gate gate,
-      TasukiConfiguration.Rule rule,
-      Somewhere target,
-      List<Text> stuck) {
+      Subject subject, Place place, Gate gate, GateRule rule, Somewhere target, List<Text> stuck) {
     SortedSet<String> members = new TreeSet<>();
     rule.approvers().forEach(group -> members.addAll(members(group, target)));
     Optional<String> empty =

@@ -7,6 +7,9 @@ import static dev.tasuki.runs.view.asked.CardRow.Place.WARNING;
 
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepHeading;
+import dev.tasuki.runs.view.parts.CleanupStep;
+import dev.tasuki.runs.view.parts.ExcludedApprover;
+import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.run.StepTitles;
 import dev.tasuki.values.message.Messages;
 import java.util.ArrayList;
@@ -39,7 +42,7 @@ public record ApprovalCard(
    * @param always whether it runs in any case, and not only to undo a change
    * @param step for the technical details
    */
-  public record Cleanup(String title, boolean always, RunView.Aside step) {}
+  public record Cleanup(String title, boolean always, CleanupStep step) {}
 
   /**
    * The card of one request.
@@ -47,7 +50,7 @@ public record ApprovalCard(
    * @param times rewrites the times in a sentence, which are in UTC, for the reader
    */
   public static ApprovalCard of(
-      RunView run, RunView.Question request, Locale language, UnaryOperator<String> times) {
+      RunView run, OpenApproval request, Locale language, UnaryOperator<String> times) {
     Messages messages = Messages.of(ApprovalCard.class, language);
     boolean sameDryRun = dryRuns(request, messages).size() == 1;
     return new ApprovalCard(
@@ -69,7 +72,7 @@ public record ApprovalCard(
 
   /** A new field of an approval request gets its row here. */
   private static List<CardRow> rowsOf(
-      RunView run, RunView.Question request, Messages messages, UnaryOperator<String> times) {
+      RunView run, OpenApproval request, Messages messages, UnaryOperator<String> times) {
     Locale language = messages.language();
     CardRows rows = new CardRows(messages, times);
     rows.add(
@@ -108,7 +111,7 @@ public record ApprovalCard(
   }
 
   /** Enough hexadecimal digits of its digest to tell two approval requests apart. */
-  public static String digits(RunView.Question request) {
+  public static String digits(OpenApproval request) {
     String digits = request.digest().substring(request.digest().indexOf(':') + 1);
     return digits.substring(0, Math.min(12, digits.length()));
   }
@@ -139,7 +142,7 @@ public record ApprovalCard(
     return changes.stream().sorted(Comparator.comparingInt(AskedChange::rank).reversed()).toList();
   }
 
-  private static List<String> dryRuns(RunView.Question request, Messages messages) {
+  private static List<String> dryRuns(OpenApproval request, Messages messages) {
     return request.steps().stream()
         .map(step -> ChangeWords.dryRun(step.fidelity(), messages))
         .distinct()
@@ -150,19 +153,21 @@ public record ApprovalCard(
    * A worker of an earlier release does not list the requester. Names with a colon are of alerts
    * and schedules, which decide nothing anyway.
    */
-  private static List<String> excluded(RunView run, RunView.Question request, Messages messages) {
-    List<RunView.Excluded> all =
+  private static List<String> excluded(RunView run, OpenApproval request, Messages messages) {
+    List<ExcludedApprover> all =
         request.excluded().isEmpty()
-            ? List.of(new RunView.Excluded(run.requester().name(), RunView.Excluded.REQUESTER, ""))
+            ? List.of(
+                new ExcludedApprover(
+                    run.start().requester().name(), ExcludedApprover.Why.REQUESTER, ""))
             : request.excluded();
     return all.stream()
         .filter(one -> !one.person().contains(":"))
-        .map(one -> messages.text("excluded." + one.why(), one.person()))
+        .map(one -> messages.text("excluded." + one.why().word(), one.person()))
         .distinct()
         .toList();
   }
 
-  private static Cleanup cleanup(RunView run, RunView.Aside aside, Messages messages) {
+  private static Cleanup cleanup(RunView run, CleanupStep aside, Messages messages) {
     boolean undoes = aside.role().equals("undo");
     String path = undoes ? aside.path().replaceFirst("/undo(/.*)?$", "") : aside.path();
     String title = title(run, path, aside.action(), messages.language());

@@ -29,9 +29,9 @@ public sealed interface AskedCard permits ApprovalCard, FormCard, HeldCard {
    */
   static List<AskedCard> all(RunView run, Locale language, UnaryOperator<String> times) {
     List<AskedCard> cards = new ArrayList<>();
-    run.questions().forEach(it -> cards.add(ApprovalCard.of(run, it, language, times)));
-    run.forms().forEach(it -> cards.add(FormCard.of(it, language, times)));
-    run.held().forEach(it -> cards.add(HeldCard.of(run, it, language, times)));
+    run.open().approvals().forEach(it -> cards.add(ApprovalCard.of(run, it, language, times)));
+    run.open().forms().forEach(it -> cards.add(FormCard.of(it, language, times)));
+    run.open().held().forEach(it -> cards.add(HeldCard.of(run, it, language, times)));
     return List.copyOf(cards);
   }
 }

@@ -2,7 +2,9 @@ package dev.tasuki.runs.view.asked;
 
 import static dev.tasuki.runs.view.asked.CardRow.Place.DETAIL;
 
-import dev.tasuki.runs.view.RunView;
+import dev.tasuki.catalogue.Fidelity;
+import dev.tasuki.catalogue.Risk;
+import dev.tasuki.runs.view.parts.CoveredStep;
 import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
 import java.util.List;
@@ -22,7 +24,7 @@ import java.util.function.UnaryOperator;
  * @param caveat that it had less of a dry run than other changes of the request; or empty
  */
 public record AskedChange(
-    RunView.PlannedStep step,
+    CoveredStep step,
     String title,
     List<String> effects,
     List<String> summary,
@@ -35,7 +37,7 @@ public record AskedChange(
   private static final List<String> CALLS = List.of("aws.calls", "ssm.command");
 
   static AskedChange of(
-      RunView.PlannedStep step,
+      CoveredStep step,
       String title,
       boolean sameDryRun,
       Messages messages,
@@ -66,7 +68,7 @@ public record AskedChange(
         ChangeWords.riskTellsUndo(step.risk(), step.undoText())
             ? ""
             : ChangeWords.undo(step.undoText(), language),
-        sameDryRun || step.fidelity().equals("full")
+        sameDryRun || step.fidelity() == Fidelity.FULL
             ? ""
             : messages.text("row.dry-run") + ": " + dryRun,
         details.list());
@@ -77,18 +79,13 @@ public record AskedChange(
     return undo.isEmpty() ? risk : risk + " · " + undo;
   }
 
-  /** Higher for a higher risk. */
-  public int rank() {
-    return ChangeWords.rank(step.risk());
-  }
-
   private static boolean isRemark(Text effect) {
     return effect.equals(Text.of("drain.cordon"))
         || effect.argumentOf("drain.leaves", 1).isPresent();
   }
 
   /** The effect of a call to AWS has named its service, operation and region already. */
-  private static Map<String, Object> sentByCall(RunView.PlannedStep step) {
+  private static Map<String, Object> sentByCall(CoveredStep step) {
     if (hasEffect(step, "aws.calls")
         && step.input().get("params") instanceof Map<?, ?> params
         && !params.isEmpty()) {
@@ -99,7 +96,12 @@ public record AskedChange(
     return CALLS.stream().anyMatch(key -> hasEffect(step, key)) ? step.input() : Map.of();
   }
 
-  private static boolean hasEffect(RunView.PlannedStep step, String key) {
+  private static boolean hasEffect(CoveredStep step, String key) {
     return step.effectTexts().stream().anyMatch(it -> it.argumentOf(key, 0).isPresent());
+  }
+
+  /** Higher for a higher risk. */
+  public int rank() {
+    return List.of(Risk.values()).indexOf(step.risk());
   }
 }

@@ -1,5 +1,7 @@
 package dev.tasuki.runs.view.asked;
 
+import dev.tasuki.catalogue.Fidelity;
+import dev.tasuki.catalogue.Risk;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
@@ -12,18 +14,11 @@ import java.util.stream.Collectors;
 
 /** The words for the risk of a change, for its undo, and for who has to approve it. */
 public final class ChangeWords {
-  private static final List<String> MILDEST_FIRST =
-      List.of("read", "temporary", "reversible", "disruptive", "dangerous", "irreversible");
 
   private ChangeWords() {}
 
-  /** A risk that this build does not know may be anything, and so counts as the highest. */
-  static int rank(String risk) {
-    return MILDEST_FIRST.contains(risk) ? MILDEST_FIRST.indexOf(risk) : MILDEST_FIRST.size() - 1;
-  }
-
-  public static String risk(String word, Locale language) {
-    return Messages.of(RunView.class, language).text("risk." + MILDEST_FIRST.get(rank(word)));
+  public static String risk(Risk risk, Locale language) {
+    return Messages.of(RunView.class, language).text("risk." + risk.word());
   }
 
   public static boolean canBeUndone(Text undo) {
@@ -48,8 +43,8 @@ public final class ChangeWords {
   }
 
   /** Whether the name of the risk says all that {@link #undo} would. */
-  public static boolean riskTellsUndo(String risk, Text undo) {
-    return risk.equals("reversible") && canBeUndone(undo);
+  public static boolean riskTellsUndo(Risk risk, Text undo) {
+    return risk == Risk.REVERSIBLE && canBeUndone(undo);
   }
 
   /**
@@ -73,8 +68,7 @@ public final class ChangeWords {
     return groups.stream().reduce((one, other) -> messages.text("or", one, other)).orElse("");
   }
 
-  static String dryRun(String fidelity, Messages messages) {
-    return messages.text(
-        "dry-run." + (List.of("full", "permission-only").contains(fidelity) ? fidelity : "none"));
+  static String dryRun(Fidelity fidelity, Messages messages) {
+    return messages.text("dry-run." + fidelity.word());
   }
 }

@@ -1,6 +1,7 @@
 package dev.tasuki.runs.view.asked;
 
-import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.AskedField;
+import dev.tasuki.runs.view.parts.OpenForm;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Messages;
 import java.util.ArrayList;
@@ -30,7 +31,7 @@ public record FormCard(
    *
    * @param times rewrites the times in a sentence, which are in UTC, for the reader
    */
-  public static FormCard of(RunView.Form form, Locale language, UnaryOperator<String> times) {
+  public static FormCard of(OpenForm form, Locale language, UnaryOperator<String> times) {
     Messages messages = Messages.of(FormCard.class, language);
     CardRows rows = new CardRows(messages, times);
     rows.add(CardRow.Place.DECISION, "who", ChangeWords.anyOf(form.who(), messages));
@@ -42,7 +43,7 @@ public record FormCard(
         rows.list());
   }
 
-  private static FieldLine line(RunView.Field field, Messages messages) {
+  private static FieldLine line(AskedField field, Messages messages) {
     List<String> about = new ArrayList<>();
     if (!field.description().isEmpty()) {
       about.add(field.descriptionText().in(messages.language()));

@@ -2,6 +2,7 @@ package dev.tasuki.runs.view.asked;
 
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepHeading;
+import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.run.StepTitles;
 import dev.tasuki.values.message.Messages;
 import java.util.List;
@@ -27,7 +28,7 @@ public record HeldCard(String headline, String why, List<Way> ways, List<CardRow
    * @param meaning a sentence that explains it
    */
   public record Way(String word, String label, String meaning) {
-    public static Way of(RunView.Held held, String word, Locale language) {
+    public static Way of(HeldStep held, String word, Locale language) {
       Messages messages = Messages.of(HeldCard.class, language);
       String key = (held.unknown() && ANSWERS.contains(word) ? "way.unknown." : "way.") + word;
       return new Way(word, messages.text("button." + key), messages.text(key));
@@ -40,7 +41,7 @@ public record HeldCard(String headline, String why, List<Way> ways, List<CardRow
    * @param times rewrites the times in a sentence, which are in UTC, for the reader
    */
   public static HeldCard of(
-      RunView run, RunView.Held held, Locale language, UnaryOperator<String> times) {
+      RunView run, HeldStep held, Locale language, UnaryOperator<String> times) {
     Messages messages = Messages.of(HeldCard.class, language);
     CardRows rows = new CardRows(messages, times);
     if (held.unknown()) {
@@ -51,7 +52,7 @@ public record HeldCard(String headline, String why, List<Way> ways, List<CardRow
     return new HeldCard(
         StepHeading.named(run, held.path(), language),
         StepTitles.of(run).in(held.whyText()).in(language, times),
-        held.ways().stream().map(word -> Way.of(held, word, language)).toList(),
+        held.wayWords().stream().map(word -> Way.of(held, word, language)).toList(),
         rows.list());
   }
 }

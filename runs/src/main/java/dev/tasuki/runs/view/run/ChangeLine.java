@@ -2,6 +2,7 @@ package dev.tasuki.runs.view.run;
 
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.UndoState;
+import dev.tasuki.runs.view.parts.RunChange;
 import dev.tasuki.values.message.Messages;
 import java.time.Instant;
 import java.util.List;
@@ -18,7 +19,7 @@ import java.util.stream.Stream;
 public record ChangeLine(
     Instant at, String what, String doubt, String undo, String approved, boolean alarming) {
 
-  static ChangeLine of(RunView run, RunView.Change change, Messages messages) {
+  static ChangeLine of(RunView run, RunChange change, Messages messages) {
     String label = change.what().isEmpty() ? change.path() : change.what();
     return new ChangeLine(
         change.at(),
@@ -37,7 +38,7 @@ public record ChangeLine(
   }
 
   /** A run that is over undoes nothing any more. */
-  private static String undo(RunView run, RunView.Change change, Messages messages) {
+  private static String undo(RunView run, RunChange change, Messages messages) {
     if (change.undo() == UndoState.REGISTERED && run.state().ended()) {
       return run.state().good() ? "" : messages.text("undo.left");
     }

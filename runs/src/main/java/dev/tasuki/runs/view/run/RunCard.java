@@ -8,6 +8,10 @@ import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepHeading;
 import dev.tasuki.runs.view.Stopped;
 import dev.tasuki.runs.view.asked.ChangeWords;
+import dev.tasuki.runs.view.parts.HeldStep;
+import dev.tasuki.runs.view.parts.OpenApproval;
+import dev.tasuki.runs.view.parts.OpenForm;
+import dev.tasuki.runs.view.parts.RunLock;
 import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
@@ -71,23 +75,24 @@ public record RunCard(
     StepTitles titles = StepTitles.of(run);
     Function<Text, String> said = text -> titles.in(text).in(language, times);
     boolean saysMode =
-        run.mode() == Mode.EXECUTE || RunStatus.isDiagnosed(run.shownState(), run.mode().word());
+        run.start().mode() == Mode.EXECUTE
+            || RunStatus.isDiagnosed(run.shownState(), run.start().mode().word());
     return new RunCard(
         run.title(),
         RunStatus.of(run, language),
         run.target().name(),
-        saysMode ? "" : messages.text("mode." + run.mode().word()),
+        saysMode ? "" : messages.text("mode." + run.start().mode().word()),
         startedBy(run, messages),
-        run.agent().map(agent -> messages.text("agent", agent)).orElse(""),
-        hasOwnReason(run) ? run.reason() : "",
-        parts(run.wrongText()).stream()
+        run.start().agent().map(agent -> messages.text("agent", agent)).orElse(""),
+        hasOwnReason(run) ? run.start().reason() : "",
+        parts(run.progress().wrongText()).stream()
             .map(part -> new Problem(said.apply(part), source(run, part.english())))
             .toList(),
         run.changes().stream().map(change -> ChangeLine.of(run, change, messages)).toList(),
         NowText.of(run, language, times),
         run.state().ended() ? said.apply(run.result()) : "",
         run.state().ended() ? List.of() : waits(run, messages),
-        run.noteTexts().stream().map(said).toList(),
+        run.progress().noteTexts().stream().map(said).toList(),
         FixOffer.of(run).stream().map(offer -> label(run, offer, messages)).toList());
   }
 
@@ -113,12 +118,14 @@ public record RunCard(
   }
 
   private static Source source(RunView run, String problem) {
-    if (run.alert()
+    if (run.start()
+        .alert()
         .filter(it -> List.of(it.inWords(), it.name(), it.summary()).contains(problem))
         .isPresent()) {
       return Source.ALERT;
     }
-    if (run.held().stream().anyMatch(held -> problem.equals(held.path() + ": " + held.why()))) {
+    if (run.open().held().stream()
+        .anyMatch(held -> problem.equals(held.path() + ": " + held.why()))) {
       return Source.HELD_STEP;
     }
     return run.state().ended() && run.result().english().startsWith(problem)
@@ -131,17 +138,17 @@ public record RunCard(
    * child run names its parent.
    */
   private static boolean hasOwnReason(RunView run) {
-    if (run.agent().isPresent()) {
+    if (run.start().agent().isPresent()) {
       return true;
     }
-    return run.alert().isEmpty() && !run.reasonNamesRun();
+    return run.start().alert().isEmpty() && !run.reasonNamesRun();
   }
 
   private static List<String> startedBy(RunView run, Messages messages) {
-    Optional<String> opener = run.origin().map(origin -> origin.openedBy().name());
+    Optional<String> opener = run.start().origin().map(origin -> origin.openedBy().name());
     List<String> parts = new ArrayList<>();
     opener.ifPresent(name -> parts.add(messages.text("by.opener", name)));
-    if (!opener.equals(Optional.of(run.requester().name()))) {
+    if (!opener.equals(Optional.of(run.start().requester().name()))) {
       parts.add(messages.text("by.requester", requester(run, messages)));
     }
     return List.copyOf(parts);
@@ -149,10 +156,10 @@ public record RunCard(
 
   /** A user by name. An alert or a schedule is named as what it is. */
   private static String requester(RunView run, Messages messages) {
-    String[] parts = run.requester().name().split(":", 2);
+    String[] parts = run.start().requester().name().split(":", 2);
     return parts.length == 2 && List.of("alert", "schedule").contains(parts[0])
         ? messages.text("by." + parts[0], parts[1])
-        : run.requester().name();
+        : run.start().requester().name();
   }
 
   private static List<String> waits(RunView run, Messages messages) {
@@ -161,23 +168,23 @@ public record RunCard(
     if (run.state() == RunState.PAUSED) {
       waits.add(messages.text("waiting.paused"));
     }
-    for (RunView.Question request : run.questions()) {
+    for (OpenApproval request : run.open().approvals()) {
       waits.add(messages.text("waiting.gate", ChangeWords.approvers(request.missing(), language)));
     }
-    for (RunView.Form form : run.forms()) {
+    for (OpenForm form : run.open().forms()) {
       waits.add(messages.text("waiting.form", String.join(", ", form.who())));
     }
-    for (RunView.Held held : run.held()) {
+    for (HeldStep held : run.open().held()) {
       String key = Stopped.frozen(held) ? "waiting.frozen" : "waiting.held";
       waits.add(messages.text(key, StepHeading.named(run, held.path(), language)));
     }
-    run.locks().stream()
+    run.open().locks().stream()
         .filter(lock -> !lock.held())
         .forEach(it -> waits.add(queued(it, messages)));
     return List.copyOf(waits);
   }
 
-  private static String queued(RunView.Lock lock, Messages messages) {
+  private static String queued(RunLock lock, Messages messages) {
     return lock.holder()
         .filter(_ -> lock.place() > 0)
         .map(by -> messages.text("waiting.lock", lock.key(), Integer.toString(lock.place()), by))

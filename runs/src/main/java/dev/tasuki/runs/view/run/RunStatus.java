@@ -59,7 +59,7 @@ public record RunStatus(String words, Verdict verdict) {
   }
 
   public static RunStatus of(RunView run, Locale language) {
-    return of(run.shownState(), run.mode().word(), language);
+    return of(run.shownState(), run.start().mode().word(), language);
   }
 
   /**

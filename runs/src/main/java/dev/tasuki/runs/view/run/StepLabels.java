@@ -3,6 +3,7 @@ package dev.tasuki.runs.view.run;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepHeading;
 import dev.tasuki.runs.view.StepView;
+import dev.tasuki.runs.view.parts.RunChange;
 import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
 import java.util.List;
@@ -26,7 +27,7 @@ final class StepLabels {
    * if these words are a title already, or name no step.
    */
   static Optional<Text> title(RunView view, String label) {
-    for (RunView.Change change : view.changes()) {
+    for (RunChange change : view.changes()) {
       if (change.what().equals(label) || change.path().equals(label)) {
         return ofChange(view, change).or(() -> ofTitled(change, label));
       }
@@ -62,12 +63,12 @@ final class StepLabels {
         : Optional.empty();
   }
 
-  private static Optional<Text> ofTitled(RunView.Change change, String label) {
+  private static Optional<Text> ofTitled(RunChange change, String label) {
     return Optional.of(change.what()).filter(what -> !what.equals(label)).map(Text::literal);
   }
 
   /** A call of AWS without a title has its operation in front of its path. */
-  private static Optional<Text> ofChange(RunView view, RunView.Change change) {
+  private static Optional<Text> ofChange(RunView view, RunChange change) {
     String what = change.what() + " ";
     if (!what.isBlank()
         && !what.startsWith(change.path() + " ")
@@ -103,7 +104,7 @@ final class StepLabels {
 
   /** The tree of an older run lacks the runbook's own {@code finally}, which may be held. */
   private static Optional<Text> byAction(RunView view, String path) {
-    return view.held().stream()
+    return view.open().held().stream()
         .filter(held -> held.path().equals(path) && !held.action().isEmpty())
         .findFirst()
         .map(

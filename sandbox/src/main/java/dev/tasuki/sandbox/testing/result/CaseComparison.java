@@ -43,7 +43,8 @@ public final class CaseComparison {
   private void compare(Expectations expect) {
     String state = seen.view().map(RunView::state).map(RunState::word).orElse("not begun");
     expect.outcome().ifPresent(wanted -> texts("outcome", wanted, wanted.value().word(), state));
-    String verified = seen.view().flatMap(RunView::verified).map(String::valueOf).orElse("(none)");
+    String verified =
+        seen.view().flatMap(it -> it.results().verified()).map(String::valueOf).orElse("(none)");
     expect
         .verified()
         .ifPresent(wanted -> texts("verified", wanted, wanted.value().toString(), verified));

@@ -93,7 +93,7 @@ public final class RunbookTestText {
     lines.add(
         INDENT.repeat(2)
             + messages.text("tree", TerminalText.line(NowText.of(view, messages.language()))));
-    Instant end = view.ended().orElse(view.started());
+    Instant end = view.progress().ended().orElse(view.start().at());
     new RunText(new RunText.Style(language, color, ZoneOffset.UTC, Integer.MAX_VALUE, true))
         .tree(view, end)
         .lines()

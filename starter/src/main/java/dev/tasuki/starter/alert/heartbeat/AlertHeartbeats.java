@@ -1,8 +1,8 @@
 package dev.tasuki.starter.alert.heartbeat;
 
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.TasukiConfiguration.Integration;
 import dev.tasuki.configuration.alert.AlertSettings;
+import dev.tasuki.configuration.alert.Integration;
 import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.secret.SecretReference;
 import dev.tasuki.configuration.secret.Secrets;

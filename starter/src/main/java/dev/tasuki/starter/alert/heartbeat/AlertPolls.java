@@ -1,8 +1,8 @@
 package dev.tasuki.starter.alert.heartbeat;
 
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.TasukiConfiguration.Integration;
 import dev.tasuki.configuration.alert.AlertSettings.Poll;
+import dev.tasuki.configuration.alert.Integration;
 import dev.tasuki.journal.store.PayloadStores;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.protocol.doctor.PollReport;

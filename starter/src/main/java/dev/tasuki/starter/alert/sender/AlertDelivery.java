@@ -1,8 +1,8 @@
 package dev.tasuki.starter.alert.sender;
 
 import com.google.protobuf.ByteString;
-import dev.tasuki.configuration.TasukiConfiguration.Integration;
 import dev.tasuki.configuration.alert.AlertSettings;
+import dev.tasuki.configuration.alert.Integration;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;

@@ -2,8 +2,8 @@ package dev.tasuki.starter.alert.sender;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.tasuki.configuration.TasukiConfiguration.Integration;
 import dev.tasuki.configuration.alert.AlertSettings;
+import dev.tasuki.configuration.alert.Integration;
 import dev.tasuki.configuration.secret.SecretReference;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.problem.RunbookError;

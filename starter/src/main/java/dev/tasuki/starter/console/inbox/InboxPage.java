@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param cut whether more runs wait than Temporal was asked for
  */
 public record InboxPage(
-    Troubles troubles,
+    OpenProblems problems,
     boolean others,
     List<Item> items,
     int forYou,

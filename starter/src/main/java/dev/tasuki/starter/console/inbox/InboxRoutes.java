@@ -50,7 +50,7 @@ final class InboxRoutes {
   private final Allowances allowances;
   private final RunOccasions occasions;
   private final RunbookTitles titles;
-  private final TroubleReads troubles;
+  private final OpenProblemReads problems;
   private final FixClicks fixes;
 
   InboxRoutes(
@@ -59,9 +59,9 @@ final class InboxRoutes {
       Allowances allowances,
       RunOccasions occasions,
       RunbookTitles titles,
-      TroubleReads troubles,
+      OpenProblemReads problems,
       FixClicks fixes) {
-    this.troubles = troubles;
+    this.problems = problems;
     this.fixes = fixes;
     this.visits = visits;
     this.waiting = waiting;
@@ -119,7 +119,7 @@ final class InboxRoutes {
     return new PageReply.Screen(
         "inbox",
         new InboxPage(
-            troubles.of(visit.person(), visit.words()),
+            problems.of(visit.person(), visit.words()),
             others,
             items,
             yours.getOrDefault(true, List.of()).size() - (others ? 0 : gone),
@@ -151,7 +151,7 @@ final class InboxRoutes {
     }
     RunView view = known.get();
     Stream<InboxPage.Item> approvals =
-        view.questions().stream()
+        view.open().approvals().stream()
             .map(
                 it ->
                     item(
@@ -160,12 +160,12 @@ final class InboxRoutes {
                         Runs.mayAnswer(person, view, it) ? "approval" : "other-approver",
                         it.ask(),
                         runbook,
-                        it.risk()));
+                        it.risk().word()));
     Stream<InboxPage.Item> forms =
-        view.forms().stream()
+        view.open().forms().stream()
             .map(it -> item(row, known, "form", visit.words().said(it.promptText()), runbook, ""));
     Stream<InboxPage.Item> held =
-        view.held().stream()
+        view.open().held().stream()
             .map(
                 it ->
                     item(
@@ -197,7 +197,7 @@ final class InboxRoutes {
         risk,
         who,
         row.incident(),
-        view.map(it -> it.agent().isPresent())
+        view.map(it -> it.start().agent().isPresent())
             .orElseGet(() -> allowances.isAgent(new Person(row.summary().requester(), List.of()))),
         row.since());
   }

@@ -19,7 +19,7 @@ final class FormCommands {
     return switch (form.order()) {
       case "acknowledge" -> new IncidentCommand.Acknowledge();
       case "take" -> new IncidentCommand.Take(text);
-      case "news" -> new IncidentCommand.News(text, form.find("outside").isPresent());
+      case "news" -> new IncidentCommand.StatusUpdate(text, form.find("outside").isPresent());
       case "phase" -> new IncidentCommand.SetPhase(form.read("phase", IncidentPhase::of), text);
       case "severity" ->
           new IncidentCommand.SetSeverity(form.read("severity", IncidentSeverity::of), text);
@@ -28,7 +28,7 @@ final class FormCommands {
       case "hand-over" ->
           new IncidentCommand.HandOver(form.get("who"), text, "", "", Optional.empty());
       case "todo" ->
-          new IncidentCommand.Todo(
+          new IncidentCommand.ActionItem(
               text, form.get("who"), endOfDay(moment(form, "due", zone), zone), "");
       case "deputy" -> new IncidentCommand.Deputy(form.get("who"));
       case "attach" -> new IncidentCommand.Attach(text, form.get("address"));
@@ -37,8 +37,8 @@ final class FormCommands {
       case "aware" ->
           new IncidentCommand.Aware(form.get("trigger"), form.moment("since", zone), text);
       case "todo-ticket" ->
-          new IncidentCommand.TodoTicket(form.number("about"), form.get("ticket"));
-      case "todo-done" -> new IncidentCommand.TodoDone(form.number("about"), text);
+          new IncidentCommand.ActionItemTicket(form.number("about"), form.get("ticket"));
+      case "todo-done" -> new IncidentCommand.ActionItemDone(form.number("about"), text);
       case "reported" -> new IncidentCommand.Reported(about, text);
       case "waive" -> new IncidentCommand.Waive(about, text);
       case "settle" -> new IncidentCommand.Settle(about, text);

@@ -1,6 +1,6 @@
 package dev.tasuki.starter.console.incident;
 
-import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.policy.People;
 import dev.tasuki.incidents.model.IncidentPhase;
 import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.incidents.model.IncidentWords;
@@ -23,11 +23,7 @@ import java.util.stream.Stream;
  * @param may whether {@code policy.may} lets the reader say anything to it
  */
 record IncidentForms(
-    Visit visit,
-    IncidentView incident,
-    TasukiConfiguration.People people,
-    List<String> triggers,
-    boolean may) {
+    Visit visit, IncidentView incident, People people, List<String> triggers, boolean may) {
   static final List<String> SEVERITIES =
       Stream.of(IncidentSeverity.values()).map(IncidentSeverity::word).toList();
   static final List<String> TIMES = List.of("occurred", "contained");
@@ -125,7 +121,7 @@ record IncidentForms(
   List<Item> open() {
     Wording wording = new Wording(visit.words().language(), visit.words().zone());
     List<Item> items = new ArrayList<>();
-    for (IncidentView.DutyClock clock : incident.duties()) {
+    for (IncidentView.NotificationClock clock : incident.duties()) {
       List<ActionForm> forms =
           Stream.of(form("reported").asking(proof()), form("waive").asking(reason()))
               .map(form -> form.carrying("about", clock.duty().name()))
@@ -143,19 +139,19 @@ record IncidentForms(
         items.add(item(obstacle.cause().word(), what, false, List.of(settle)));
       }
     }
-    for (IncidentView.Prevention todo : incident.prevention()) {
+    for (IncidentView.Prevention actionItem : incident.prevention()) {
       ActionForm done =
-          form("todo-done").carrying("about", todo.number()).asking(note().optional());
+          form("todo-done").carrying("about", actionItem.number()).asking(note().optional());
       ActionForm ticket =
           form("todo-ticket")
-              .carrying("about", todo.number())
+              .carrying("about", actionItem.number())
               .asking(Input.line("ticket", text("todo-ticket.label")));
       items.add(
           item(
               "todo",
-              wording.todo(todo),
-              todo.done().isPresent(),
-              todo.ticket().isEmpty() ? List.of(done, ticket) : List.of(done)));
+              wording.todo(actionItem),
+              actionItem.done().isPresent(),
+              actionItem.ticket().isEmpty() ? List.of(done, ticket) : List.of(done)));
     }
     return items;
   }

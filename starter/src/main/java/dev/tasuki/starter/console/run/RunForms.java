@@ -11,6 +11,9 @@ import dev.tasuki.runs.view.ReviewView;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.asked.HeldCard;
+import dev.tasuki.runs.view.parts.HeldStep;
+import dev.tasuki.runs.view.parts.OpenApproval;
+import dev.tasuki.runs.view.parts.OpenForm;
 import dev.tasuki.starter.console.Visit;
 import dev.tasuki.starter.console.form.ActionForm;
 import dev.tasuki.starter.console.form.Input;
@@ -33,24 +36,24 @@ record RunForms(Visit visit, RunView run, Allowances allowances, Optional<BreakG
    *
    * @param yours whether the reader is one of its approvers
    */
-  List<ActionForm> of(RunView.Question question, boolean yours) {
+  List<ActionForm> of(OpenApproval request, boolean yours) {
     List<ActionForm> forms = new ArrayList<>();
     if (yours) {
       ActionForm approve =
           ActionForm.of(UserCommand.APPROVE, text("approve"))
               .primary()
               .saying(
-                  question.ask()
+                  request.ask()
                       + " "
                       + text("approve.about", run.target().name(), run.target().environment()));
       forms.add(
-          question.confirm().isEmpty()
+          request.confirm().isEmpty()
               ? approve
-              : approve.asking(Input.line("confirm", text("approve.type", question.confirm()))));
+              : approve.asking(Input.line("confirm", text("approve.type", request.confirm()))));
       forms.add(
           ActionForm.of(UserCommand.DENY, text("deny")).danger().asking(reason(UserCommand.DENY)));
     }
-    if (question.confirm().isEmpty()
+    if (request.confirm().isEmpty()
         && breakGlass.filter(it -> visit.person().groups().contains(it.group())).isPresent()) {
       forms.add(
           ActionForm.of(UserCommand.BREAK_GLASS, text("glass"))
@@ -61,20 +64,20 @@ record RunForms(Visit visit, RunView run, Allowances allowances, Optional<BreakG
         .filter(_ -> may(Verb.DECIDE))
         .map(
             form ->
-                about(form, question.gate(), question.revision())
-                    .carrying("digest", question.digest()))
+                about(form, request.gate(), request.revision())
+                    .carrying("digest", request.digest()))
         .toList();
   }
 
-  List<ActionForm> of(RunView.Held held) {
+  List<ActionForm> of(HeldStep held) {
     return Stream.of(WayOn.values())
-        .filter(way -> held.ways().contains(way.word()))
+        .filter(way -> held.ways().contains(way))
         .filter(way -> way == WayOn.PASS ? may(Verb.COMMAND) : mayCommand())
         .map(way -> about(way(held, way), held.path(), held.revision()))
         .toList();
   }
 
-  List<ActionForm> of(RunView.Form form) {
+  List<ActionForm> of(OpenForm form) {
     if (!may(Verb.COMMAND)
         || !(Quorum.inAny(visit.person(), form.who())
             || form.who().contains(IncidentView.COMMANDER))) {
@@ -110,7 +113,7 @@ record RunForms(Visit visit, RunView run, Allowances allowances, Optional<BreakG
 
   List<ActionForm> controls() {
     List<ActionForm> forms = new ArrayList<>();
-    if (may(Verb.EXECUTE) || may(Verb.ofMode(run.mode().word()))) {
+    if (may(Verb.EXECUTE) || may(Verb.ofMode(run.start().mode().word()))) {
       forms.add(
           run.state() == RunState.PAUSED
               ? ActionForm.of(UserCommand.RESUME, text("resume"))
@@ -131,7 +134,7 @@ record RunForms(Visit visit, RunView run, Allowances allowances, Optional<BreakG
     return run.state().ended() ? List.of() : forms;
   }
 
-  private ActionForm way(RunView.Held held, WayOn way) {
+  private ActionForm way(HeldStep held, WayOn way) {
     HeldCard.Way words = HeldCard.Way.of(held, way.word(), visit.words().language());
     ActionForm form = ActionForm.of(UserCommand.of(way), words.label()).saying(words.meaning());
     ActionForm filled =
@@ -148,7 +151,7 @@ record RunForms(Visit visit, RunView run, Allowances allowances, Optional<BreakG
     return filled.asking(reason(UserCommand.of(way)));
   }
 
-  private Input changeable(RunView.Held held, String name) {
+  private Input changeable(HeldStep held, String name) {
     String now = visit.words().value(held.input().getOrDefault(name, "–"));
     return Input.line(FIELD + name, name).optional().withHint(text("held.input", now));
   }
@@ -165,7 +168,7 @@ record RunForms(Visit visit, RunView run, Allowances allowances, Optional<BreakG
   }
 
   private ActionForm about(ActionForm form, String step, int revision) {
-    return form.carrying("run", run.firstRunId())
+    return form.carrying("run", run.start().firstRunId())
         .carrying("step", step)
         .carrying("revision", revision);
   }
@@ -176,7 +179,7 @@ record RunForms(Visit visit, RunView run, Allowances allowances, Optional<BreakG
 
   private boolean mayCommand() {
     return allowances.mayCommand(
-        visit.person(), run.runbook(), run.target().environment(), run.mode().word());
+        visit.person(), run.runbook(), run.target().environment(), run.start().mode().word());
   }
 
   private boolean may(Verb verb) {

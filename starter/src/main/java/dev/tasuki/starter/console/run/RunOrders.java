@@ -12,6 +12,7 @@ import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.OpenForm;
 import dev.tasuki.starter.console.form.FormValues;
 import dev.tasuki.starter.console.form.ParameterInputs;
 import dev.tasuki.starter.decision.Decisions;
@@ -133,8 +134,8 @@ final class RunOrders {
 
   /** If the form is no longer open, the run says what became of it. */
   private static AnswerRequest filledIn(FormValues form, RunView run) {
-    Optional<RunView.Form> open =
-        run.forms().stream().filter(it -> it.path().equals(form.get("step"))).findFirst();
+    Optional<OpenForm> open =
+        run.open().forms().stream().filter(it -> it.path().equals(form.get("step"))).findFirst();
     List<Integer> ticked =
         IntStream.rangeClosed(1, open.map(it -> it.checklist().size()).orElse(0))
             .filter(item -> form.find(RunForms.TICK + item).isPresent())

@@ -13,6 +13,8 @@ import dev.tasuki.runs.view.FindingCard;
 import dev.tasuki.runs.view.FixOffer;
 import dev.tasuki.runs.view.ReviewView;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.GivenAnswer;
+import dev.tasuki.runs.view.parts.RunChange;
 import dev.tasuki.starter.console.ConsoleOn;
 import dev.tasuki.starter.console.PagePaths;
 import dev.tasuki.starter.console.PageReply;
@@ -21,7 +23,7 @@ import dev.tasuki.starter.console.Visit;
 import dev.tasuki.starter.console.Visits;
 import dev.tasuki.starter.console.form.Offers;
 import dev.tasuki.starter.console.inbox.FixClicks;
-import dev.tasuki.starter.console.inbox.Troubles;
+import dev.tasuki.starter.console.inbox.OpenProblems;
 import dev.tasuki.starter.console.inbox.WaitingRuns;
 import dev.tasuki.starter.decision.Decisions;
 import dev.tasuki.starter.library.RunbookTitles;
@@ -120,12 +122,12 @@ final class RunPageRoutes {
             run,
             configuration.temporal().database().isPresent() ? "" : page.links().temporal(),
             temporal.known(run.id()).incident(),
-            run.questions().stream()
+            run.open().approvals().stream()
                 .map(
                     it -> new RunScreen.Asked<>(it, forms.of(it, page.yours().contains(it.gate()))))
                 .toList(),
-            run.held().stream().map(it -> new RunScreen.Asked<>(it, forms.of(it))).toList(),
-            run.forms().stream().map(it -> new RunScreen.Asked<>(it, forms.of(it))).toList(),
+            run.open().held().stream().map(it -> new RunScreen.Asked<>(it, forms.of(it))).toList(),
+            run.open().forms().stream().map(it -> new RunScreen.Asked<>(it, forms.of(it))).toList(),
             review(visit, run)
                 .map(it -> new RunScreen.Asked<>(it, it.value().map(forms::of).orElse(List.of()))),
             forms.controls(),
@@ -138,13 +140,16 @@ final class RunPageRoutes {
   }
 
   private static List<SeriesChart> charts(RunView run, Locale language) {
-    List<Instant> changes = run.changes().stream().map(RunView.Change::at).toList();
-    return run.finding().map(it -> SeriesChart.of(it, changes, language)).orElse(List.of());
+    List<Instant> changes = run.changes().stream().map(RunChange::at).toList();
+    return run.results()
+        .finding()
+        .map(it -> SeriesChart.of(it, changes, language))
+        .orElse(List.of());
   }
 
   /** The worker enforces a pause in any case, so the page does without one that cannot be read. */
   private List<Pause> pauses(Visit visit, RunView run) {
-    if (run.questions().isEmpty()) {
+    if (run.open().approvals().isEmpty()) {
       return List.of();
     }
     return Reading.of(visit.words(), () -> switching.shown().paused())
@@ -161,8 +166,7 @@ final class RunPageRoutes {
   /** Only a run that has broken the glass, or has changed something unapproved, can have one. */
   private Optional<Reading<ReviewView>> review(Visit visit, RunView run) {
     boolean possible =
-        run.answers().stream()
-                .anyMatch(answer -> answer.what().equals(RunView.Answered.BREAK_GLASS))
+        run.answers().stream().anyMatch(answer -> answer.what().equals(GivenAnswer.BREAK_GLASS))
             || (configuration.policy().containFirst().isPresent() && !run.changes().isEmpty());
     return possible && temporal.presence(ReviewWorkflow.idOf(run.id())) != Runs.Presence.NONE
         ? Optional.of(Reading.of(visit.words(), () -> decisions.toReview(run.id())))
@@ -174,7 +178,7 @@ final class RunPageRoutes {
         .map(
             offer ->
                 new RunScreen.Next(
-                    Troubles.fixForm(
+                    OpenProblems.fixForm(
                         run.id(), offer.titled(id -> titles.of(id, visit.words().language()))),
                     PagePaths.offer(offer.runbook(), run.id(), offer.number())))
         .toList();

@@ -6,6 +6,9 @@ import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.view.FindingCard;
 import dev.tasuki.runs.view.ReviewView;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.HeldStep;
+import dev.tasuki.runs.view.parts.OpenApproval;
+import dev.tasuki.runs.view.parts.OpenForm;
 import dev.tasuki.runs.view.run.RunCard;
 import dev.tasuki.runs.view.run.RunCard.Source;
 import dev.tasuki.starter.console.Reading;
@@ -28,9 +31,9 @@ public record RunScreen(
     RunView run,
     String temporalUi,
     Optional<String> incident,
-    List<Asked<RunView.Question>> approvals,
-    List<Asked<RunView.Held>> held,
-    List<Asked<RunView.Form>> forms,
+    List<Asked<OpenApproval>> approvals,
+    List<Asked<HeldStep>> held,
+    List<Asked<OpenForm>> forms,
     Optional<Asked<Reading<ReviewView>>> review,
     List<ActionForm> controls,
     List<Next> next,

@@ -32,8 +32,8 @@ public record StepRow(
   private static final int NARROWEST = 12;
 
   static List<StepRow> of(RunView run, Instant now, Locale language) {
-    Instant end = run.ended().orElse(now);
-    long total = Math.max(1, Duration.between(run.started(), end).toMillis());
+    Instant end = run.progress().ended().orElse(now);
+    long total = Math.max(1, Duration.between(run.start().at(), end).toMillis());
     return StepView.folded(run.steps()).stream()
         .filter(
             step ->
@@ -43,7 +43,7 @@ public record StepRow(
               Optional<Duration> took =
                   step.started().map(at -> Duration.between(at, step.ended().orElse(end)));
               long from =
-                  Duration.between(run.started(), step.started().orElse(end)).toMillis()
+                  Duration.between(run.start().at(), step.started().orElse(end)).toMillis()
                       * WHOLE
                       / total;
               long width =
@@ -66,7 +66,7 @@ public record StepRow(
             && run.steps().stream()
                 .dropWhile(other -> !other.equals(step))
                 .anyMatch(later -> later.state() == StepState.DONE);
-    return passed && Tone.ofRun(run.shownState(), run.mode().word()) != Tone.BAD
+    return passed && Tone.ofRun(run.shownState(), run.start().mode().word()) != Tone.BAD
         ? Tone.SKIPPED
         : Tone.of(step.state());
   }

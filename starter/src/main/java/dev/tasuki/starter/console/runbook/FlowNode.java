@@ -5,7 +5,6 @@ import dev.tasuki.runbook.plan.ExclusiveSteps;
 import dev.tasuki.runbook.plan.KnownText;
 import dev.tasuki.runbook.plan.PlannedStep;
 import dev.tasuki.runbook.plan.PlannedStep.Kind;
-import dev.tasuki.slack.run.ApprovalRequestMessage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -124,7 +123,7 @@ public record FlowNode(
             ? step.words().getFirst() + step.calls().map(call -> " " + call).orElse("")
             : title;
     String risk = step.risk().orElse(Risk.READ.word());
-    if (ApprovalRequestMessage.risk(risk).changes()) {
+    if (Risk.ofWord(risk).changes()) {
       return node("change", name, risk, step, List.of());
     }
     return step.words().size() > 2

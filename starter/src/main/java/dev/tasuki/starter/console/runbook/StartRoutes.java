@@ -16,6 +16,7 @@ import dev.tasuki.runbook.plan.KnownText;
 import dev.tasuki.runbook.plan.PlannedSteps;
 import dev.tasuki.runs.view.FixOffer;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.RunProposal;
 import dev.tasuki.starter.console.ConsoleOn;
 import dev.tasuki.starter.console.PagePaths;
 import dev.tasuki.starter.console.PageReply;
@@ -228,8 +229,11 @@ final class StartRoutes {
     Optional<SortedMap<String, Object>> parameters =
         proposed
             ? from.flatMap(
-                    run -> run.proposals().stream().skip(query.number("proposal")).findFirst())
-                .map(RunView.Proposal::parameters)
+                    run ->
+                        run.results().proposals().stream()
+                            .skip(query.number("proposal"))
+                            .findFirst())
+                .map(RunProposal::parameters)
             : from.map(
                 run ->
                     query

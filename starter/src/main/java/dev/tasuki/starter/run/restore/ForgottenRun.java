@@ -9,6 +9,7 @@ import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepState;
+import dev.tasuki.runs.view.parts.RunChange;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.ShortList;
@@ -44,8 +45,7 @@ record ForgottenRun(
   /** Absent if the open run knows all that the journal has. */
   static Optional<ForgottenRun> setBack(JournalledRun run, RunView view, JournalStore store)
       throws IOException {
-    Set<String> known =
-        view.changes().stream().map(RunView.Change::path).collect(Collectors.toSet());
+    Set<String> known = view.changes().stream().map(RunChange::path).collect(Collectors.toSet());
     List<Text> facts = new ArrayList<>();
     List<Signed<DecisionRecord>> denials = new ArrayList<>();
     for (JournalRow row : run.decisions()) {
@@ -71,11 +71,11 @@ record ForgottenRun(
 
   private static boolean hasSeen(RunView view, DecisionRecord denial) {
     return denial.workflowId().equals(view.id())
-        && (!denial.firstRunId().equals(view.firstRunId())
+        && (!denial.firstRunId().equals(view.start().firstRunId())
             || view.steps().stream()
                 .anyMatch(
                     step -> step.path().equals(denial.gate()) && step.state() == StepState.DENIED)
-            || view.questions().stream()
+            || view.open().approvals().stream()
                 .anyMatch(
                     open ->
                         open.gate().equals(denial.gate()) && open.revision() > denial.revision()));

@@ -4,6 +4,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.AnswerRequest;
 import dev.tasuki.runs.view.RefusalLines;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.OpenForm;
 import dev.tasuki.slack.blockkit.Block;
 import dev.tasuki.slack.blockkit.InputElement;
 import dev.tasuki.slack.blockkit.SlackText;
@@ -25,7 +26,7 @@ record AnswerDialog(RunService service) {
 
   SlackReply ask(PersonRequest visit) {
     RunView view = view(visit);
-    RunView.Form form = form(visit, view);
+    OpenForm form = form(visit, view);
     List<Block> blocks =
         new ArrayList<>(
             List.of(HeldDialog.about(visit, view, SlackText.lines(form.text(), 2_600))));
@@ -47,7 +48,7 @@ record AnswerDialog(RunService service) {
 
   SlackReply sent(PersonRequest visit) {
     RunView view = view(visit);
-    RunView.Form form = form(visit, view);
+    OpenForm form = form(visit, view);
     List<Integer> ticked =
         IntStream.rangeClosed(1, form.checklist().size())
             .filter(item -> !visit.request().values(CHECKLIST + item).isEmpty())
@@ -82,7 +83,7 @@ record AnswerDialog(RunService service) {
     return service.page(visit.person(), visit.carried(StepReference.class).run()).view();
   }
 
-  private static RunView.Form form(PersonRequest visit, RunView view) {
+  private static OpenForm form(PersonRequest visit, RunView view) {
     return visit
         .carried(StepReference.class)
         .form(view)

@@ -81,12 +81,12 @@ record DecisionDialog(RunService service) {
   }
 
   static SlackReply reasonForm(
-      PersonRequest visit, ApprovalReference question, Asked asked, String reason) {
+      PersonRequest visit, ApprovalReference request, Asked asked, String reason) {
     return visit.form(
         "deny",
         ApprovalReference.DENY,
-        question.text(),
-        blocks(visit, "deny", question, asked, InputElement.reason(reason)));
+        request.text(),
+        blocks(visit, "deny", request, asked, InputElement.reason(reason)));
   }
 
   SlackReply denied(PersonRequest visit) {
@@ -159,10 +159,10 @@ record DecisionDialog(RunService service) {
   private boolean needsListed(PersonRequest visit) {
     ApprovalReference clicked = question(visit);
     try {
-      return service.page(visit.person(), clicked.workflowId()).view().questions().stream()
+      return service.page(visit.person(), clicked.workflowId()).view().open().approvals().stream()
           .filter(
               open -> open.gate().equals(clicked.gate()) && open.digest().equals(clicked.digest()))
-          .allMatch(open -> ApprovalRequestMessage.risk(open.risk()).atLeast(Risk.DANGEROUS));
+          .allMatch(open -> open.risk().atLeast(Risk.DANGEROUS));
     } catch (RunbookException e) {
       if (e.error() != RunbookError.NOT_ALLOWED) {
         throw e;
@@ -175,7 +175,7 @@ record DecisionDialog(RunService service) {
   private SlackReply decide(
       PersonRequest visit, Person as, Verdict verdict, String reason, String typed) {
     SlackRequest click = visit.request();
-    ApprovalReference question = question(visit);
+    ApprovalReference request = question(visit);
     boolean alone = click.name().equals(BREAK_GLASS);
     String id =
         SlackRequest.idOf(
@@ -183,20 +183,20 @@ record DecisionDialog(RunService service) {
                 click.teams().getLast(),
                 click.user(),
                 click.message(),
-                question.workflowId(),
-                question.gate(),
-                question.revision(),
-                question.digest(),
+                request.workflowId(),
+                request.gate(),
+                request.revision(),
+                request.digest(),
                 verdict,
                 alone ? BREAK_GLASS : typed));
     return visit.said(
         service.decide(
             as,
-            question.workflowId(),
+            request.workflowId(),
             new DecisionRequest(
-                question.gate(),
-                question.revision(),
-                question.digest(),
+                request.gate(),
+                request.revision(),
+                request.digest(),
                 verdict,
                 reason,
                 id,
@@ -215,13 +215,13 @@ record DecisionDialog(RunService service) {
   private static List<Block> blocks(
       PersonRequest visit,
       String name,
-      ApprovalReference question,
+      ApprovalReference request,
       Asked asked,
       InputElement element) {
     return List.of(
         Block.Section.of(
             (asked.drill() ? DrillMark.line(visit.language()) + "\n" : "")
-                + visit.text(name + ".about", SlackText.code(question.workflowId(), 300))
+                + visit.text(name + ".about", SlackText.code(request.workflowId(), 300))
                 + "\n"
                 + SlackText.line(asked.ask(), 600)),
         Block.Input.of(FIELD, visit.text(name + ".label"), element));

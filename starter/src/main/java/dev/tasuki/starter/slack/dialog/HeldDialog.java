@@ -7,6 +7,7 @@ import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.NowText;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.asked.HeldCard;
+import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.slack.blockkit.Block;
 import dev.tasuki.slack.blockkit.InputElement;
 import dev.tasuki.slack.blockkit.SlackText;
@@ -32,7 +33,7 @@ record HeldDialog(RunService service) {
 
   SlackReply ask(PersonRequest visit, WayOn way) {
     RunView view = view(visit);
-    RunView.Held held = held(visit, view);
+    HeldStep held = held(visit, view);
     HeldCard.Way words = HeldCard.Way.of(held, way.word(), visit.language());
     HeldCard card = HeldCard.of(view, held, visit.language(), UnaryOperator.identity());
     List<Block> blocks =
@@ -66,7 +67,7 @@ record HeldDialog(RunService service) {
 
   SlackReply ordered(PersonRequest visit, WayOn way) {
     RunView view = view(visit);
-    RunView.Held held = held(visit, view);
+    HeldStep held = held(visit, view);
     SlackRequest form = visit.request();
     SortedMap<String, Object> fields = new TreeMap<>();
     fields(held, way)
@@ -129,7 +130,7 @@ record HeldDialog(RunService service) {
     return visit.form(
         "stop",
         RunButtons.STOP,
-        Json.write(new StepReference(view.id(), view.firstRunId(), "", 0)),
+        Json.write(new StepReference(view.id(), view.start().firstRunId(), "", 0)),
         List.of(
             about(visit, view, changed(visit, view)),
             changes(visit, chosen),
@@ -166,7 +167,7 @@ record HeldDialog(RunService service) {
         RunbookError.QUESTION_CLOSED, "outdated", NowText.of(view, visit.language()));
   }
 
-  private static List<String> fields(RunView.Held held, WayOn way) {
+  private static List<String> fields(HeldStep held, WayOn way) {
     return switch (way) {
       case RETRY -> held.changeable();
       case DONE -> held.needed();
@@ -177,13 +178,13 @@ record HeldDialog(RunService service) {
   private RunView view(PersonRequest visit) {
     StepReference step = visit.carried(StepReference.class);
     RunView view = service.page(visit.person(), step.run()).view();
-    if (!view.firstRunId().equals(step.firstRunId())) {
+    if (!view.start().firstRunId().equals(step.firstRunId())) {
       throw outdated(visit, view);
     }
     return view;
   }
 
-  private static RunView.Held held(PersonRequest visit, RunView view) {
+  private static HeldStep held(PersonRequest visit, RunView view) {
     return visit.carried(StepReference.class).held(view).orElseThrow(() -> outdated(visit, view));
   }
 }

@@ -205,19 +205,19 @@ record HomeDialog(RunService service, TargetLookup targets, BrokenNow broken) {
     }
     RunView view = page.view();
     List<String> needs = new ArrayList<>();
-    view.questions().stream()
-        .filter(question -> page.yours().contains(question.gate()))
+    view.open().approvals().stream()
+        .filter(request -> page.yours().contains(request.gate()))
         .forEach(
-            question ->
+            request ->
                 needs.add(
                     visit.text(
                         "home.question",
-                        SlackText.line(question.ask(), 200),
-                        SlackText.date(question.expires()))));
-    view.forms().stream()
+                        SlackText.line(request.ask(), 200),
+                        SlackText.date(request.expires()))));
+    view.open().forms().stream()
         .filter(form -> Quorum.inAny(visit.person(), form.who()))
         .forEach(form -> needs.add(visit.text("home.form", SlackText.line(form.text(), 200))));
-    view.held().stream()
+    view.open().held().stream()
         .filter(held -> ours && !Stopped.frozen(held))
         .forEach(
             held ->

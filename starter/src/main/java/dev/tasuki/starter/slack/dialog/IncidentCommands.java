@@ -3,6 +3,9 @@ package dev.tasuki.starter.slack.dialog;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.incidents.model.IncidentCommand;
 import dev.tasuki.incidents.model.IncidentCommand.Acknowledge;
+import dev.tasuki.incidents.model.IncidentCommand.ActionItem;
+import dev.tasuki.incidents.model.IncidentCommand.ActionItemDone;
+import dev.tasuki.incidents.model.IncidentCommand.ActionItemTicket;
 import dev.tasuki.incidents.model.IncidentCommand.Attach;
 import dev.tasuki.incidents.model.IncidentCommand.Aware;
 import dev.tasuki.incidents.model.IncidentCommand.Call;
@@ -12,16 +15,13 @@ import dev.tasuki.incidents.model.IncidentCommand.Fact;
 import dev.tasuki.incidents.model.IncidentCommand.HandOver;
 import dev.tasuki.incidents.model.IncidentCommand.Join;
 import dev.tasuki.incidents.model.IncidentCommand.Link;
-import dev.tasuki.incidents.model.IncidentCommand.News;
 import dev.tasuki.incidents.model.IncidentCommand.Reported;
 import dev.tasuki.incidents.model.IncidentCommand.SetPhase;
 import dev.tasuki.incidents.model.IncidentCommand.SetSeverity;
 import dev.tasuki.incidents.model.IncidentCommand.Settle;
 import dev.tasuki.incidents.model.IncidentCommand.Sign;
+import dev.tasuki.incidents.model.IncidentCommand.StatusUpdate;
 import dev.tasuki.incidents.model.IncidentCommand.Take;
-import dev.tasuki.incidents.model.IncidentCommand.Todo;
-import dev.tasuki.incidents.model.IncidentCommand.TodoDone;
-import dev.tasuki.incidents.model.IncidentCommand.TodoTicket;
 import dev.tasuki.incidents.model.IncidentCommand.Waive;
 import dev.tasuki.incidents.model.IncidentCommandNames;
 import dev.tasuki.incidents.model.IncidentPhase;
@@ -42,8 +42,8 @@ final class IncidentCommands {
   static final List<Form> ALL =
       List.of(
           form("acknowledge", _ -> new Acknowledge()),
-          form("news", in -> new News(in.text("news"), false), text("news")),
-          form("outside-news", in -> new News(in.text("outside"), true), text("outside")),
+          form("news", in -> new StatusUpdate(in.text("news"), false), text("news")),
+          form("outside-news", in -> new StatusUpdate(in.text("outside"), true), text("outside")),
           form(
               "severity",
               in ->
@@ -94,18 +94,20 @@ final class IncidentCommands {
           form("join", in -> new Join(in.text("run")), of("run", Kind.WORD)),
           form(
               "todo",
-              in -> new Todo(in.text("what"), in.text("owner"), in.time("due").orElseThrow(), ""),
+              in ->
+                  new ActionItem(
+                      in.text("what"), in.text("owner"), in.time("due").orElseThrow(), ""),
               of("owner", Kind.ADDRESSEE),
               of("due", Kind.TIME),
               text("what")),
           form(
               "todo-ticket",
-              in -> new TodoTicket(in.number("todo"), in.text("address")),
+              in -> new ActionItemTicket(in.number("todo"), in.text("address")),
               choice("todo", IncidentCommands::todos),
               of("address", Kind.WORD)),
           form(
               "todo-done",
-              in -> new TodoDone(in.number("todo"), in.text("text")),
+              in -> new ActionItemDone(in.number("todo"), in.text("text")),
               choice("todo", IncidentCommands::todos),
               TEXT.optional()),
           form(
@@ -208,9 +210,9 @@ final class IncidentCommands {
 
   private static SequencedMap<String, String> todos(Scene at) {
     return choices(
-        at.view().prevention().stream().filter(todo -> todo.done().isEmpty()),
-        todo -> Integer.toString(todo.number()),
-        todo -> todo.number() + ". " + todo.what());
+        at.view().prevention().stream().filter(actionItem -> actionItem.done().isEmpty()),
+        actionItem -> Integer.toString(actionItem.number()),
+        actionItem -> actionItem.number() + ". " + actionItem.what());
   }
 
   private static SequencedMap<String, String> duties(Scene at) {

@@ -1,6 +1,6 @@
 package dev.tasuki.starter.slack.dialog;
 
-import dev.tasuki.configuration.TasukiConfiguration.People;
+import dev.tasuki.configuration.policy.People;
 import dev.tasuki.slack.blockkit.Block;
 import dev.tasuki.slack.blockkit.InputElement;
 import dev.tasuki.starter.slack.dialog.IncidentCommands.Field;

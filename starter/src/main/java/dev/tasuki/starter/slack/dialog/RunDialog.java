@@ -7,6 +7,7 @@ import dev.tasuki.protocol.api.StartAnswer;
 import dev.tasuki.protocol.notice.Paged;
 import dev.tasuki.runs.signed.ApprovalReference;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.slack.blockkit.Block;
 import dev.tasuki.slack.blockkit.SlackText;
 import dev.tasuki.slack.run.ApprovalRequestMessage;
@@ -54,15 +55,15 @@ record RunDialog(
       return home.mine(visit);
     }
     RunView view = service.page(visit.person(), typed.subject().get()).view();
-    if (view.questions().size() != 1) {
+    if (view.open().approvals().size() != 1) {
       return window(visit, view);
     }
-    RunView.Question question = view.questions().getFirst();
+    OpenApproval approval = view.open().approvals().getFirst();
     return DecisionDialog.reasonForm(
         visit,
-        reference(view, question),
-        new DecisionDialog.Asked(question.ask(), view.drill()),
-        typed.reason(typed.words().indexOf(question.gate()) == 1 ? 2 : 1));
+        reference(view, approval),
+        new DecisionDialog.Asked(approval.ask(), view.start().drill()),
+        typed.reason(typed.words().indexOf(approval.gate()) == 1 ? 2 : 1));
   }
 
   SlackReply details(PersonRequest visit) {
@@ -76,12 +77,12 @@ record RunDialog(
       return told(visit, "fix.later", started.id());
     }
     RunView view = asking.get().view();
-    RunView.Question question = view.questions().getFirst();
-    if (!asking.get().yours().contains(question.gate())) {
+    OpenApproval approval = view.open().approvals().getFirst();
+    if (!asking.get().yours().contains(approval.gate())) {
       return told(visit, "fix.others", view.id());
     }
     List<Block> request =
-        new ApprovalRequestMessage(visit.runTexts(), around()).brief(view, question);
+        new ApprovalRequestMessage(visit.runTexts(), around()).brief(view, approval);
     return visit.window("run", DrillMark.on(request, view, visit.language()));
   }
 
@@ -103,18 +104,18 @@ record RunDialog(
   private SlackReply window(PersonRequest visit, RunView view) {
     MessageContext around = around();
     List<List<Block>> needs = new ArrayList<>();
-    for (RunView.Question question : view.questions()) {
+    for (OpenApproval approval : view.open().approvals()) {
       List<Block> asked =
           new ArrayList<>(
-              new ApprovalRequestMessage(visit.runTexts(), around).details(view, question));
-      if (configuration.policy().breakGlass().isPresent() && question.confirm().isEmpty()) {
+              new ApprovalRequestMessage(visit.runTexts(), around).details(view, approval));
+      if (configuration.policy().breakGlass().isPresent() && approval.confirm().isEmpty()) {
         asked.add(
             Block.Row.of(
                 visit.text("glass.offer"),
                 Block.Button.of(
                     visit.text("glass.title"),
                     DecisionDialog.BREAK_GLASS,
-                    reference(view, question).text())));
+                    reference(view, approval).text())));
       }
       needs.add(asked);
     }
@@ -132,9 +133,9 @@ record RunDialog(
     return visit.window("run", DrillMark.on(blocks, view, visit.language()));
   }
 
-  private static ApprovalReference reference(RunView view, RunView.Question question) {
+  private static ApprovalReference reference(RunView view, OpenApproval approval) {
     return new ApprovalReference(
-        view.id(), question.gate(), question.revision(), question.digest());
+        view.id(), approval.gate(), approval.revision(), approval.digest());
   }
 
   private RunMessage message(PersonRequest visit) {

@@ -125,7 +125,7 @@ record StartDialog(
                     Optional.of(Mode.EXECUTE.word()),
                     Optional.of(view.reasonForExecution()).filter(reason -> !reason.isEmpty()),
                     Optional.empty())),
-            "slack-" + view.firstRunId()));
+            "slack-" + view.start().firstRunId()));
   }
 
   /** Leads to the approval request of a fix; to its plan or form if it cannot be started so. */
@@ -136,7 +136,7 @@ record StartDialog(
       return runs.opened(visit, fix.started().get());
     }
     StartRequest request = here(visit, fix.request());
-    String first = service.page(visit.person(), offer.run()).view().firstRunId();
+    String first = service.page(visit.person(), offer.run()).view().start().firstRunId();
     try {
       return plan(visit, new Shown(request, "slack-" + first + "-" + offer.number()));
     } catch (RunbookException e) {

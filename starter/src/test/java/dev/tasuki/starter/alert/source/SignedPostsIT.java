@@ -12,7 +12,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpServer;
-import dev.tasuki.configuration.TasukiConfiguration.Integration;
+import dev.tasuki.configuration.alert.Integration;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;

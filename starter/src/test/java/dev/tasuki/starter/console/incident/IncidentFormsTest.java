@@ -2,7 +2,7 @@ package dev.tasuki.starter.console.incident;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.policy.People;
 import dev.tasuki.incidents.model.IncidentCommand;
 import dev.tasuki.incidents.model.IncidentCommandNames;
 import dev.tasuki.incidents.model.IncidentOpening;
@@ -68,8 +68,8 @@ final class IncidentFormsTest {
         new TreeMap<>(Map.of("occurred", NOW.toString(), "cause", "A disk", "scope", "All")),
         List.of(new IncidentView.Prevention(1, "Alert", "ben", NOW, "", NOW, Optional.empty())),
         List.of(
-            new IncidentView.DutyClock(
-                rules.dutiesOf("card-data").getFirst(), NOW, NOW, Optional.empty(), false)),
+            new IncidentView.NotificationClock(
+                rules.notificationsOf("card-data").getFirst(), NOW, NOW, Optional.empty(), false)),
         List.of(new IncidentView.Obstacle("D1", IncidentView.Cause.DEBT, "", "Cordoned")),
         closed,
         Optional.empty(),
@@ -92,7 +92,7 @@ final class IncidentFormsTest {
         new IncidentForms(
             visit,
             incident,
-            new TasukiConfiguration.People(new TreeMap<>(), new TreeMap<>()),
+            new People(new TreeMap<>(), new TreeMap<>()),
             IncidentRules.DEFAULT.triggers(),
             true);
     return Stream.of(

@@ -3,7 +3,7 @@ package dev.tasuki.starter.console.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import dev.tasuki.configuration.TasukiConfiguration.Allowance;
+import dev.tasuki.configuration.policy.Allowance;
 import dev.tasuki.protocol.api.FreezeView;
 import dev.tasuki.protocol.api.LockSummary;
 import dev.tasuki.protocol.api.ScheduleSummary;
@@ -23,6 +23,13 @@ import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.ReviewView;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.HeldStep;
+import dev.tasuki.runs.view.parts.OpenApproval;
+import dev.tasuki.runs.view.parts.OpenForm;
+import dev.tasuki.runs.view.parts.OpenItems;
+import dev.tasuki.runs.view.parts.RunProgress;
+import dev.tasuki.runs.view.parts.RunResults;
+import dev.tasuki.runs.view.parts.StartDetails;
 import dev.tasuki.starter.console.PageWords;
 import dev.tasuki.starter.console.Visit;
 import dev.tasuki.starter.console.Visits;
@@ -44,7 +51,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -73,7 +79,7 @@ final class ConsoleCommandsTest {
   @CsvSource({"en", "ja"})
   void theRunPageHasAFormForEachCommandThatItTakes(Locale language) {
     RunForms forms = runForms(language, RunState.HELD);
-    List<String> ways = Stream.of(WayOn.values()).map(WayOn::word).toList();
+    List<WayOn> ways = List.of(WayOn.values());
     BrokenGate broken =
         new BrokenGate("run", "first", "drain", "gate", "Drain?", "aiko", "Down", "@sre", NOW);
 
@@ -82,10 +88,10 @@ final class ConsoleCommandsTest {
         List.of(
             forms.of(
                 new SampleRequest("gate", 1, "sha256:1", "Drain?", SRE.getFirst(), NOW)
-                    .as(RunView.Question.class, List.of()),
+                    .as(OpenApproval.class, List.of()),
                 true),
             forms.of(
-                new RunView.Held(
+                new HeldStep(
                     "drain",
                     1,
                     "Refused",
@@ -100,7 +106,7 @@ final class ConsoleCommandsTest {
                     false,
                     Text.EMPTY)),
             forms.of(
-                new RunView.Form(
+                new OpenForm(
                     "ask",
                     1,
                     "How many?",
@@ -217,39 +223,36 @@ final class ConsoleCommandsTest {
     RunView run =
         new RunView(
             "run",
-            "first",
             "drain",
             "Drain",
-            "",
             Target.none(),
-            new Person("aiko", SRE),
-            Mode.EXECUTE,
-            "",
-            new TreeMap<>(),
-            Optional.empty(),
-            NOW,
-            Optional.empty(),
-            state,
-            "",
+            new StartDetails(
+                "first",
+                "",
+                new Person("aiko", SRE),
+                Mode.EXECUTE,
+                "",
+                new TreeMap<>(),
+                Optional.empty(),
+                NOW,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                Optional.empty()),
+            new RunProgress(
+                state, Optional.empty(), "", "", List.of(), Text.EMPTY, Text.EMPTY, List.of()),
+            OpenItems.NONE,
             List.of(),
-            "",
             List.of(),
             List.of(),
-            List.of(),
-            List.of(),
-            List.of(),
-            List.of(),
-            List.of(),
-            List.of(),
-            new TreeMap<>(),
-            Optional.empty(),
-            List.of(),
-            Optional.empty(),
-            Optional.empty(),
-            false,
-            Text.EMPTY,
-            Text.EMPTY,
-            List.of());
+            new RunResults(
+                List.of(),
+                List.of(),
+                new TreeMap<>(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty()));
     return new RunForms(
         visit(language),
         run,

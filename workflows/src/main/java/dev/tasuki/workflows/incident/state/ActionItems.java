@@ -31,7 +31,7 @@ final class ActionItems {
     this.memory = incident.memory;
   }
 
-  Runnable add(Person person, IncidentCommand.Todo todo) {
+  Runnable add(Person person, IncidentCommand.ActionItem actionItem) {
     if (memory.prevention.size() >= MOST) {
       throw refused(Text.of("incident.most-action-items", MOST));
     }
@@ -40,48 +40,56 @@ final class ActionItems {
       memory.prevention.add(
           new Prevention(
               number,
-              todo.what(),
-              todo.owner(),
-              todo.due(),
-              todo.ticket(),
+              actionItem.what(),
+              actionItem.owner(),
+              actionItem.due(),
+              actionItem.ticket(),
               incident.now,
               Optional.empty()));
-      incident.log(Kind.TODO, person.name(), String.valueOf(number), todo.what());
+      incident.log(Kind.TODO, person.name(), String.valueOf(number), actionItem.what());
     };
   }
 
-  Runnable ticket(Person person, IncidentCommand.TodoTicket named) {
-    Prevention todo = open(named.number());
-    if (memory.signature.isPresent() && !todo.ticket().isEmpty()) {
+  Runnable ticket(Person person, IncidentCommand.ActionItemTicket named) {
+    Prevention actionItem = open(named.number());
+    if (memory.signature.isPresent() && !actionItem.ticket().isEmpty()) {
       throw refused(Text.of("incident.signed"));
     }
     return () -> {
-      put(todo, named.ticket(), Optional.empty());
-      incident.log(Kind.TODO_TICKET, person.name(), String.valueOf(todo.number()), named.ticket());
+      put(actionItem, named.ticket(), Optional.empty());
+      incident.log(
+          Kind.TODO_TICKET, person.name(), String.valueOf(actionItem.number()), named.ticket());
     };
   }
 
-  Runnable done(Person person, IncidentCommand.TodoDone done) {
-    Prevention todo = open(done.number());
+  Runnable done(Person person, IncidentCommand.ActionItemDone done) {
+    Prevention actionItem = open(done.number());
     return () -> {
       put(
-          todo,
-          todo.ticket(),
+          actionItem,
+          actionItem.ticket(),
           Optional.of(new IncidentView.Said(person.name(), incident.now, done.text())));
-      incident.announce(Kind.TODO_DONE, person.name(), String.valueOf(todo.number()), done.text());
+      incident.announce(
+          Kind.TODO_DONE, person.name(), String.valueOf(actionItem.number()), done.text());
     };
   }
 
-  private void put(Prevention todo, String ticket, Optional<IncidentView.Said> done) {
+  private void put(Prevention actionItem, String ticket, Optional<IncidentView.Said> done) {
     memory.prevention.set(
-        todo.number() - 1,
+        actionItem.number() - 1,
         new Prevention(
-            todo.number(), todo.what(), todo.owner(), todo.due(), ticket, todo.added(), done));
+            actionItem.number(),
+            actionItem.what(),
+            actionItem.owner(),
+            actionItem.due(),
+            ticket,
+            actionItem.added(),
+            done));
   }
 
   private Prevention open(int number) {
     return memory.prevention.stream()
-        .filter(todo -> todo.number() == number && todo.done().isEmpty())
+        .filter(actionItem -> actionItem.number() == number && actionItem.done().isEmpty())
         .findFirst()
         .orElseThrow(() -> refused(Text.of("incident.no-action-item", number)));
   }
@@ -91,25 +99,29 @@ final class ActionItems {
         .flatMap(
             closed ->
                 memory.prevention.stream()
-                    .filter(todo -> todo.done().isEmpty())
+                    .filter(actionItem -> actionItem.done().isEmpty())
                     .flatMap(
-                        todo ->
-                            next(todo, closed.at())
-                                .map(at -> new Deadline(at, () -> remind(todo)))
+                        actionItem ->
+                            next(actionItem, closed.at())
+                                .map(at -> new Deadline(at, () -> remind(actionItem)))
                                 .stream()));
   }
 
   /** One that is added in the review has its days from then. */
-  private Optional<Instant> next(Prevention todo, Instant closed) {
-    Instant from = todo.added().isAfter(closed) ? todo.added() : closed;
-    Instant last = memory.todosReminded.getOrDefault(String.valueOf(todo.number()), from);
+  private Optional<Instant> next(Prevention actionItem, Instant closed) {
+    Instant from = actionItem.added().isAfter(closed) ? actionItem.added() : closed;
+    Instant last = memory.todosReminded.getOrDefault(String.valueOf(actionItem.number()), from);
     return AFTER.stream().map(from::plus).filter(last::isBefore).findFirst();
   }
 
-  private void remind(Prevention todo) {
-    String number = String.valueOf(todo.number());
+  private void remind(Prevention actionItem) {
+    String number = String.valueOf(actionItem.number());
     memory.todosReminded.put(number, incident.now);
-    String text = todo.ticket().isEmpty() ? todo.what() : todo.what() + " · " + todo.ticket();
-    incident.remind(IncidentNotice.Kind.TODO_DUE, List.of(todo.owner()), number, text, todo.due());
+    String text =
+        actionItem.ticket().isEmpty()
+            ? actionItem.what()
+            : actionItem.what() + " · " + actionItem.ticket();
+    incident.remind(
+        IncidentNotice.Kind.TODO_DUE, List.of(actionItem.owner()), number, text, actionItem.due());
   }
 }

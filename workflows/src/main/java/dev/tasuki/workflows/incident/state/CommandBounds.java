@@ -2,6 +2,9 @@ package dev.tasuki.workflows.incident.state;
 
 import dev.tasuki.incidents.model.IncidentCommand;
 import dev.tasuki.incidents.model.IncidentCommand.Acknowledge;
+import dev.tasuki.incidents.model.IncidentCommand.ActionItem;
+import dev.tasuki.incidents.model.IncidentCommand.ActionItemDone;
+import dev.tasuki.incidents.model.IncidentCommand.ActionItemTicket;
 import dev.tasuki.incidents.model.IncidentCommand.Attach;
 import dev.tasuki.incidents.model.IncidentCommand.Aware;
 import dev.tasuki.incidents.model.IncidentCommand.Call;
@@ -13,16 +16,13 @@ import dev.tasuki.incidents.model.IncidentCommand.Found;
 import dev.tasuki.incidents.model.IncidentCommand.HandOver;
 import dev.tasuki.incidents.model.IncidentCommand.Join;
 import dev.tasuki.incidents.model.IncidentCommand.Link;
-import dev.tasuki.incidents.model.IncidentCommand.News;
 import dev.tasuki.incidents.model.IncidentCommand.Reported;
 import dev.tasuki.incidents.model.IncidentCommand.SetPhase;
 import dev.tasuki.incidents.model.IncidentCommand.SetSeverity;
 import dev.tasuki.incidents.model.IncidentCommand.Settle;
 import dev.tasuki.incidents.model.IncidentCommand.Sign;
+import dev.tasuki.incidents.model.IncidentCommand.StatusUpdate;
 import dev.tasuki.incidents.model.IncidentCommand.Take;
-import dev.tasuki.incidents.model.IncidentCommand.Todo;
-import dev.tasuki.incidents.model.IncidentCommand.TodoDone;
-import dev.tasuki.incidents.model.IncidentCommand.TodoTicket;
 import dev.tasuki.incidents.model.IncidentCommand.Waive;
 import dev.tasuki.incidents.model.IncidentOpening;
 import dev.tasuki.incidents.model.IncidentView;
@@ -81,7 +81,7 @@ public final class CommandBounds {
   public static void check(IncidentCommand command, Instant now) {
     switch (command) {
       case Acknowledge _, Sign _ -> {}
-      case News it -> said("text", it.text(), TEXT);
+      case StatusUpdate it -> said("text", it.text(), TEXT);
       case SetSeverity it -> text("reason", it.reason(), TEXT);
       case SetPhase it -> text("text", it.text(), TEXT);
       case HandOver it -> {
@@ -107,14 +107,14 @@ public final class CommandBounds {
       }
       case Link it -> link(it);
       case Join it -> name("run", it.run(), ADDRESS);
-      case Todo it -> {
+      case ActionItem it -> {
         name("what", it.what(), LINE);
         name("owner", it.owner(), NAME);
         moment("due", it.due());
         line("ticket", it.ticket(), LINE);
       }
-      case TodoTicket it -> name("ticket", it.ticket(), LINE);
-      case TodoDone it -> text("text", it.text(), LINE);
+      case ActionItemTicket it -> name("ticket", it.ticket(), LINE);
+      case ActionItemDone it -> text("text", it.text(), LINE);
       case Field it -> field(it, now);
       case Aware it -> {
         name("trigger", it.trigger(), NAME);

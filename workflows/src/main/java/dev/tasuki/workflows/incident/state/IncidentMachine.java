@@ -66,7 +66,7 @@ public final class IncidentMachine {
       orders.commanders.command(opener, "");
     }
     orders.calls.opened(opener);
-    orders.news.adjust();
+    orders.updates.adjust();
   }
 
   /** For the replay of a signature that an earlier release took. */
@@ -131,8 +131,8 @@ public final class IncidentMachine {
       case IncidentCommand.SetSeverity _ -> Text.of("incident.severity-set", memory.severity);
       case IncidentCommand.HandOver _ when memory.offer.isPresent() ->
           Text.of("incident.hand-over-requested");
-      case IncidentCommand.News news ->
-          news.outside()
+      case IncidentCommand.StatusUpdate update ->
+          update.outside()
               ? Text.of("incident.customer-update-recorded")
               : Text.of("incident.status-update-recorded");
       case IncidentCommand.SetPhase _ -> Text.of("incident.phase-recorded");

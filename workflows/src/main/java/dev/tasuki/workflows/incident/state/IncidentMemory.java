@@ -6,7 +6,7 @@ import dev.tasuki.incidents.model.IncidentNotice;
 import dev.tasuki.incidents.model.IncidentPhase;
 import dev.tasuki.incidents.model.IncidentRun;
 import dev.tasuki.incidents.model.IncidentView;
-import dev.tasuki.incidents.model.IncidentView.DutyClock;
+import dev.tasuki.incidents.model.IncidentView.NotificationClock;
 import dev.tasuki.incidents.model.IncidentView.Offer;
 import dev.tasuki.incidents.model.IncidentView.Prevention;
 import dev.tasuki.incidents.model.IncidentView.Said;
@@ -69,7 +69,7 @@ public final class IncidentMemory {
   SortedMap<String, String> links = new TreeMap<>();
   SortedMap<String, String> fields = new TreeMap<>();
   List<Prevention> prevention = new ArrayList<>();
-  List<DutyClock> duties = new ArrayList<>();
+  List<NotificationClock> duties = new ArrayList<>();
 
   /**
    * A regulatory notification's name, or an action item's number → when it was last called to mind.

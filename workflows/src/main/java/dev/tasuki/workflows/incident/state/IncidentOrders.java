@@ -4,6 +4,9 @@ import static dev.tasuki.workflows.incident.state.IncidentContext.refused;
 
 import dev.tasuki.incidents.model.IncidentCommand;
 import dev.tasuki.incidents.model.IncidentCommand.Acknowledge;
+import dev.tasuki.incidents.model.IncidentCommand.ActionItem;
+import dev.tasuki.incidents.model.IncidentCommand.ActionItemDone;
+import dev.tasuki.incidents.model.IncidentCommand.ActionItemTicket;
 import dev.tasuki.incidents.model.IncidentCommand.Attach;
 import dev.tasuki.incidents.model.IncidentCommand.Aware;
 import dev.tasuki.incidents.model.IncidentCommand.Call;
@@ -15,16 +18,13 @@ import dev.tasuki.incidents.model.IncidentCommand.Found;
 import dev.tasuki.incidents.model.IncidentCommand.HandOver;
 import dev.tasuki.incidents.model.IncidentCommand.Join;
 import dev.tasuki.incidents.model.IncidentCommand.Link;
-import dev.tasuki.incidents.model.IncidentCommand.News;
 import dev.tasuki.incidents.model.IncidentCommand.Reported;
 import dev.tasuki.incidents.model.IncidentCommand.SetPhase;
 import dev.tasuki.incidents.model.IncidentCommand.SetSeverity;
 import dev.tasuki.incidents.model.IncidentCommand.Settle;
 import dev.tasuki.incidents.model.IncidentCommand.Sign;
+import dev.tasuki.incidents.model.IncidentCommand.StatusUpdate;
 import dev.tasuki.incidents.model.IncidentCommand.Take;
-import dev.tasuki.incidents.model.IncidentCommand.Todo;
-import dev.tasuki.incidents.model.IncidentCommand.TodoDone;
-import dev.tasuki.incidents.model.IncidentCommand.TodoTicket;
 import dev.tasuki.incidents.model.IncidentCommand.Waive;
 import dev.tasuki.incidents.model.IncidentEntry.Kind;
 import dev.tasuki.incidents.model.IncidentPhase;
@@ -54,7 +54,7 @@ final class IncidentOrders {
 
   final IncidentPages calls;
   final Commanders commanders;
-  final StatusUpdateCadence news;
+  final StatusUpdateCadence updates;
   final JoinedRuns runs;
   final RegulatoryNotifications duties;
   private final IncidentContext incident;
@@ -70,8 +70,8 @@ final class IncidentOrders {
     this.view = view;
     calls = new IncidentPages(incident);
     commanders = new Commanders(incident, calls);
-    news = new StatusUpdateCadence(incident);
-    severity = new SeverityAndPhase(incident, calls, news, commanders);
+    updates = new StatusUpdateCadence(incident);
+    severity = new SeverityAndPhase(incident, calls, updates, commanders);
     duties = new RegulatoryNotifications(incident, severity);
     todos = new ActionItems(incident);
     loose = new LooseEnds(incident);
@@ -86,7 +86,7 @@ final class IncidentOrders {
     String by = person.name();
     return switch (command) {
       case Acknowledge _ -> commanders.acknowledge(person);
-      case News it -> news.news(person, it);
+      case StatusUpdate it -> updates.post(person, it);
       case SetSeverity it -> severity.severity(person, it);
       case SetPhase it -> severity.phase(person, it);
       case HandOver it -> commanders.handOver(person, it);
@@ -97,9 +97,9 @@ final class IncidentOrders {
       case Attach it -> () -> incident.log(Kind.ATTACHED, by, it.reference(), it.title());
       case Link it -> link(by, it);
       case Join it -> () -> runs.join(by, it.run());
-      case Todo it -> todos.add(person, it);
-      case TodoTicket it -> todos.ticket(person, it);
-      case TodoDone it -> todos.done(person, it);
+      case ActionItem it -> todos.add(person, it);
+      case ActionItemTicket it -> todos.ticket(person, it);
+      case ActionItemDone it -> todos.done(person, it);
       case Field it -> () -> field(by, it);
       case Aware it -> duties.aware(person, it);
       case Reported it -> duties.reported(person, it);
@@ -131,7 +131,7 @@ final class IncidentOrders {
 
   /** After closing the report is completed; after its signature only prevention goes on. */
   private void checkStage(IncidentCommand command) {
-    if (command instanceof TodoDone || command instanceof TodoTicket) {
+    if (command instanceof ActionItemDone || command instanceof ActionItemTicket) {
       return;
     }
     if (memory.signature.isPresent()) {
@@ -245,7 +245,7 @@ final class IncidentOrders {
             severity.deadlines(),
             commanders.deadlines(),
             calls.deadlines(),
-            news.deadlines(),
+            updates.deadlines(),
             duties.deadlines(),
             todos.deadlines())
         .flatMap(Function.identity())

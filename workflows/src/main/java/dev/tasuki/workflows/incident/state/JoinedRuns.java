@@ -6,8 +6,9 @@ import dev.tasuki.incidents.model.IncidentRun;
 import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.incidents.text.Bookkeeping;
 import dev.tasuki.runs.view.EarlierViews;
-import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.UndoState;
+import dev.tasuki.runs.view.parts.GivenAnswer;
+import dev.tasuki.runs.view.parts.RunChange;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.Comparator;
@@ -87,14 +88,14 @@ final class JoinedRuns {
         .map(it -> new Happened(it.at(), () -> answered(before, run, it)));
   }
 
-  private static boolean same(RunView.Answered one, RunView.Answered other) {
+  private static boolean same(GivenAnswer one, GivenAnswer other) {
     return one.at().equals(other.at())
         && one.person().equals(other.person())
         && one.path().equals(other.path())
         && one.what().equals(other.what());
   }
 
-  private void answered(IncidentRun before, IncidentRun run, RunView.Answered answer) {
+  private void answered(IncidentRun before, IncidentRun run, GivenAnswer answer) {
     Text asked =
         before.waits().stream()
             .filter(
@@ -105,7 +106,7 @@ final class JoinedRuns {
     Kind kind =
         !answer.atGate()
             ? Kind.RUN_ANSWERED
-            : answer.what().equals(RunView.Answered.DENY) ? Kind.RUN_DENIED : Kind.RUN_APPROVED;
+            : answer.what().equals(GivenAnswer.DENY) ? Kind.RUN_DENIED : Kind.RUN_APPROVED;
     Text text =
         Text.join(
             " · ",
@@ -118,7 +119,7 @@ final class JoinedRuns {
   /** Empty where the kind of the entry says it. In English it is the command's own name. */
   private static Text order(String what) {
     return switch (what) {
-      case RunView.Answered.APPROVE, RunView.Answered.DENY, RunView.Answered.ANSWER -> Text.EMPTY;
+      case GivenAnswer.APPROVE, GivenAnswer.DENY, GivenAnswer.ANSWER -> Text.EMPTY;
       case "retry" -> Text.beside(what, Text.of("incident.order.retry"));
       case "skip" -> Text.beside(what, Text.of("incident.order.skip"));
       case "done" -> Text.beside(what, Text.of("incident.order.done"));
@@ -146,10 +147,10 @@ final class JoinedRuns {
                                 .reduce((_, last) -> last))));
   }
 
-  private void changed(IncidentRun run, RunView.Change change, Optional<RunView.Change> before) {
+  private void changed(IncidentRun run, RunChange change, Optional<RunChange> before) {
 
     if (change.certain()
-        && before.filter(RunView.Change::certain).isEmpty()
+        && before.filter(RunChange::certain).isEmpty()
         && !Bookkeeping.is(change.action())) {
       incident.log(Kind.RUN_CHANGED, "", run.id(), change.what());
     }

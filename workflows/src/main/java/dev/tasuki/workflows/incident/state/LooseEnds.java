@@ -9,8 +9,8 @@ import dev.tasuki.incidents.text.Bookkeeping;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.signed.Person;
-import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.UndoState;
+import dev.tasuki.runs.view.parts.RunChange;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.incident.state.IncidentMemory.Loose;
@@ -45,7 +45,7 @@ final class LooseEnds {
   }
 
   /** A change that the incident has not seen so before. */
-  void changed(IncidentRun run, RunView.Change change, boolean first) {
+  void changed(IncidentRun run, RunChange change, boolean first) {
     Predicate<Loose> same =
         it -> it.obstacle().run().equals(run.id()) && it.change().equals(change.path());
     if (change.undo() == UndoState.UNDONE) {
@@ -86,7 +86,7 @@ final class LooseEnds {
         .forEach(change -> add(Cause.DEBT, run, change));
   }
 
-  private void add(Cause cause, IncidentRun run, RunView.Change change) {
+  private void add(Cause cause, IncidentRun run, RunChange change) {
     memory.loose.add(
         new Loose(
             obstacle(cause, run.id(), change.what()),

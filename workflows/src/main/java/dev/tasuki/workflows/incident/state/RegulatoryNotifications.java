@@ -7,7 +7,7 @@ import dev.tasuki.incidents.model.IncidentEntry.Kind;
 import dev.tasuki.incidents.model.IncidentNotice;
 import dev.tasuki.incidents.model.IncidentOrigin;
 import dev.tasuki.incidents.model.IncidentView;
-import dev.tasuki.incidents.model.IncidentView.DutyClock;
+import dev.tasuki.incidents.model.IncidentView.NotificationClock;
 import dev.tasuki.incidents.rule.IncidentRules;
 import dev.tasuki.incidents.rule.NotificationRule;
 import dev.tasuki.problem.RunbookError;
@@ -47,7 +47,7 @@ final class RegulatoryNotifications {
    * never move later.
    */
   Runnable aware(Person person, IncidentCommand.Aware aware) {
-    List<NotificationRule> duties = incident.origin.rules().dutiesOf(aware.trigger());
+    List<NotificationRule> duties = incident.origin.rules().notificationsOf(aware.trigger());
     if (duties.isEmpty()) {
       throw refused(
           Text.of(
@@ -58,24 +58,26 @@ final class RegulatoryNotifications {
     Instant known = aware.since().filter(incident.now::isAfter).orElse(incident.now);
     List<NotificationRule> started =
         duties.stream()
-            .filter(duty -> find(duty.name()).filter(it -> !it.known().isAfter(known)).isEmpty())
+            .filter(
+                notification ->
+                    find(notification.name()).filter(it -> !it.known().isAfter(known)).isEmpty())
             .toList();
     if (started.isEmpty()) {
       throw refused(Text.of("incident.deadlines-started", aware.trigger()));
     }
     return () -> {
       incident.announce(Kind.AWARE, person.name(), aware.trigger(), aware.text());
-      for (NotificationRule duty : started) {
-        Optional<DutyClock> before = find(duty.name());
-        DutyClock clock =
-            new DutyClock(
-                duty,
+      for (NotificationRule notification : started) {
+        Optional<NotificationClock> before = find(notification.name());
+        NotificationClock clock =
+            new NotificationClock(
+                notification,
                 known,
-                duty.deadline(known),
-                before.flatMap(DutyClock::answered),
-                before.filter(DutyClock::waived).isPresent());
+                notification.deadline(known),
+                before.flatMap(NotificationClock::answered),
+                before.filter(NotificationClock::waived).isPresent());
         put(clock);
-        memory.dutiesReminded.remove(duty.name());
+        memory.dutiesReminded.remove(notification.name());
         if (clock.answered().isEmpty()) {
           remind(clock);
         }
@@ -85,7 +87,7 @@ final class RegulatoryNotifications {
   }
 
   Runnable reported(Person person, IncidentCommand.Reported reported) {
-    DutyClock clock = unanswered(reported.duty());
+    NotificationClock clock = unanswered(reported.duty());
     if (reported.proof().isBlank()) {
       throw new RunbookException(RunbookError.PROOF_MISSING, Text.of("incident.no-evidence"));
     }
@@ -97,7 +99,7 @@ final class RegulatoryNotifications {
    * the incident, or was removed.
    */
   Runnable waive(Person person, IncidentCommand.Waive waive) {
-    DutyClock clock = unanswered(waive.duty());
+    NotificationClock clock = unanswered(waive.duty());
     List<String> owner = owner(clock);
     if (incident.gone.containsAll(owner)) {
       incident.requireCommander(person, false);
@@ -110,15 +112,15 @@ final class RegulatoryNotifications {
     return () -> answer(clock, person, waive.reason(), true);
   }
 
-  private List<String> owner(DutyClock clock) {
+  private List<String> owner(NotificationClock clock) {
     String only = incident.origin.opening().restrictedTo();
     String owner = clock.duty().owner();
     return owner.isEmpty() || !(only.isEmpty() || only.equals(owner)) ? List.of() : List.of(owner);
   }
 
-  private void answer(DutyClock clock, Person person, String text, boolean waived) {
+  private void answer(NotificationClock clock, Person person, String text, boolean waived) {
     put(
-        new DutyClock(
+        new NotificationClock(
             clock.duty(),
             clock.known(),
             clock.deadline(),
@@ -128,28 +130,28 @@ final class RegulatoryNotifications {
         waived ? Kind.DUTY_WAIVED : Kind.DUTY_REPORTED, person.name(), clock.duty().name(), text);
   }
 
-  private void put(DutyClock clock) {
+  private void put(NotificationClock clock) {
     memory.duties.removeIf(it -> it.duty().name().equals(clock.duty().name()));
     memory.duties.add(clock);
     memory.duties.sort(
-        Comparator.comparing(DutyClock::deadline).thenComparing(it -> it.duty().name()));
+        Comparator.comparing(NotificationClock::deadline).thenComparing(it -> it.duty().name()));
   }
 
-  private Optional<DutyClock> find(String name) {
+  private Optional<NotificationClock> find(String name) {
     return memory.duties.stream().filter(it -> it.duty().name().equals(name)).findFirst();
   }
 
-  private DutyClock unanswered(String name) {
+  private NotificationClock unanswered(String name) {
     return find(name)
         .filter(it -> it.answered().isEmpty())
         .orElseThrow(() -> refused(Text.of("incident.no-notification", name)));
   }
 
-  private Stream<DutyClock> running() {
+  private Stream<NotificationClock> running() {
     return memory.duties.stream().filter(it -> it.answered().isEmpty());
   }
 
-  List<DutyClock> shown() {
+  List<NotificationClock> shown() {
     return memory.duties.stream().map(this::recounted).toList();
   }
 
@@ -165,19 +167,19 @@ final class RegulatoryNotifications {
    * An incident of an earlier version has elapsed time where the law counts calendar days, which
    * ends too late. What is answered or closed stays as it was recorded.
    */
-  private DutyClock recounted(DutyClock clock) {
-    NotificationRule duty = clock.duty();
+  private NotificationClock recounted(NotificationClock clock) {
+    NotificationRule notification = clock.duty();
     boolean miscounted =
         incident.origin.version() < IncidentOrigin.CALENDAR_DAYS
             && clock.answered().isEmpty()
             && memory.closed.isEmpty()
-            && duty.within().equals(Duration.ofDays(duty.within().toDays()));
-    return IncidentRules.calendarOf(duty.name())
+            && notification.within().equals(Duration.ofDays(notification.within().toDays()));
+    return IncidentRules.calendarOf(notification.name())
         .filter(_ -> miscounted)
-        .map(duty::countedBy)
+        .map(notification::countedBy)
         .map(
             it ->
-                new DutyClock(
+                new NotificationClock(
                     it, clock.known(), it.deadline(clock.known()), Optional.empty(), false))
         .orElse(clock);
   }
@@ -191,7 +193,7 @@ final class RegulatoryNotifications {
     return running().map(clock -> new Deadline(next(clock), () -> remind(clock)));
   }
 
-  private Instant next(DutyClock clock) {
+  private Instant next(NotificationClock clock) {
     Instant last = memory.dutiesReminded.getOrDefault(clock.duty().name(), clock.known());
     Duration whole = Duration.between(clock.known(), clock.deadline());
     Optional<Instant> lastMorning =
@@ -208,7 +210,7 @@ final class RegulatoryNotifications {
         .orElse(last.plus(DAY));
   }
 
-  private void remind(DutyClock clock) {
+  private void remind(NotificationClock clock) {
     String name = clock.duty().name();
     Instant last = memory.dutiesReminded.getOrDefault(name, clock.known());
     memory.dutiesReminded.put(name, incident.now);

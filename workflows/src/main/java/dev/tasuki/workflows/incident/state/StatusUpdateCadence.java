@@ -27,14 +27,18 @@ final class StatusUpdateCadence {
     this.memory = incident.memory;
   }
 
-  Runnable news(Person person, IncidentCommand.News news) {
+  Runnable post(Person person, IncidentCommand.StatusUpdate update) {
     return () -> {
       incident.announce(
-          news.outside() ? Kind.OUTSIDE_NEWS : Kind.NEWS, person.name(), "", news.text());
-      if (!news.outside()) {
-        memory.news = Optional.of(new IncidentView.Said(person.name(), incident.now, news.text()));
+          update.outside() ? Kind.OUTSIDE_NEWS : Kind.NEWS, person.name(), "", update.text());
+      if (!update.outside()) {
+        memory.news =
+            Optional.of(new IncidentView.Said(person.name(), incident.now, update.text()));
       }
-      dueAt(cadence(news.outside()), every(news.outside()).map(incident.now::plus), news.outside());
+      dueAt(
+          cadence(update.outside()),
+          every(update.outside()).map(incident.now::plus),
+          update.outside());
       // A commander who has left the status updates to somebody else owes no answer.
       if (!behind(true) && !behind(false)) {
         memory.reminded = Optional.empty();

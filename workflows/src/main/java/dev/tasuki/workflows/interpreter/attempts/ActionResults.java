@@ -8,8 +8,8 @@ import dev.tasuki.protocol.activity.EvidenceRequest;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Until;
 import dev.tasuki.runbook.expression.Expressions;
-import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepState;
+import dev.tasuki.runs.view.parts.StoredEvidence;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;
@@ -116,7 +116,7 @@ final class ActionResults {
     try {
       run.step(node).sealed = Optional.of(reference.digest());
       run.memory.evidence.add(
-          new RunView.Evidence(node.path, run.scope.title(node), reference.digest()));
+          new StoredEvidence(node.path, run.scope.title(node), reference.digest()));
       over(node, run.step(node));
     } catch (RunbookException e) {
       run.ends.fail(node, e);

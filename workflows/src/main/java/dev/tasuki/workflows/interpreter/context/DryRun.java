@@ -8,7 +8,6 @@ import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.runbook.outline.StepReads;
 import dev.tasuki.runbook.outline.StepVisibility;
 import dev.tasuki.runs.view.StepState;
-import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.state.GateMemory;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
@@ -78,7 +77,7 @@ public final class DryRun {
         look.effects().isEmpty()
             ? Text.of("dry-run.no-effect")
             : Text.join("; ", look.effectTexts());
-    Text seen = Text.of("dry-run.effects", word(look.fidelity()), effects);
+    Text seen = Text.of("dry-run.effects", look.fidelity().word(), effects);
     run.over(
         node,
         StepState.DONE,
@@ -137,9 +136,5 @@ public final class DryRun {
             passedBy == 1 ? "dry-run.summary-one-skipped" : "dry-run.summary-skipped",
             changes,
             passedBy);
-  }
-
-  private static String word(Fidelity fidelity) {
-    return Json.write(fidelity).replace("\"", "");
   }
 }

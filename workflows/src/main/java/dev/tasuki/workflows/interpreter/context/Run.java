@@ -14,10 +14,10 @@ import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.view.RunState;
-import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StartCommandLine;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.UndoState;
+import dev.tasuki.runs.view.parts.RunProposal;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.Values;
 import dev.tasuki.workflows.interpreter.state.FormMemory;
@@ -397,7 +397,7 @@ public final class Run extends Outbox {
   public void propose(Node node, String runbookId, SortedMap<String, Object> with) {
     SortedMap<String, Object> parameters = start.body().forExecution(scope.render(node, with));
     String command = StartCommandLine.of(runbookId, target(node), parameters, "");
-    memory.proposals.add(new RunView.Proposal(runbookId, parameters, command));
+    memory.proposals.add(new RunProposal(runbookId, parameters, command));
   }
 
   public void note(Text note) {

@@ -11,7 +11,8 @@ import dev.tasuki.runbook.parameter.ParameterValues.Complaint;
 import dev.tasuki.runs.signed.AnswerRecord;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.view.RefusalLines;
-import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.AskedField;
+import dev.tasuki.runs.view.parts.OpenForm;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;
@@ -143,14 +144,14 @@ public final class Forms {
     }
   }
 
-  public List<RunView.Form> shown() {
-    List<RunView.Form> forms = new ArrayList<>();
+  public List<OpenForm> shown() {
+    List<OpenForm> forms = new ArrayList<>();
     for (Node node :
         run.tree.inOrder(run.memory.forms, form -> form.state == FormMemory.State.OPEN)) {
       FormMemory form = run.form(node);
       if (node.step instanceof Step.Ask || node.task()) {
         forms.add(
-            new RunView.Form(
+            new OpenForm(
                 node.path,
                 form.revision,
                 form.text,
@@ -165,9 +166,9 @@ public final class Forms {
     return forms;
   }
 
-  private RunView.Field field(Node node, Parameter field) {
+  private AskedField field(Node node, Parameter field) {
     String description = field.description().orElse("");
-    return new RunView.Field(
+    return new AskedField(
         field.name(),
         field.of().map(of -> field.type().word() + " of " + of.word()).orElse(field.type().word()),
         description,

@@ -89,7 +89,7 @@ final class ApprovalRequests {
     for (String path : waiting) {
       Node node = run.tree.node(path);
       GateMemory gate = run.gate(node);
-      Optional<PremiseMemory.Trouble> trouble = guards.premiseProblem();
+      Optional<PremiseMemory.Failure> trouble = guards.premiseProblem();
       if (gate.state != GateMemory.State.PREPARING || run.memory.ending.isPresent()) {
         continue;
       }
@@ -305,9 +305,9 @@ final class ApprovalRequests {
     gate.asides.forEach(aside -> lines.addAll(Approvals.lines(aside)));
     gate.asked.put(gate.revision, lines);
     gate.covered = approvals.covered(gate);
-    ApprovalRequest question = approvals.question(node, gate);
-    gate.question = Optional.of(question);
-    gate.digest = question.digest();
+    ApprovalRequest request = approvals.question(node, gate);
+    gate.question = Optional.of(request);
+    gate.digest = request.digest();
     gate.digests.put(gate.revision, gate.digest);
     if (reviews.contains(gate)) {
       pass(gate);

@@ -6,7 +6,7 @@ import dev.tasuki.protocol.approval.ApprovalRequest;
 import dev.tasuki.protocol.approval.FactChange;
 import dev.tasuki.protocol.approval.GateStep;
 import dev.tasuki.runbook.definition.Step;
-import dev.tasuki.runs.view.RunView.PlannedStep;
+import dev.tasuki.runs.view.parts.CoveredStep;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.Node;
@@ -75,7 +75,7 @@ final class Approvals {
         false);
   }
 
-  PlannedStep planned(
+  CoveredStep planned(
       Node node,
       Step.Action action,
       SortedMap<String, Object> input,
@@ -84,15 +84,15 @@ final class Approvals {
       Fidelity fidelity) {
     Text undo = run.tree.undoInWords(node);
 
-    return new PlannedStep(
+    return new CoveredStep(
         node.path,
         action.action(),
-        run.tree.risk(node).word(),
+        run.tree.risk(node),
         input,
         facts,
         Text.inEnglish(effects),
         undo.english(),
-        Json.write(fidelity).replace("\"", ""),
+        fidelity,
         effects,
         undo);
   }

@@ -9,7 +9,7 @@ import dev.tasuki.runbook.expression.Expressions;
 import dev.tasuki.runbook.expression.Reference;
 import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.runbook.outline.Slot;
-import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.CleanupStep;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.workflows.interpreter.context.Frame;
 import dev.tasuki.workflows.interpreter.context.Node;
@@ -221,9 +221,9 @@ final class CoveredCleanup {
         new TreeMap<>());
   }
 
-  static RunView.Aside shown(GateMemory.Aside aside) {
+  static CleanupStep shown(GateMemory.Aside aside) {
     SortedMap<String, Object> input = new TreeMap<>(aside.input());
     aside.deferred().keySet().forEach(name -> input.put(name, LATER));
-    return new RunView.Aside(aside.path(), aside.role(), aside.action(), input);
+    return new CleanupStep(aside.path(), aside.role(), aside.action(), input);
   }
 }

@@ -1,7 +1,7 @@
 package dev.tasuki.workflows.interpreter.gates;
 
 import dev.tasuki.runbook.outline.AnswerUse;
-import dev.tasuki.runs.view.RunView.Excluded;
+import dev.tasuki.runs.view.parts.ExcludedApprover;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.Run;
 import java.util.ArrayList;
@@ -16,7 +16,7 @@ final class ExcludedApprovers {
   private ExcludedApprovers() {}
 
   /** Everybody, each once for each reason. */
-  static List<Excluded> of(Run run) {
+  static List<ExcludedApprover> of(Run run) {
     return of(run, false);
   }
 
@@ -25,19 +25,23 @@ final class ExcludedApprovers {
    *
    * @param anyForm whether an answer counts though nothing reads it
    */
-  static Optional<Excluded> find(Run run, String person, boolean anyForm) {
+  static Optional<ExcludedApprover> find(Run run, String person, boolean anyForm) {
     return of(run, anyForm).stream().filter(one -> one.person().equals(person)).findFirst();
   }
 
-  private static List<Excluded> of(Run run, boolean anyForm) {
-    List<Excluded> all = new ArrayList<>();
+  private static List<ExcludedApprover> of(Run run, boolean anyForm) {
+    List<ExcludedApprover> all = new ArrayList<>();
     run.memory.forms.forEach(
         (path, form) ->
             form.by
                 .filter(_ -> anyForm || read(run, path))
-                .ifPresent(who -> all.add(new Excluded(who, Excluded.FORM, path))));
-    all.add(new Excluded(run.start.body().requester().name(), Excluded.REQUESTER, ""));
-    run.memory.changers.forEach(who -> all.add(new Excluded(who, Excluded.INPUT, "")));
+                .ifPresent(
+                    who -> all.add(new ExcludedApprover(who, ExcludedApprover.Why.FORM, path))));
+    all.add(
+        new ExcludedApprover(
+            run.start.body().requester().name(), ExcludedApprover.Why.REQUESTER, ""));
+    run.memory.changers.forEach(
+        who -> all.add(new ExcludedApprover(who, ExcludedApprover.Why.INPUT, "")));
     return all;
   }
 
@@ -45,11 +49,11 @@ final class ExcludedApprovers {
     return AnswerUse.anywhere(run.tree.outline(), run.tree.node(form).step.name());
   }
 
-  static Text inWords(Excluded excluded) {
+  static Text inWords(ExcludedApprover excluded) {
     return switch (excluded.why()) {
-      case Excluded.FORM -> Text.of("refused.form", excluded.person(), excluded.form());
-      case Excluded.INPUT -> Text.of("refused.input", excluded.person());
-      default -> Text.of("refused.requester", excluded.person());
+      case FORM -> Text.of("refused.form", excluded.person(), excluded.form());
+      case INPUT -> Text.of("refused.input", excluded.person());
+      case REQUESTER -> Text.of("refused.requester", excluded.person());
     };
   }
 }

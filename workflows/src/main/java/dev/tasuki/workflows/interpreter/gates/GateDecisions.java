@@ -9,8 +9,8 @@ import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.view.RunState;
-import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepState;
+import dev.tasuki.runs.view.parts.ExcludedApprover;
 import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.Node;
@@ -28,12 +28,12 @@ final class GateDecisions {
   private static final int DIFFERENCES = 10;
 
   private final Run run;
-  private final ApprovalRequests questions;
+  private final ApprovalRequests requests;
   private final GateReviews reviews;
 
-  GateDecisions(Run run, ApprovalRequests questions, GateReviews reviews) {
+  GateDecisions(Run run, ApprovalRequests requests, GateReviews reviews) {
     this.run = run;
-    this.questions = questions;
+    this.requests = requests;
     this.reviews = reviews;
   }
 
@@ -53,7 +53,7 @@ final class GateDecisions {
     GateMemory gate = run.memory.gates.get(path);
     if (gate == null || gate.revision == 0) {
       throw new RunbookException(
-          RunbookError.QUESTION_CLOSED, Text.of("decision.unknown-gate", path, openQuestions()));
+          RunbookError.QUESTION_CLOSED, Text.of("decision.unknown-gate", path, openRequests()));
     }
     if (gate.state == GateMemory.State.OPEN
         && (decision.revision() != gate.revision || !decision.digest().equals(gate.digest))) {
@@ -73,7 +73,7 @@ final class GateDecisions {
     Person person = decision.person();
     boolean anyForm =
         late && !run.memory.follows(RuleChange.LATE_DECISIONS_HAVE_THE_SAME_EXCLUSIONS);
-    Optional<RunView.Excluded> excluded = ExcludedApprovers.find(run, person.name(), anyForm);
+    Optional<ExcludedApprover> excluded = ExcludedApprovers.find(run, person.name(), anyForm);
     if (excluded.isPresent()) {
       throw new RunbookException(
           RunbookError.REQUESTER_EXCLUDED, ExcludedApprovers.inWords(excluded.get()));
@@ -158,7 +158,7 @@ final class GateDecisions {
     return String.join(", ", gate.decisions.stream().map(d -> d.body().person().name()).toList());
   }
 
-  private Text openQuestions() {
+  private Text openRequests() {
     return ValueText.paths(
         run.memory.gates, gate -> gate.state == GateMemory.State.OPEN, Text.of("value.none"));
   }
@@ -191,7 +191,7 @@ final class GateDecisions {
     GateMemory gate = run.gate(node);
     gate.decisions.add(decision);
     if (decision.body().verdict() == Verdict.DENY) {
-      questions.close(node);
+      requests.close(node);
       gate.state = GateMemory.State.DENIED;
       denied(node, decision.body());
       return;
@@ -201,8 +201,8 @@ final class GateDecisions {
     }
     if (decision.body().breakGlass()
         || Quorum.reached(gate.policy.orElseThrow(), gate.approved())) {
-      questions.close(node);
-      questions.pass(gate);
+      requests.close(node);
+      requests.pass(gate);
     }
   }
 
@@ -215,7 +215,7 @@ final class GateDecisions {
         run.step(node).deny();
         run.end(RunState.DENIED, said, true);
       }
-      case HOLD -> questions.hold(node, RunbookError.NOT_ALLOWED, said);
+      case HOLD -> requests.hold(node, RunbookError.NOT_ALLOWED, said);
       case CONTINUE -> {
         waiters.forEach(waiter -> run.over(waiter, StepState.DENIED, said));
         if (!waiters.contains(node)) {

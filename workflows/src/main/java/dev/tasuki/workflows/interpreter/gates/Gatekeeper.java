@@ -7,7 +7,8 @@ import dev.tasuki.record.Target;
 import dev.tasuki.runs.signed.DecisionRecord;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.Signed;
-import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.ExcludedApprover;
+import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Receivers;
@@ -29,7 +30,7 @@ import java.util.SortedMap;
 public final class Gatekeeper {
   private final Run run;
   private final Approvals approvals;
-  private final ApprovalRequests questions;
+  private final ApprovalRequests requests;
   private final GateDecisions decisions;
 
   public Gatekeeper(Run run, Guards guards) {
@@ -37,18 +38,18 @@ public final class Gatekeeper {
     this.approvals = new Approvals(run);
     GateTimers timers = new GateTimers(run);
     GateReviews reviews = new GateReviews(run, timers);
-    this.questions = new ApprovalRequests(run, guards, approvals, timers, reviews);
-    this.decisions = new GateDecisions(run, questions, reviews);
+    this.requests = new ApprovalRequests(run, guards, approvals, timers, reviews);
+    this.decisions = new GateDecisions(run, requests, reviews);
     Receivers on = run.receivers;
     on.callAbout(
         Purpose.GATE_PLACE,
         Target.class,
-        questions::placed,
-        (call, failure) -> questions.cannotAsk(call.node(), failure));
-    on.callAbout(Purpose.GATE_LOOK, Look.class, questions::looked, questions::cannotLook);
-    on.call(Purpose.GATE_POLICY, GatePolicy.class, questions::policyKnown, questions::cannotAsk);
+        requests::placed,
+        (call, failure) -> requests.cannotAsk(call.node(), failure));
+    on.callAbout(Purpose.GATE_LOOK, Look.class, requests::looked, requests::cannotLook);
+    on.call(Purpose.GATE_POLICY, GatePolicy.class, requests::policyKnown, requests::cannotAsk);
     on.timer(Purpose.GATE_REMINDER, timers::remind);
-    on.timer(Purpose.GATE_EXPIRES, questions::expired);
+    on.timer(Purpose.GATE_EXPIRES, requests::expired);
     on.call(
         Purpose.PAGE,
         Paged.class,
@@ -63,11 +64,11 @@ public final class Gatekeeper {
    * @param waiter the gate's own step, or one inside whose approval is void
    */
   public void ask(Node gate, Node waiter, List<Text> differences) {
-    questions.ask(gate, waiter, differences);
+    requests.ask(gate, waiter, differences);
   }
 
   public void askAgain(Node held) {
-    questions.askAgain(held);
+    requests.askAgain(held);
   }
 
   /** Whether approvers are asked at this path, in this revision. */
@@ -87,11 +88,11 @@ public final class Gatekeeper {
   }
 
   public void premiseRead() {
-    questions.premiseRead();
+    requests.premiseRead();
   }
 
   public void close(Node gate) {
-    questions.close(gate);
+    requests.close(gate);
   }
 
   public void check(DecisionRecord decision, Instant now, boolean late) {
@@ -179,11 +180,11 @@ public final class Gatekeeper {
     }
   }
 
-  public List<RunView.Question> shown() {
-    List<RunView.Question> shown = new ArrayList<>();
+  public List<OpenApproval> shown() {
+    List<OpenApproval> shown = new ArrayList<>();
     List<Node> open =
         run.tree.inOrder(run.memory.gates, gate -> gate.state == GateMemory.State.OPEN);
-    List<RunView.Excluded> excluded = open.isEmpty() ? List.of() : ExcludedApprovers.of(run);
+    List<ExcludedApprover> excluded = open.isEmpty() ? List.of() : ExcludedApprovers.of(run);
     for (Node node : open) {
       GateMemory gate = run.gate(node);
       shown.add(

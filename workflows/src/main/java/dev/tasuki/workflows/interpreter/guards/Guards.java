@@ -130,7 +130,7 @@ public final class Guards {
       return false;
     }
     step.premise = 0;
-    Optional<PremiseMemory.Trouble> trouble = premise.trouble();
+    Optional<PremiseMemory.Failure> trouble = premise.trouble();
     trouble.ifPresent(no -> run.ends.hold(node, Hold.Kind.STEP, no.code(), no.whyText(), false));
     return trouble.isEmpty();
   }
@@ -209,7 +209,7 @@ public final class Guards {
   }
 
   /** Why nobody knows whether the premise holds. */
-  public Optional<PremiseMemory.Trouble> premiseProblem() {
+  public Optional<PremiseMemory.Failure> premiseProblem() {
     return premise.trouble();
   }
 

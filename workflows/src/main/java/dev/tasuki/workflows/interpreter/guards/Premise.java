@@ -115,7 +115,7 @@ final class Premise {
         case Guards.Reading.Fails fails ->
             over(
                 Optional.of(
-                    new PremiseMemory.Trouble(
+                    new PremiseMemory.Failure(
                         fails.code(), fails.inWords().english(), fails.inWords())));
       }
     }
@@ -128,7 +128,7 @@ final class Premise {
   }
 
   /** Completes the current check. A request made after it started still needs another check. */
-  private void over(Optional<PremiseMemory.Trouble> trouble) {
+  private void over(Optional<PremiseMemory.Failure> trouble) {
     PremiseMemory memory = run.memory.premise;
     memory.read = memory.reading;
     memory.reading = 0;
@@ -149,7 +149,7 @@ final class Premise {
   }
 
   /** Why nobody knows whether it holds; empty where it does, or counts no more. */
-  Optional<PremiseMemory.Trouble> trouble() {
+  Optional<PremiseMemory.Failure> trouble() {
     return run.memory.premise.trouble.filter(_ -> counts());
   }
 

@@ -13,8 +13,9 @@ import dev.tasuki.runs.signed.CommandRecord;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunState;
-import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepState;
+import dev.tasuki.runs.view.parts.GivenAnswer;
+import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.attempts.Attempts;
@@ -233,7 +234,7 @@ public final class HeldSteps {
       run.memory.ordersLeftOut++;
     }
     run.memory.orders.add(
-        new RunView.Answered(
+        new GivenAnswer(
             command.step(),
             command.revision(),
             command.wayOn().word(),
@@ -289,13 +290,13 @@ public final class HeldSteps {
     return Text.of(undo ? "answer.undo" : "answer.left");
   }
 
-  public List<RunView.Held> shown() {
-    List<RunView.Held> held = new ArrayList<>();
+  public List<HeldStep> shown() {
+    List<HeldStep> held = new ArrayList<>();
     run.holds().forEach((path, hold) -> held.add(held(run.tree.node(path), hold)));
     return held;
   }
 
-  private RunView.Held held(Node node, Hold hold) {
+  private HeldStep held(Node node, Hold hold) {
     boolean action = node.step instanceof Step.Action;
     Optional<Text> why =
         closing.advice().map(advice -> Text.of("close.held", advice, hold.whyText()));
@@ -303,13 +304,13 @@ public final class HeldSteps {
     if (closing.advised()) {
       ways.addFirst(WayOn.CLOSE);
     }
-    return new RunView.Held(
+    return new HeldStep(
         node.path,
         hold.revision(),
         why.map(Text::english).orElse(hold.why()),
         hold.code().id(),
         hold.unknown(),
-        ways.stream().map(WayOn::word).toList(),
+        ways,
         hold.since(),
         node.step instanceof Step.Action own ? own.action() : "",
         action ? heldInputs.input(node) : new TreeMap<>(),

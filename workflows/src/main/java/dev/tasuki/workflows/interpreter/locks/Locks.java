@@ -168,37 +168,37 @@ public final class Locks {
   }
 
   /** What a lock says. */
-  public void told(LockUpdate news) {
-    if (!news.firstRunId().equals(run.reference.firstRunId())) {
+  public void told(LockUpdate update) {
+    if (!update.firstRunId().equals(run.reference.firstRunId())) {
       // It was meant for an earlier run of this id; the lock finds out that it is gone.
       return;
     }
-    LockMemory lock = run.memory.locks.get(news.key());
+    LockMemory lock = run.memory.locks.get(update.key());
     if (lock == null) {
-      if (news.word() == LockUpdate.Word.GRANTED) {
-        run.orders.add(new RunOrder.ReleaseLock(news.key(), news.asked()));
+      if (update.word() == LockUpdate.Word.GRANTED) {
+        run.orders.add(new RunOrder.ReleaseLock(update.key(), update.asked()));
       }
       return;
     }
-    if (lock.held || lock.lost || !lock.asked.equals(news.asked())) {
+    if (lock.held || lock.lost || !lock.asked.equals(update.asked())) {
       return;
     }
-    lock.holder = news.holder();
-    switch (news.word()) {
+    lock.holder = update.holder();
+    switch (update.word()) {
       case GRANTED -> {
         lock.held = true;
         lock.since = run.now;
         lock.place = 0;
-        dropTimer(news.key());
+        dropTimer(update.key());
       }
       case QUEUED -> {
-        lock.place = news.place();
+        lock.place = update.place();
         run.tree.body().stream()
             .map(run::step)
             .filter(step -> step.phase() instanceof StepPhase.Locking)
             .forEach(step -> step.say(waiting()));
       }
-      case FULL -> late(news.key(), Text.of("lock.queue-full", news.key()));
+      case FULL -> late(update.key(), Text.of("lock.queue-full", update.key()));
     }
   }
 

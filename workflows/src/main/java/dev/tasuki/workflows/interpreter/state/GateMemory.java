@@ -2,6 +2,7 @@ package dev.tasuki.workflows.interpreter.state;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.tasuki.catalogue.Risk;
 import dev.tasuki.protocol.approval.ApprovalRequest;
 import dev.tasuki.protocol.approval.DigestTree;
 import dev.tasuki.protocol.approval.GatePolicy;
@@ -12,8 +13,10 @@ import dev.tasuki.runs.signed.DecisionRecord;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.Verdict;
-import dev.tasuki.runs.view.RunView;
-import dev.tasuki.runs.view.RunView.PlannedStep;
+import dev.tasuki.runs.view.parts.CleanupStep;
+import dev.tasuki.runs.view.parts.CoveredStep;
+import dev.tasuki.runs.view.parts.ExcludedApprover;
+import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
@@ -131,7 +134,7 @@ public final class GateMemory {
    */
   public record Part(
       String path,
-      PlannedStep shown,
+      CoveredStep shown,
       SortedMap<String, Object> input,
       SortedMap<String, String> deferred,
       SortedMap<String, Object> facts,
@@ -210,14 +213,14 @@ public final class GateMemory {
    *
    * @param confirm what an approver has to type
    */
-  public RunView.Question shown(
-      String path, String confirm, List<RunView.Aside> cleanups, List<RunView.Excluded> excluded) {
-    return new RunView.Question(
+  public OpenApproval shown(
+      String path, String confirm, List<CleanupStep> cleanups, List<ExcludedApprover> excluded) {
+    return new OpenApproval(
         path,
         revision,
         digest,
         ask,
-        risk,
+        Risk.ofWord(risk),
         parts.stream().map(Part::shown).toList(),
         policy.orElseThrow().approvals(),
         approved().stream().map(Person::name).toList(),

@@ -22,7 +22,7 @@ public final class PremiseMemory {
   public int read;
 
   /** Why that one does not say whether the premise holds; absent where it holds. */
-  public Optional<Trouble> trouble = Optional.empty();
+  public Optional<Failure> trouble = Optional.empty();
 
   /** Paths of gates whose approval requests are prepared once it is known. */
   public List<String> gates = new ArrayList<>();
@@ -31,8 +31,8 @@ public final class PremiseMemory {
   public Optional<WatchMemory> watch = Optional.empty();
 
   /** Why a reading gave no answer. */
-  public record Trouble(RunbookError code, String why, @Beside Text whyText) {
-    public Trouble {
+  public record Failure(RunbookError code, String why, @Beside Text whyText) {
+    public Failure {
       whyText = Text.beside(why, whyText);
     }
   }

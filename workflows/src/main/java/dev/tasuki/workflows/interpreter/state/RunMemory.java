@@ -5,8 +5,10 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.tasuki.runs.finding.RunFinding;
 import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.view.RunState;
-import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.UndoState;
+import dev.tasuki.runs.view.parts.GivenAnswer;
+import dev.tasuki.runs.view.parts.RunProposal;
+import dev.tasuki.runs.view.parts.StoredEvidence;
 import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.Kept;
@@ -37,8 +39,8 @@ public final class RunMemory {
   /** When a lock was asked for last; no two requests have the same time. */
   public Instant lastAsked = Instant.EPOCH;
 
-  public List<RunView.Evidence> evidence = new ArrayList<>();
-  public List<RunView.Proposal> proposals = new ArrayList<>();
+  public List<StoredEvidence> evidence = new ArrayList<>();
+  public List<RunProposal> proposals = new ArrayList<>();
 
   /** What the run gives, as {@link Kept} writes it. */
   public Optional<Object> outputs = Optional.empty();
@@ -77,7 +79,7 @@ public final class RunMemory {
   public SortedMap<String, Text> clickTexts = new TreeMap<>();
 
   /** The newest orders of users; only shown. */
-  public List<RunView.Answered> orders = new ArrayList<>();
+  public List<GivenAnswer> orders = new ArrayList<>();
 
   /** How many earlier ones are no longer among {@link #orders}. */
   public int ordersLeftOut;

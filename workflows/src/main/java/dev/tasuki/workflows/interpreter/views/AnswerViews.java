@@ -4,7 +4,7 @@ import dev.tasuki.runs.signed.DecisionRecord;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.view.RunView;
-import dev.tasuki.runs.view.RunView.Answered;
+import dev.tasuki.runs.view.parts.GivenAnswer;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.state.FormMemory;
 import dev.tasuki.workflows.interpreter.state.RunMemory;
@@ -22,10 +22,10 @@ final class AnswerViews {
 
   /** The view with the newest answers, and with a note if there were more. */
   static RunView addTo(RunView view, RunMemory memory) {
-    List<Answered> all = of(memory);
+    List<GivenAnswer> all = of(memory);
     int from = Math.max(0, all.size() - MOST);
     int leftOut = from + memory.ordersLeftOut;
-    List<Text> notes = new ArrayList<>(view.noteTexts());
+    List<Text> notes = new ArrayList<>(view.progress().noteTexts());
     if (leftOut > 0) {
       notes.add(Text.of("answers.not-listed", leftOut));
     }
@@ -33,8 +33,8 @@ final class AnswerViews {
   }
 
   /** In the order of time. */
-  private static List<Answered> of(RunMemory memory) {
-    List<Answered> answers = new ArrayList<>(memory.orders);
+  private static List<GivenAnswer> of(RunMemory memory) {
+    List<GivenAnswer> answers = new ArrayList<>(memory.orders);
     memory.gates.forEach(
         (path, gate) -> {
           gate.passages
@@ -51,30 +51,33 @@ final class AnswerViews {
                 .ifPresent(
                     at ->
                         answers.add(
-                            new Answered(
+                            new GivenAnswer(
                                 path,
                                 form.revision,
-                                Answered.ANSWER,
+                                GivenAnswer.ANSWER,
                                 form.by.orElse(""),
                                 at,
                                 "",
                                 form.answer,
                                 true))));
-    answers.sort(Comparator.comparing(Answered::at));
+    answers.sort(Comparator.comparing(GivenAnswer::at));
     return answers;
   }
 
   private static void decided(
-      String path, List<Signed<DecisionRecord>> decisions, boolean passed, List<Answered> answers) {
+      String path,
+      List<Signed<DecisionRecord>> decisions,
+      boolean passed,
+      List<GivenAnswer> answers) {
     decisions.forEach(decision -> answers.add(decided(path, decision.body(), passed)));
   }
 
-  private static Answered decided(String path, DecisionRecord decision, boolean passed) {
-    String word = decision.verdict() == Verdict.DENY ? Answered.DENY : Answered.APPROVE;
-    return new Answered(
+  private static GivenAnswer decided(String path, DecisionRecord decision, boolean passed) {
+    String word = decision.verdict() == Verdict.DENY ? GivenAnswer.DENY : GivenAnswer.APPROVE;
+    return new GivenAnswer(
         path,
         decision.revision(),
-        decision.breakGlass() ? Answered.BREAK_GLASS : word,
+        decision.breakGlass() ? GivenAnswer.BREAK_GLASS : word,
         decision.person().name(),
         decision.at(),
         decision.reason(),

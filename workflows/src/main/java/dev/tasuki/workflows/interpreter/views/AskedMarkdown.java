@@ -12,6 +12,9 @@ import dev.tasuki.runs.view.asked.AskedChange;
 import dev.tasuki.runs.view.asked.CardRow;
 import dev.tasuki.runs.view.asked.FormCard;
 import dev.tasuki.runs.view.asked.HeldCard;
+import dev.tasuki.runs.view.parts.HeldStep;
+import dev.tasuki.runs.view.parts.OpenApproval;
+import dev.tasuki.runs.view.parts.OpenForm;
 import dev.tasuki.values.message.Messages;
 import dev.tasuki.workflows.interpreter.context.Run;
 import java.time.ZoneId;
@@ -28,9 +31,9 @@ record AskedMarkdown(RunView view, Messages messages, ZoneId zone) {
 
   String text() {
     List<String> paragraphs = new ArrayList<>();
-    view.questions().forEach(question -> paragraphs.addAll(request(question)));
-    view.forms().forEach(form -> paragraphs.addAll(form(form)));
-    view.held().forEach(held -> paragraphs.addAll(held(held)));
+    view.open().approvals().forEach(approval -> paragraphs.addAll(request(approval)));
+    view.open().forms().forEach(form -> paragraphs.addAll(form(form)));
+    view.open().held().forEach(held -> paragraphs.addAll(held(held)));
     return paragraphs.stream()
         .filter(paragraph -> !paragraph.isEmpty())
         .map(paragraph -> paragraph + "\n\n")
@@ -38,8 +41,8 @@ record AskedMarkdown(RunView view, Messages messages, ZoneId zone) {
   }
 
   /** The commands stand before the changes, since a page that is too long is cut at its end. */
-  private List<String> request(RunView.Question question) {
-    ApprovalCard card = ApprovalCard.of(view, question, messages.language(), this::local);
+  private List<String> request(OpenApproval approval) {
+    ApprovalCard card = ApprovalCard.of(view, approval, messages.language(), this::local);
     List<String> changes = new ArrayList<>();
     for (AskedChange change : card.changes()) {
       changes.add(item(0) + escape(change.title() + " · " + change.riskAndUndo()));
@@ -52,7 +55,7 @@ record AskedMarkdown(RunView view, Messages messages, ZoneId zone) {
               + escape(cleanup.title() + " · " + cleanup.step().action())
               + input(cleanup.step().input()));
     }
-    String answered = view.id() + ' ' + question.gate();
+    String answered = view.id() + ' ' + approval.gate();
     return List.of(
         messages.text("question", escape(card.headline())),
         rows(card),
@@ -61,7 +64,7 @@ record AskedMarkdown(RunView view, Messages messages, ZoneId zone) {
         String.join("\n", changes));
   }
 
-  private List<String> form(RunView.Form form) {
+  private List<String> form(OpenForm form) {
     FormCard card = FormCard.of(form, messages.language(), this::local);
     List<String> items = new ArrayList<>();
     for (FormCard.FieldLine field : card.fields()) {
@@ -79,7 +82,7 @@ record AskedMarkdown(RunView view, Messages messages, ZoneId zone) {
                 "tasuki answer " + view.id() + ' ' + form.path() + " FIELD=VALUE …" + checked)));
   }
 
-  private List<String> held(RunView.Held held) {
+  private List<String> held(HeldStep held) {
     HeldCard card = HeldCard.of(view, held, messages.language(), this::local);
     String ways =
         card.ways().stream()
@@ -87,13 +90,13 @@ record AskedMarkdown(RunView view, Messages messages, ZoneId zone) {
             .collect(Collectors.joining("\n"));
     return List.of(
         messages.text("held", escape(card.headline())),
-        view.wrong().contains(held.why()) ? "" : escape(card.why()),
+        view.progress().wrong().contains(held.why()) ? "" : escape(card.why()),
         rows(card),
         messages.text("answer"),
         ways);
   }
 
-  private String command(RunView.Held held, String way) {
+  private String command(HeldStep held, String way) {
     String options =
         switch (way) {
           case "retry" -> held.changeable().isEmpty() ? "" : " [--input NAME=VALUE …]";

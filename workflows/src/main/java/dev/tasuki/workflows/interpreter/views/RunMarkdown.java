@@ -13,6 +13,8 @@ import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepHeading;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.StepView;
+import dev.tasuki.runs.view.parts.RunLock;
+import dev.tasuki.runs.view.parts.StoredEvidence;
 import dev.tasuki.runs.view.run.ChangeLine;
 import dev.tasuki.runs.view.run.RunCard;
 import dev.tasuki.runs.view.run.StepTitles;
@@ -74,7 +76,7 @@ public final class RunMarkdown {
             card.status().words(),
             escape(card.title()),
             escape(card.target()),
-            view.mode().word(),
+            view.start().mode().word(),
             escape(String.join(" · ", card.startedBy()))));
     text.append("\n\n");
     if (!card.problems().isEmpty()) {
@@ -84,7 +86,10 @@ public final class RunMarkdown {
     finding.forEach(row -> finding(row, text));
     changed(excerpt, card, text);
     boolean told = !finding.isEmpty() && FindingCard.tellsResult(view);
-    if (!told && view.questions().isEmpty() && view.forms().isEmpty() && view.held().isEmpty()) {
+    if (!told
+        && view.open().approvals().isEmpty()
+        && view.open().forms().isEmpty()
+        && view.open().held().isEmpty()) {
       text.append(messages.text("now", escape(now(view, card)))).append("\n\n");
     }
     text.append(new AskedMarkdown(view, messages, zone).text());
@@ -169,17 +174,19 @@ public final class RunMarkdown {
 
   /** Whether what is to say of it stands above. */
   private static boolean said(RunView view, StepView step) {
-    return view.held().stream().anyMatch(held -> held.path().equals(step.path()))
-        || view.questions().stream().anyMatch(asked -> asked.gate().equals(step.path()))
-        || view.forms().stream().anyMatch(form -> form.path().equals(step.path()));
+    return view.open().held().stream().anyMatch(held -> held.path().equals(step.path()))
+        || view.open().approvals().stream().anyMatch(asked -> asked.gate().equals(step.path()))
+        || view.open().forms().stream().anyMatch(form -> form.path().equals(step.path()));
   }
 
   private void beside(RunView view, RunCard card, StringBuilder text) {
     List<String> lines = new ArrayList<>();
-    view.proposals().forEach(one -> lines.add(messages.text("next", code(one.command()))));
+    view.results()
+        .proposals()
+        .forEach(one -> lines.add(messages.text("next", code(one.command()))));
     card.notes().forEach(note -> lines.add(escape(note)));
-    view.locks().forEach(lock -> lines.add(lock(lock)));
-    for (RunView.Evidence one : view.evidence()) {
+    view.open().locks().forEach(lock -> lines.add(lock(lock)));
+    for (StoredEvidence one : view.results().evidence()) {
       lines.add(messages.text("evidence", escape(one.title()), code(one.digest())));
     }
     if (!lines.isEmpty()) {
@@ -191,7 +198,7 @@ public final class RunMarkdown {
     }
   }
 
-  private String lock(RunView.Lock lock) {
+  private String lock(RunLock lock) {
     String key = code(lock.key());
     if (lock.held()) {
       return messages.text("lock.held", key)

@@ -12,6 +12,15 @@ import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.StepView;
 import dev.tasuki.runs.view.UndoState;
+import dev.tasuki.runs.view.parts.HeldStep;
+import dev.tasuki.runs.view.parts.OpenApproval;
+import dev.tasuki.runs.view.parts.OpenForm;
+import dev.tasuki.runs.view.parts.OpenItems;
+import dev.tasuki.runs.view.parts.RunChange;
+import dev.tasuki.runs.view.parts.RunLock;
+import dev.tasuki.runs.view.parts.RunProgress;
+import dev.tasuki.runs.view.parts.RunResults;
+import dev.tasuki.runs.view.parts.StartDetails;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.Kept;
 import dev.tasuki.values.type.Values;
@@ -108,15 +117,14 @@ public final class RunViews {
   }
 
   /** What users are asked, found once for each look at the run. */
-  private record Open(
-      List<RunView.Held> holds, List<RunView.Question> questions, List<RunView.Form> forms) {
+  private record Open(List<HeldStep> holds, List<OpenApproval> questions, List<OpenForm> forms) {
     /** Where users look first. */
     Optional<String> first() {
       return holds.stream()
-          .map(RunView.Held::path)
+          .map(HeldStep::path)
           .findFirst()
-          .or(() -> questions.stream().map(RunView.Question::gate).findFirst())
-          .or(() -> forms.stream().map(RunView.Form::path).findFirst());
+          .or(() -> questions.stream().map(OpenApproval::gate).findFirst())
+          .or(() -> forms.stream().map(OpenForm::path).findFirst());
     }
   }
 
@@ -140,7 +148,7 @@ public final class RunViews {
     return new RunExcerpt(view, window.before(), window.after(), from > 0);
   }
 
-  private RunView view(Open open, List<RunView.Change> changes, List<StepView> shown) {
+  private RunView view(Open open, List<RunChange> changes, List<StepView> shown) {
     RunState state = state();
     StartRecord start = run.start.body();
     Text wrong = wrong(open);
@@ -148,43 +156,16 @@ public final class RunViews {
     List<Text> notes = run.memory.notes();
     return new RunView(
         start.workflowId(),
-        run.reference.firstRunId(),
         run.runbook.definition().id(),
         run.runbook.definition().title(),
-        start.definitionDigest(),
         start.target(),
-        start.requester(),
-        start.mode(),
-        start.reason(),
-        start.parameters(),
-        start.alert(),
-        run.memory.started.orElse(start.at()),
-        run.memory.ended,
-        state,
-        wrong.english(),
+        details(start),
+        new RunProgress(state, run.memory.ended, wrong, now, notes),
+        new OpenItems(open.questions(), open.holds(), open.forms(), locks()),
         changes,
-        now.english(),
-        open.questions(),
-        open.holds(),
         shown,
-        Text.inEnglish(notes),
-        open.forms(),
-        locks(),
-        run.memory.evidence,
-        run.memory.proposals,
-        StepBindings.byName(run.memory.outputs.map(o -> Values.toJson(Kept.read(o))).orElse(null)),
-        start.bundle(),
         List.of(),
-        start.occasion().flatMap(Occasion::triage),
-        start.agent(),
-        start.occasion().filter(Occasion::drill).isPresent(),
-        run.memory.verified.filter(_ -> state == RunState.DONE),
-        run.memory.finding.or(() -> start.origin().flatMap(FixOrigin::parts)),
-        run.memory.fix,
-        start.origin(),
-        wrong,
-        now,
-        notes);
+        results(start, state));
   }
 
   private Text wrong(Open open) {
@@ -198,12 +179,12 @@ public final class RunViews {
     return Run.cut(Text.join(" · ", wrong), 1000);
   }
 
-  private List<RunView.Change> changes() {
+  private List<RunChange> changes() {
     return changes(run.memory.stack);
   }
 
-  private List<RunView.Change> changes(List<RunMemory.Undoable> entries) {
-    List<RunView.Change> changes = new ArrayList<>();
+  private List<RunChange> changes(List<RunMemory.Undoable> entries) {
+    List<RunChange> changes = new ArrayList<>();
     for (RunMemory.Undoable undo : entries) {
       Node node = run.tree.node(undo.path);
       StepMemory step = run.step(node);
@@ -212,7 +193,7 @@ public final class RunViews {
       }
       boolean undone = !node.undo.isEmpty() || undo.kind == RunMemory.Undoable.Kind.CHILD;
       changes.add(
-          new RunView.Change(
+          new RunChange(
               node.path,
               node.step instanceof Step.Action action ? action.action() : "run",
               changeLabel(node),
@@ -230,14 +211,14 @@ public final class RunViews {
       return Text.of("now.ended", run.memory.outcome.get().word(), run.memory.message());
     }
     if (state == RunState.HELD) {
-      RunView.Held first = open.holds().getFirst();
-      return Text.of("now.held", first.path(), String.join(", ", first.ways()));
+      HeldStep first = open.holds().getFirst();
+      return Text.of("now.held", first.path(), String.join(", ", first.wayWords()));
     }
     if (state == RunState.PAUSED) {
       return paused();
     }
     if (!open.questions().isEmpty()) {
-      RunView.Question first = open.questions().getFirst();
+      OpenApproval first = open.questions().getFirst();
       Text who = ValueText.approvers(first.missing());
       return first.approved().isEmpty()
           ? Text.of("now.awaits-approval", who, first.ask(), first.expires())
@@ -250,7 +231,7 @@ public final class RunViews {
               first.expires());
     }
     if (!open.forms().isEmpty()) {
-      RunView.Form first = open.forms().getFirst();
+      OpenForm first = open.forms().getFirst();
       return Text.of("form.waiting", ValueText.anyOf(first.who()), first.promptText());
     }
     Optional<Text> locked =
@@ -283,12 +264,12 @@ public final class RunViews {
         .min(UNDOING_FIRST);
   }
 
-  private List<RunView.Lock> locks() {
-    List<RunView.Lock> locks = new ArrayList<>();
+  private List<RunLock> locks() {
+    List<RunLock> locks = new ArrayList<>();
     run.memory.locks.forEach(
         (key, lock) ->
             locks.add(
-                new RunView.Lock(key, lock.held, lock.owner, lock.since, lock.holder, lock.place)));
+                new RunLock(key, lock.held, lock.owner, lock.since, lock.holder, lock.place)));
     return locks;
   }
 
@@ -297,5 +278,32 @@ public final class RunViews {
     return node.step instanceof Step.Action action && action.head().title().isEmpty()
         ? action.awsOperation().map(operation -> operation + ": " + label).orElse(label)
         : label;
+  }
+
+  private StartDetails details(StartRecord start) {
+    return new StartDetails(
+        run.reference.firstRunId(),
+        start.definitionDigest(),
+        start.requester(),
+        start.mode(),
+        start.reason(),
+        start.parameters(),
+        start.alert(),
+        run.memory.started.orElse(start.at()),
+        start.bundle(),
+        start.occasion().flatMap(Occasion::triage),
+        start.agent(),
+        start.occasion().filter(Occasion::drill).isPresent(),
+        start.origin());
+  }
+
+  private RunResults results(StartRecord start, RunState state) {
+    return new RunResults(
+        run.memory.evidence,
+        run.memory.proposals,
+        StepBindings.byName(run.memory.outputs.map(o -> Values.toJson(Kept.read(o))).orElse(null)),
+        run.memory.verified.filter(_ -> state == RunState.DONE),
+        run.memory.finding.or(() -> start.origin().flatMap(FixOrigin::parts)),
+        run.memory.fix);
   }
 }

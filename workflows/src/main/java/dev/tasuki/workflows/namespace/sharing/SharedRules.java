@@ -1,10 +1,10 @@
 package dev.tasuki.workflows.namespace.sharing;
 
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.TasukiConfiguration.People;
-import dev.tasuki.configuration.TasukiConfiguration.Policy;
 import dev.tasuki.configuration.incident.OnCallSchedule;
 import dev.tasuki.configuration.policy.Freeze;
+import dev.tasuki.configuration.policy.People;
+import dev.tasuki.configuration.policy.Policy;
 import dev.tasuki.protocol.doctor.Sharing;
 import dev.tasuki.protocol.journal.JournalEntry;
 import dev.tasuki.values.json.Json;

@@ -206,16 +206,16 @@ public final class SharingCheckup implements Checkup {
         (setting.kind == SharedSetting.Kind.KEY ? lacking : using).add(other.process());
       }
     }
-    String mend = messages.text("shared.fix." + setting.kind.name().toLowerCase(Locale.ROOT));
+    String fix = messages.text("shared.fix." + setting.kind.name().toLowerCase(Locale.ROOT));
     List<Diagnosis> found = new ArrayList<>();
     if (!using.isEmpty()) {
       found.add(
           Diagnosis.degraded(
-              setting.key, messages.text("shared." + setting.key, names(using)), mend));
+              setting.key, messages.text("shared." + setting.key, names(using)), fix));
     }
     if (!lacking.isEmpty()) {
       found.add(
-          Diagnosis.degraded(setting.key, messages.text("shared.lacking", names(lacking)), mend));
+          Diagnosis.degraded(setting.key, messages.text("shared.lacking", names(lacking)), fix));
     }
     return found;
   }

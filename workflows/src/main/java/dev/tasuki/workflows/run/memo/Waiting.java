@@ -2,6 +2,8 @@ package dev.tasuki.workflows.run.memo;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.OpenApproval;
+import dev.tasuki.runs.view.parts.OpenForm;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -45,19 +47,19 @@ public record Waiting(What what, List<String> who, int number, Instant since) {
    *
    * @param asked the approvals of an approval request that count as waited for
    */
-  static List<Waiting> of(RunView view, Function<RunView.Question, List<List<String>>> asked) {
-    SortedMap<String, Waiting> questions = new TreeMap<>();
-    for (RunView.Question question : view.questions()) {
+  static List<Waiting> of(RunView view, Function<OpenApproval, List<List<String>>> asked) {
+    SortedMap<String, Waiting> requests = new TreeMap<>();
+    for (OpenApproval request : view.open().approvals()) {
       List<String> who =
-          asked.apply(question).stream().flatMap(Collection::stream).distinct().sorted().toList();
-      add(questions, What.QUESTION, who, question.asked());
+          asked.apply(request).stream().flatMap(Collection::stream).distinct().sorted().toList();
+      add(requests, What.QUESTION, who, request.asked());
     }
-    for (RunView.Form form : view.forms()) {
-      add(questions, What.QUESTION, form.who().stream().distinct().sorted().toList(), form.asked());
+    for (OpenForm form : view.open().forms()) {
+      add(requests, What.QUESTION, form.who().stream().distinct().sorted().toList(), form.asked());
     }
     SortedMap<String, Waiting> holds = new TreeMap<>();
-    view.held().forEach(held -> add(holds, What.HOLD, List.of(), held.since()));
-    List<Waiting> all = new ArrayList<>(questions.values());
+    view.open().held().forEach(held -> add(holds, What.HOLD, List.of(), held.since()));
+    List<Waiting> all = new ArrayList<>(requests.values());
     all.addAll(holds.values());
     return all.stream().sorted(Comparator.comparing(Waiting::since)).limit(MOST).toList();
   }

@@ -2,6 +2,7 @@ package dev.tasuki.workflows.run.memo;
 
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.OpenApproval;
 import io.temporal.workflow.Workflow;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -35,8 +36,8 @@ public final class WaitingMemo {
   public void changed(RunView view) {
     waits = view.state() == RunState.WAITING || view.state() == RunState.HELD;
     if (waits) {
-      List<Waiting> all = Waiting.of(view, RunView.Question::approvals);
-      List<Waiting> missing = Waiting.of(view, RunView.Question::missing);
+      List<Waiting> all = Waiting.of(view, OpenApproval::approvals);
+      List<Waiting> missing = Waiting.of(view, OpenApproval::missing);
       open =
           missing.equals(all)
                   || Workflow.getVersion(ONLY_MISSING, Workflow.DEFAULT_VERSION, 1)

@@ -27,7 +27,13 @@ public final class FinalUpdate implements FinalUpdateWorkflow {
   public void run(Announcement last) {
     Announcement next = last;
     Duration pause = FIRST_PAUSE;
-    long until = last.view().ended().orElse(last.view().started()).plus(GIVEN_UP).toEpochMilli();
+    long until =
+        last.view()
+            .progress()
+            .ended()
+            .orElse(last.view().start().at())
+            .plus(GIVEN_UP)
+            .toEpochMilli();
     while (!Workflow.getInfo().isContinueAsNewSuggested()) {
       try {
         Announced answer =

@@ -9,6 +9,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.incidents.model.IncidentCommand;
+import dev.tasuki.incidents.model.IncidentCommand.ActionItem;
+import dev.tasuki.incidents.model.IncidentCommand.ActionItemDone;
+import dev.tasuki.incidents.model.IncidentCommand.ActionItemTicket;
 import dev.tasuki.incidents.model.IncidentCommand.Aware;
 import dev.tasuki.incidents.model.IncidentCommand.Close;
 import dev.tasuki.incidents.model.IncidentCommand.Fact;
@@ -20,9 +23,6 @@ import dev.tasuki.incidents.model.IncidentCommand.Reported;
 import dev.tasuki.incidents.model.IncidentCommand.SetPhase;
 import dev.tasuki.incidents.model.IncidentCommand.Settle;
 import dev.tasuki.incidents.model.IncidentCommand.Sign;
-import dev.tasuki.incidents.model.IncidentCommand.Todo;
-import dev.tasuki.incidents.model.IncidentCommand.TodoDone;
-import dev.tasuki.incidents.model.IncidentCommand.TodoTicket;
 import dev.tasuki.incidents.model.IncidentCommand.Waive;
 import dev.tasuki.incidents.model.IncidentEntry;
 import dev.tasuki.incidents.model.IncidentPhase;
@@ -32,8 +32,9 @@ import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.incidents.model.IncidentWords;
 import dev.tasuki.incidents.rule.IncidentSeverity;
 import dev.tasuki.runs.view.RunState;
-import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.UndoState;
+import dev.tasuki.runs.view.parts.GivenAnswer;
+import dev.tasuki.runs.view.parts.RunChange;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Sentences;
 import dev.tasuki.values.message.Text;
@@ -56,8 +57,8 @@ final class ClosingAndReportTest {
   private static IncidentRun run(
       RunState state,
       List<IncidentRun.Asked> waits,
-      List<RunView.Answered> answers,
-      RunView.Change... changes) {
+      List<GivenAnswer> answers,
+      RunChange... changes) {
     return new IncidentRun(
         DRAIN,
         "node-replace",
@@ -77,12 +78,12 @@ final class ClosingAndReportTest {
         Text.EMPTY);
   }
 
-  private static IncidentRun ended(RunView.Change... changes) {
+  private static IncidentRun ended(RunChange... changes) {
     return run(RunState.DONE, List.of(), List.of(), changes);
   }
 
-  private static RunView.Change change(String action, UndoState undo) {
-    return new RunView.Change(
+  private static RunChange change(String action, UndoState undo) {
+    return new RunChange(
         action,
         action,
         "did " + action,
@@ -102,8 +103,8 @@ final class ClosingAndReportTest {
     IncidentRun.Asked gate =
         new IncidentRun.Asked(
             "gate", "drain", 1, "sha256:1", "Drain n1?", List.of("@sre"), START, Text.EMPTY);
-    RunView.Answered yes =
-        new RunView.Answered(
+    GivenAnswer yes =
+        new GivenAnswer(
             "drain", 1, "approve", "hanako", START.plusSeconds(1), "go", new TreeMap<>(), true);
     IncidentRun asks = run(RunState.WAITING, List.of(gate), List.of());
     IncidentRun done =
@@ -155,7 +156,7 @@ final class ClosingAndReportTest {
 
   @Test
   void aFailedRollbackThatTheRunPaysAndASilenceThatItLiftsAreNoObstacles() {
-    RunView.Change silence = change("alertmanager.silence", UndoState.REGISTERED);
+    RunChange silence = change("alertmanager.silence", UndoState.REGISTERED);
     night.hear(
         run(
             RunState.HELD,
@@ -176,7 +177,7 @@ final class ClosingAndReportTest {
   void aChangeOfUnknownOutcomeInARunThatIsOverIsAFailedRollback() {
     night.hear(
         ended(
-            new RunView.Change(
+            new RunChange(
                 "stop",
                 "aws.call",
                 "stops i-1",
@@ -248,8 +249,10 @@ final class ClosingAndReportTest {
 
   @Test
   void aSignedReportIsWhatWasReadAndStaysSoWhilePreventionGoesOn() {
-    night.say(TARO, new Todo("Alert on the pool", "@sre", START.plus(Duration.ofDays(20)), ""));
-    night.say(TARO, new Todo("Write a runbook", "taro", START.plus(Duration.ofDays(20)), "OPS-8"));
+    night.say(
+        TARO, new ActionItem("Alert on the pool", "@sre", START.plus(Duration.ofDays(20)), ""));
+    night.say(
+        TARO, new ActionItem("Write a runbook", "taro", START.plus(Duration.ofDays(20)), "OPS-8"));
     assertThatThrownBy(() -> night.say(HANAKO, new Close(""))).hasMessageContaining("not resolved");
     night.say(HANAKO, new Close("false alarm"));
     night.say(TARO, new Field("occurred", "2026-11-23T02:50+09:00"));
@@ -267,8 +270,8 @@ final class ClosingAndReportTest {
         .hasMessageContaining("is signed");
     night.hear(ended());
     night.passDays(8);
-    night.say(TARO, new TodoTicket(1, "OPS-9"));
-    night.say(TARO, new TodoDone(2, ""));
+    night.say(TARO, new ActionItemTicket(1, "OPS-9"));
+    night.say(TARO, new ActionItemDone(2, ""));
     night.passDays(100);
     assertThat(night.sent("mail todo-due"))
         .containsExactly(
@@ -291,9 +294,9 @@ final class ClosingAndReportTest {
     rubbish.put(new Field("occurred", "at three"), "not a time with a zone");
     rubbish.put(new Field("blame", "taro"), "no field \"blame\"");
     rubbish.put(new Link("War Room", "https://example.com"), "not a valid link name");
-    rubbish.put(new Todo("a\nb", "taro", START, ""), "several lines");
-    rubbish.put(new Todo("a", "taro", Instant.MAX, ""), "check its year");
-    rubbish.put(new TodoDone(-1, ""), "no action item -1");
+    rubbish.put(new ActionItem("a\nb", "taro", START, ""), "several lines");
+    rubbish.put(new ActionItem("a", "taro", Instant.MAX, ""), "check its year");
+    rubbish.put(new ActionItemDone(-1, ""), "no action item -1");
     rubbish.put(new Aware("rain", Optional.empty(), ""), "personal-data");
     rubbish.put(new SetPhase(IncidentPhase.CLOSED, ""), "to close an incident");
     rubbish.forEach(
@@ -310,7 +313,7 @@ final class ClosingAndReportTest {
           machine.order(
               new IncidentRecord(
                   SimulatedIncident.ID,
-                  new IncidentCommand.News("障".repeat(1_990) + i, false),
+                  new IncidentCommand.StatusUpdate("障".repeat(1_990) + i, false),
                   TARO,
                   "c" + i,
                   START),

@@ -1,5 +1,9 @@
 package dev.tasuki.workflows.incident.state;
 
+import dev.tasuki.values.json.Json;
+
+import dev.tasuki.incidents.model.IncidentEntry;
+
 import static dev.tasuki.incidents.model.IncidentOrigin.LAST_RESORT;
 import static dev.tasuki.incidents.rule.IncidentSeverity.SEV1;
 import static dev.tasuki.incidents.rule.IncidentSeverity.SEV2;
@@ -18,9 +22,9 @@ import dev.tasuki.incidents.model.IncidentCommand.Acknowledge;
 import dev.tasuki.incidents.model.IncidentCommand.Deputy;
 import dev.tasuki.incidents.model.IncidentCommand.Fact;
 import dev.tasuki.incidents.model.IncidentCommand.HandOver;
-import dev.tasuki.incidents.model.IncidentCommand.News;
 import dev.tasuki.incidents.model.IncidentCommand.SetPhase;
 import dev.tasuki.incidents.model.IncidentCommand.SetSeverity;
+import dev.tasuki.incidents.model.IncidentCommand.StatusUpdate;
 import dev.tasuki.incidents.model.IncidentCommand.Take;
 import dev.tasuki.incidents.model.IncidentNotice;
 import dev.tasuki.incidents.model.IncidentOpening;
@@ -264,8 +268,8 @@ final class PagingAndCommandTest {
     for (int minutes = 0; minutes < 240; minutes += 20) {
       assertThat(night.view().handOver()).isEmpty();
       assertThat(night.view().severity()).isEqualTo(minutes < 120 ? SEV3 : SEV2);
-      night.say(HANAKO, new News("We look on", false));
-      night.say(HANAKO, new News("We look on", true));
+      night.say(HANAKO, new StatusUpdate("We look on", false));
+      night.say(HANAKO, new StatusUpdate("We look on", true));
       night.passMinutes(20);
     }
     assertThat(night.view().handOver().orElseThrow().why()).isEqualTo("too-long");

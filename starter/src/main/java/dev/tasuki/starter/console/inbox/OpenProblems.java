@@ -11,7 +11,7 @@ import dev.tasuki.starter.failure.OpenFailures;
 import java.util.List;
 
 /** What the first page shows above the inbox. Each part is read by itself. */
-public record Troubles(
+public record OpenProblems(
     Reading<OpenFailures.Found> failures,
     Reading<List<IncidentView>> incidents,
     Reading<List<Pause>> pauses,

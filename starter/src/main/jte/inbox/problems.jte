@@ -1,20 +1,20 @@
 @import dev.tasuki.starter.console.PagePaths
 @import dev.tasuki.starter.console.Visit
-@import dev.tasuki.starter.console.inbox.Troubles
+@import dev.tasuki.starter.console.inbox.OpenProblems
 @import dev.tasuki.starter.console.incident.IncidentScreen
 @import java.util.List
 @param Visit visit
-@param Troubles troubles
+@param OpenProblems problems
 !{var words = visit.words();}
-@for(var pause : troubles.pauses().value().orElse(List.of()))
+@for(var pause : problems.pauses().value().orElse(List.of()))
   <p class="banner waiting"><span>${words.said(pause.inWords())} <a href="/console/status">${words.text("nav.status")}</a></span></p>
 @endfor
-@for(var why : troubles.failures().value().map(it -> it.unheard()).orElse(List.of()))
+@for(var why : problems.failures().value().map(it -> it.unheard()).orElse(List.of()))
   <p class="banner waiting">${why}</p>
 @endfor
 <section class="card">
   <h2>${words.text("failures")}</h2>
-  @for(var incident : troubles.incidents().value().orElse(List.of()))
+  @for(var incident : problems.incidents().value().orElse(List.of()))
     <a class="row" href="${PagePaths.incident(incident.id())}">
       <span class="tile ${IncidentScreen.tone(incident.severity()).style()}">@template.parts.icon(name = "incidents")</span>
       <div class="grow">
@@ -28,27 +28,27 @@
       <div class="end">@template.incident.badges(words = words, incident = incident)</div>
     </a>
   @endfor
-  @for(var found : troubles.failures().value().stream().toList())
+  @for(var found : problems.failures().value().stream().toList())
     @for(var failure : found.failures())
       @template.inbox.failure(visit = visit, failure = failure)
     @endfor
     @if(found.cut())<p class="row late">${words.text("failures.cut")}</p>@endif
   @endfor
-  @for(var part : troubles.parts().stream().filter(it -> it.failure().isPresent()).limit(1).toList())
+  @for(var part : problems.parts().stream().filter(it -> it.failure().isPresent()).limit(1).toList())
     @template.parts.unknown(words = words, reading = part)
   @endfor
-  @if(troubles.calm())
+  @if(problems.calm())
     <p class="row">@template.parts.icon(name = "check", tone = "good")${words.text("failures.none")}</p>
-  @elseif(troubles.parts().stream().anyMatch(it -> it.value().isEmpty() && it.failure().isEmpty()))
+  @elseif(problems.parts().stream().anyMatch(it -> it.value().isEmpty() && it.failure().isEmpty()))
     <p class="row muted">${words.text("failures.reading")}</p>
-  @elseif(troubles.failures().value().filter(it -> it.failures().isEmpty()).isPresent())
+  @elseif(problems.failures().value().filter(it -> it.failures().isEmpty()).isPresent())
     <p class="row muted">${words.text("failures.no-alert")}</p>
   @endif
 </section>
-@if(troubles.measures().value().filter(it -> !it.isEmpty()).isPresent())
+@if(problems.measures().value().filter(it -> !it.isEmpty()).isPresent())
   <section class="card">
     <h2>${words.text("temporary")}</h2>
-    @for(var measure : troubles.measures().value().get())
+    @for(var measure : problems.measures().value().get())
       <a class="row" href="${PagePaths.run(measure.run())}">
         <span class="tile waiting">@template.parts.icon(name = "clock")</span>
         <div class="grow">

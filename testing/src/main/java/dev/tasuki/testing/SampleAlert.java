@@ -1,4 +1,4 @@
-package dev.tasuki.sandbox;
+package dev.tasuki.testing;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.values.json.Json;

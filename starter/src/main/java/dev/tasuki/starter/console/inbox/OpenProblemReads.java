@@ -28,12 +28,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Loads the {@link Troubles} for each user. A slow part arrives in a later update instead of
+ * Loads the {@link OpenProblems} for each user. A slow part arrives in a later update instead of
  * delaying the page.
  */
 @Singleton
 @ConsoleOn
-final class TroubleReads {
+final class OpenProblemReads {
   private static final Duration PATIENCE = Duration.ofSeconds(1);
 
   private final OpenFailures failures;
@@ -51,7 +51,7 @@ final class TroubleReads {
       SharedRead<List<Pause>> pauses,
       SharedRead<List<TemporaryMeasure>> measures) {}
 
-  TroubleReads(
+  OpenProblemReads(
       OpenFailures failures,
       Incidents incidents,
       Switching switching,
@@ -66,7 +66,7 @@ final class TroubleReads {
     this.viewers = viewers;
   }
 
-  Troubles of(Person person, PageWords words) {
+  OpenProblems of(Person person, PageWords words) {
     ReaderParts parts =
         readers
             .asMap()
@@ -76,7 +76,7 @@ final class TroubleReads {
     var led = reading(parts.incidents(), words);
     var paused = reading(parts.pauses(), words);
     var temporary = reading(parts.measures(), words);
-    return new Troubles(broken.join(), led.join(), paused.join(), temporary.join());
+    return new OpenProblems(broken.join(), led.join(), paused.join(), temporary.join());
   }
 
   private ReaderParts parts(Person person, Locale language) {

@@ -1,8 +1,9 @@
-package dev.tasuki.sandbox;
+package dev.tasuki.harness;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.tasuki.protocol.api.login.SignInLink;
+import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.net.CookieManager;

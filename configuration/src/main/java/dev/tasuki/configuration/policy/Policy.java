@@ -1,0 +1,31 @@
+package dev.tasuki.configuration.policy;
+
+
+import dev.tasuki.runs.signed.BreakGlass;
+import dev.tasuki.runs.signed.ContainFirst;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Risk × environment → approval; the first rule that fits decides, and where none fits nobody may
+ * pass.
+ *
+ * @param may who may do what; see {@code Allowances}
+ * @param alertIsRequester whether the alert counts as the requester of the fix that it has proposed
+ */
+public record Policy(
+    List<GateRule> gates,
+    List<Allowance> may,
+    Optional<BreakGlass> breakGlass,
+    Optional<ContainFirst> containFirst,
+    boolean alertIsRequester) {
+  public Policy {
+    gates = List.copyOf(gates);
+    may = List.copyOf(may);
+  }
+
+  /** One under which nothing begins without an approval. */
+  public Policy(List<GateRule> gates, List<Allowance> may, Optional<BreakGlass> breakGlass) {
+    this(gates, may, breakGlass, Optional.empty(), false);
+  }
+}

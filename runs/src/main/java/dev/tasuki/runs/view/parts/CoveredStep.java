@@ -1,0 +1,37 @@
+package dev.tasuki.runs.view.parts;
+
+import com.fasterxml.jackson.annotation.JsonFormat;
+import dev.tasuki.catalogue.Fidelity;
+import dev.tasuki.catalogue.Risk;
+import dev.tasuki.runs.view.EarlierViews;
+import dev.tasuki.values.message.Beside;
+import dev.tasuki.values.message.Text;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** One step that a gate covers, as approvers see it: what it does, to what, how it is undone. */
+public record CoveredStep(
+    String path,
+    String action,
+    @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL) Risk risk,
+    SortedMap<String, Object> input,
+    SortedMap<String, Object> facts,
+    List<String> effects,
+    String undo,
+    @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL) Fidelity fidelity,
+    @Beside List<Text> effectTexts,
+    @Beside Text undoText) {
+  public CoveredStep {
+    // A risk of a newer release may be anything, so it counts as the highest.
+    risk = Objects.requireNonNullElse(risk, Risk.IRREVERSIBLE);
+    fidelity = Objects.requireNonNullElse(fidelity, Fidelity.NONE);
+    input = Collections.unmodifiableSortedMap(new TreeMap<>(input));
+    facts = Collections.unmodifiableSortedMap(new TreeMap<>(facts));
+    effects = List.copyOf(effects);
+    effectTexts = Text.beside(effects, effectTexts);
+    undoText = EarlierViews.undo(Text.beside(undo, undoText));
+  }
+}

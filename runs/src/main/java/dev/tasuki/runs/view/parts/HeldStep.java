@@ -1,0 +1,53 @@
+package dev.tasuki.runs.view.parts;
+
+import com.fasterxml.jackson.annotation.JsonFormat;
+import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.values.message.Beside;
+import dev.tasuki.values.message.Text;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * A step that waits for a person's order.
+ *
+ * @param revision how often it has been held, from 1
+ * @param ways the orders that are offered, such as {@code retry}
+ * @param action of an action step; otherwise empty
+ * @param input of an action step: with which it ran or would run, by name
+ * @param changeable names of inputs that {@code retry} may change; empty where it may change none
+ * @param needed fields of its answer that {@code done} has to fill in, since later steps read them
+ * @param proof whether {@code done} has to say where it can be seen
+ */
+public record HeldStep(
+    String path,
+    int revision,
+    String why,
+    String code,
+    boolean unknown,
+    @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL) List<WayOn> ways,
+    Instant since,
+    String action,
+    SortedMap<String, Object> input,
+    List<String> changeable,
+    List<String> needed,
+    boolean proof,
+    @Beside Text whyText) {
+  public HeldStep {
+    whyText = Text.beside(why, whyText);
+
+    // An order that only a newer release knows cannot be offered here.
+    ways = ways.stream().filter(Objects::nonNull).toList();
+    input = Collections.unmodifiableSortedMap(new TreeMap<>(input));
+    changeable = List.copyOf(changeable);
+    needed = List.copyOf(needed);
+  }
+
+  /** The orders that are offered, as they are typed. */
+  public List<String> wayWords() {
+    return ways.stream().map(WayOn::word).toList();
+  }
+}

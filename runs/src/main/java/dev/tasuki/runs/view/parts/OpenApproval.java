@@ -1,0 +1,69 @@
+package dev.tasuki.runs.view.parts;
+
+import com.fasterxml.jackson.annotation.JsonFormat;
+import dev.tasuki.catalogue.Risk;
+import dev.tasuki.values.message.Beside;
+import dev.tasuki.values.message.Text;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * The open approval request of a gate.
+ *
+ * @param expires when silence leads to a hold
+ * @param approvals needed: for each the groups of which one is enough
+ * @param approved names of those who approved so far
+ * @param reminders how often users have been reminded of it
+ * @param escalated whether its time was up once and the groups behind the approvers were paged
+ * @param confirm what who approves has to type, the name of the target; empty where a click is
+ *     enough
+ * @param asides steps that would take back, or come finally after, what is asked about; the
+ *     approval covers them
+ * @param excluded who may not decide it, whatever their groups
+ * @param missing the approvals that are still needed, written like {@code approvals}
+ */
+public record OpenApproval(
+    String gate,
+    int revision,
+    String digest,
+    String ask,
+    @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL) Risk risk,
+    List<CoveredStep> steps,
+    List<List<String>> approvals,
+    List<String> approved,
+    List<String> differences,
+    Instant asked,
+    Instant expires,
+    int reminders,
+    boolean escalated,
+    String confirm,
+    List<CleanupStep> asides,
+    List<ExcludedApprover> excluded,
+    List<List<String>> missing,
+    @Beside List<Text> differenceTexts) {
+  public OpenApproval {
+    // A risk of a newer release may be anything, so it counts as the highest.
+    risk = Objects.requireNonNullElse(risk, Risk.IRREVERSIBLE);
+    steps = List.copyOf(steps);
+    approvals = approvals.stream().map(List::copyOf).toList();
+    approved = List.copyOf(approved);
+    differences = List.copyOf(differences);
+    differenceTexts = Text.beside(differences, differenceTexts);
+    asides = List.copyOf(asides);
+    excluded = List.copyOf(excluded);
+    // An open approval request always lacks one; a worker of an earlier release does not say
+    // which.
+    missing = missing.isEmpty() ? approvals : missing.stream().map(List::copyOf).toList();
+  }
+
+  /** How many of the needed approvals it has. */
+  public int given() {
+    return approvals.size() - missing.size();
+  }
+
+  /** The groups of which an approval is still needed. */
+  public List<String> awaited() {
+    return missing.stream().flatMap(List::stream).distinct().toList();
+  }
+}

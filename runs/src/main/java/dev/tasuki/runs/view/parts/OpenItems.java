@@ -1,0 +1,30 @@
+package dev.tasuki.runs.view.parts;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
+
+/**
+ * What a run has open.
+ *
+ * @param held steps that wait for a responder's order
+ * @param forms forms to fill in, and tasks to do by hand
+ * @param locks those that the run holds or waits for
+ */
+public record OpenItems(
+    @JsonProperty("questions") List<OpenApproval> approvals,
+    List<HeldStep> held,
+    List<OpenForm> forms,
+    List<RunLock> locks) {
+  public static final OpenItems NONE = new OpenItems(List.of(), List.of(), List.of(), List.of());
+
+  public OpenItems {
+    approvals = List.copyOf(approvals);
+    held = List.copyOf(held);
+    forms = List.copyOf(forms);
+    locks = List.copyOf(locks);
+  }
+
+  public OpenItems withLocks(List<RunLock> others) {
+    return new OpenItems(approvals, held, forms, others);
+  }
+}

@@ -1,0 +1,39 @@
+package dev.tasuki.runs.view.parts;
+
+import dev.tasuki.runs.finding.RunFinding;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * What a run has found and produced.
+ *
+ * @param proposals other runbooks, which users may start
+ * @param outputs JSON values by name; empty until the body has reached its end
+ * @param verified for a run that is done, whether it measured that the harm is gone; absent if its
+ *     runbook does not say
+ * @param fix the title of the fix that the run proposes, if its runbook names one
+ */
+public record RunResults(
+    List<StoredEvidence> evidence,
+    List<RunProposal> proposals,
+    SortedMap<String, Object> outputs,
+    Optional<Boolean> verified,
+    Optional<RunFinding> finding,
+    Optional<String> fix) {
+  public RunResults {
+    evidence = List.copyOf(evidence);
+    proposals = List.copyOf(proposals);
+    outputs = Collections.unmodifiableSortedMap(new TreeMap<>(outputs));
+  }
+
+  public RunResults withFinding(Optional<RunFinding> other) {
+    return new RunResults(evidence, proposals, outputs, verified, other, fix);
+  }
+
+  public RunResults withoutVerification() {
+    return new RunResults(evidence, proposals, outputs, Optional.empty(), finding, fix);
+  }
+}
