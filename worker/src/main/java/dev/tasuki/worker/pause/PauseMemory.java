@@ -9,6 +9,7 @@ import dev.tasuki.runs.signature.Verifier;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.SwitchRecord;
 import dev.tasuki.runs.signed.SwitchScope;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +27,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class PauseMemory {
   private static final Logger LOG = LoggerFactory.getLogger(PauseMemory.class);
+
+  private static final Duration CLOCK_SKEW = Duration.ofMinutes(5);
 
   private final Verifier verifier;
   private final SortedMap<String, Pause> open = new TreeMap<>();
@@ -82,7 +85,7 @@ public final class PauseMemory {
       return !order.paused()
           && order.scope() == pause.scope()
           && order.name().equals(pause.name())
-          && (lost(pause) || order.at().isAfter(pause.since()));
+          && order.at().isAfter(lost(pause) ? pause.since().minus(CLOCK_SKEW) : pause.since());
     } catch (RunbookException e) {
       LOG.debug("{}: {}", e.error().id(), e.getMessage());
       return false;
@@ -91,7 +94,7 @@ public final class PauseMemory {
 
   /**
    * Whether this is the automatic pause after a lost board. Its time comes from Temporal's clock
-   * and a resume's from the starter's, so the two are not compared.
+   * and a resume's from the starter's, so the comparison allows for skew.
    */
   private static boolean lost(Pause pause) {
     return pause.scope() == SwitchScope.EVERYTHING && pause.by().equals(Switchboard.LOST_BY);

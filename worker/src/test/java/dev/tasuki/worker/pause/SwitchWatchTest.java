@@ -313,4 +313,19 @@ final class SwitchWatchTest {
         "c",
         Instant.EPOCH.plusSeconds(on ? 0 : 1));
   }
+
+  @Test
+  void ordersFromLongBeforeALossDoNotResumeAfterIt() {
+    Switchboard resumed =
+        Switchboard.afterLoss(Instant.EPOCH)
+            .with(order(KEYS, SwitchScope.EVERYTHING, "", false, "aiko"))
+            .with(order(KEYS, SwitchScope.EVERYTHING, "", false, "ben"));
+    PauseMemory skewed = new PauseMemory(KEYS.verifier());
+    PauseMemory later = new PauseMemory(KEYS.verifier());
+    assertThat(skewed.believe(Switchboard.afterLoss(Instant.EPOCH.plusSeconds(60)))).hasSize(1);
+    assertThat(later.believe(Switchboard.afterLoss(BEGIN))).hasSize(1);
+
+    assertThat(skewed.believe(resumed)).isEmpty();
+    assertThat(later.believe(resumed)).hasSize(1);
+  }
 }
