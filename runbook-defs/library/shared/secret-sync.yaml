@@ -10,10 +10,21 @@ steps:
     gate: >-
       Have the ExternalSecret ${steps.stale.externalSecret} write ${params.namespace}/${params.secret} now? Pods that mount it see the new
       value within a minute or two; the others keep the old one until they are restarted.
-    action: kubernetes.patch
-    with: { apiVersion: external-secrets.io/v1, kind: ExternalSecret, namespace: "${params.namespace}", name: "${steps.stale.externalSecret}",
-            patch: { metadata: { annotations: { force-sync: "${string(run.started)}" } } } }
-    undo: { none: The old value is never restored. }
+    steps:
+      - id: stable
+        title: Sync ${steps.stale.externalSecret}
+        when: steps.stale.apiVersion != "external-secrets.io/v1beta1"
+        action: kubernetes.patch
+        with: { apiVersion: external-secrets.io/v1, kind: ExternalSecret, namespace: "${params.namespace}",
+                name: "${steps.stale.externalSecret}", patch: { metadata: { annotations: { force-sync: "${string(run.started)}" } } } }
+        undo: { none: The old value is never restored. }
+      - id: beta
+        title: Sync ${steps.stale.externalSecret}
+        when: steps.stale.apiVersion == "external-secrets.io/v1beta1"
+        action: kubernetes.patch
+        with: { apiVersion: external-secrets.io/v1beta1, kind: ExternalSecret, namespace: "${params.namespace}",
+                name: "${steps.stale.externalSecret}", patch: { metadata: { annotations: { force-sync: "${string(run.started)}" } } } }
+        undo: { none: The old value is never restored. }
   - id: synced
     title: External Secrets has synced it
     action: kubernetes.secret

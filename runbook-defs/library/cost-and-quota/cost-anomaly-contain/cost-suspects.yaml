@@ -6,32 +6,12 @@ parameters:
   since: { type: timestamp, description: Only instances that were started later }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 steps:
-  - id: running
+  - id: started
     when: params.usage.exists(u, u.contains("Usage:"))
-    action: aws.call
-    with:
-      service: ec2
-      operation: DescribeInstances
-      complete: true
-      limit: 500
-      params:
-        filters:
-          - { name: instance-state-name, values: [running] }
-          - { name: instance-type, values: "${params.usage.filter(u, u.contains('Usage:')).map(u, u.split(':')[1])}" }
+    action: aws.ec2.recent-instances
+    with: { types: "${params.usage.filter(u, u.contains('Usage:')).map(u, u.split(':')[1])}", since: "${params.since}" }
     evidence: The running instances of the types that cost more
-    # Spared: what cannot be stopped, would be replaced, is production, is to stay, or is old. Each start resets
-    # launchTime, so the age is that of the primary network interface's attachment.
-    keep:
-      recent: >-
-        flatten(result.reservations.map(r, r.instances)).filter(i, i.launchTime >= params.since).map(i, {
-        "id": i.instanceId,
-        "text": ([i.instanceId, i.instanceType] + i.tags.filter(t, t.key == "Name").map(t, t.value)).join(" "),
-        "group": i.tags.filter(t, t.key == "aws:autoscaling:groupName").map(t, t.value).join(""),
-        "spared": string(i.instanceLifecycle != "" || i.rootDeviceType != "ebs" || i.tags.exists(t,
-        t.key.matches("^(aws:(autoscaling|ec2:fleet|eks|elasticmapreduce)|kubernetes.io/|karpenter|tasuki:(keep|protected))")
-        || (t.key.matches("(?i)env|stage") && t.value.matches("(?i)^(prod|prd|live)")))
-        || i.networkInterfaces.exists(n, n.attachment.deviceIndex == 0 && n.attachment.attachTime < params.since))})
-  - set: { recent: "steps.running.recent.orValue([])" }
+  - set: { recent: "steps.started.instances.orValue([])" }
   - when: size(vars.recent) > 0
     on-failure: continue                  # GuardDuty is optional
     steps:
@@ -58,7 +38,7 @@ steps:
       severe: sum([0] + steps.batches.orValue([]).map(b, size(b.steps.threats.findingIds.orValue([]))))
       allRead: steps.batches.hasValue() && steps.batches.orValue([]).all(b, !b.steps.threats.truncated.orValue(true))
 outputs:
-  stoppable: vars.recent.filter(i, i.spared == "false")
-  spared: size(vars.recent.filter(i, i.spared == "true"))
+  stoppable: 'vars.recent.filter(i, !i.spared).map(i, {"id": i.id, "text": i.text, "group": i.group, "spared": "false"})'
+  spared: size(vars.recent.filter(i, i.spared))
   groups: distinct(vars.recent.map(i, i.group)).filter(g, g != "")
   threats: 'vars.severe > 0 || vars.allRead ? string(vars.severe) : "?"'

@@ -50,7 +50,7 @@ cases:
       - { at: sync/refresh, by: hanako, approve: true }
       - { at: sync/refresh, by: taro, approve: true }
       - { at: sync/synced, by: taro, choose: undo, reason: it did not help }
-    expect: { outcome: failed, ran: [sync/refresh] }
+    expect: { outcome: failed, ran: [sync/stable] }
   - name: no value is generated that External Secrets would overwrite
     params: { generate: KEY }
     answers: { kubernetes.secret: { fingerprint: aaa, externalSecret: db, synced: 1-old } }
@@ -69,3 +69,12 @@ cases:
       - { at: rotate, by: hanako, approve: true }
       - { at: rotate, by: taro, approve: true }
     expect: { outcome: no-action, ran: [] }
+  - name: an operator that serves only v1beta1 is asked in that version
+    answers:
+      kubernetes.secret: { fingerprint: aaa, externalSecret: db, apiVersion: external-secrets.io/v1beta1, synced: 1-old }
+      synced: { problem: SecretSyncedError }
+    responders:
+      - { at: sync/refresh, by: hanako, approve: true }
+      - { at: sync/refresh, by: taro, approve: true }
+      - { at: sync/synced, by: taro, choose: undo, reason: it did not help }
+    expect: { outcome: failed, ran: [sync/beta] }

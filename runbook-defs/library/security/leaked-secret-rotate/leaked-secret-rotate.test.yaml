@@ -71,6 +71,18 @@ cases:
       - { at: readers/each, by: hanako, approve: true }
       - { at: revoked, by: jiro, answer: { proof: SEC-1 } }
     expect: { outcome: done, states: { readers/renewed: done, readers/each.2/healthy: done } }
+  - name: an operator that serves only v1beta1 copies it too
+    params: { cluster: prod-a, syncedTo: db }
+    answers:
+      kubernetes.secret: { fingerprint: aaa, externalSecret: db, apiVersion: external-secrets.io/v1beta1, synced: 1-old }
+      kubernetes.workload-health: { done: true, available: 1 }
+    responders:
+      - { at: secret/rotate, by: hanako, approve: true }
+      - { at: sync/refresh, by: hanako, approve: true }
+      - { at: sync/refresh, by: taro, approve: true }
+      - { at: readers/each, by: hanako, approve: true }
+      - { at: revoked, by: jiro, answer: { proof: SEC-1 } }
+    expect: { outcome: done, states: { sync/beta: done, sync/stable: skipped } }
   - name: a Secret that would not follow stops the rotation
     params: { cluster: prod-a, syncedTo: db }
     answers: { kubernetes.secret: {} }

@@ -170,4 +170,44 @@ class SecretHandlersIT {
         "may-change: [secrets]");
     assertThat(value("KEY")).isEqualTo("old-value");
   }
+
+  @Test
+  void anExternalSecretIsFoundInWhicheverVersionTheClusterServes() {
+    var input = new InspectSecret.Input(shop.namespace(), "session");
+    assertThat(handlers.output(InspectSecret.CONTRACT, input).externalSecret()).isEmpty();
+    var definition =
+        shop.client()
+            .resource(
+                """
+            apiVersion: apiextensions.k8s.io/v1
+            kind: CustomResourceDefinition
+            metadata: { name: externalsecrets.external-secrets.io }
+            spec:
+              group: external-secrets.io
+              scope: Namespaced
+              names: { kind: ExternalSecret, plural: externalsecrets }
+              versions:
+                - { name: v1beta1, served: true, storage: true,
+                    schema: { openAPIV3Schema: { type: object, x-kubernetes-preserve-unknown-fields: true } } }
+            """);
+    definition.create();
+    try {
+      shop.await(() -> shop.client().getApiResources("external-secrets.io/v1beta1") != null);
+      shop.create(
+          """
+          apiVersion: external-secrets.io/v1beta1
+          kind: ExternalSecret
+          metadata: { name: writer }
+          spec: { target: { name: session, creationPolicy: Merge } }
+          """);
+
+      InspectSecret.Output found = handlers.output(InspectSecret.CONTRACT, input);
+
+      assertThat(found.externalSecret()).isEqualTo("writer");
+      assertThat(found.apiVersion()).isEqualTo("external-secrets.io/v1beta1");
+    } finally {
+      definition.delete();
+      shop.await(() -> shop.client().getApiGroup("external-secrets.io") == null);
+    }
+  }
 }

@@ -52,6 +52,17 @@ public final class ApiPaths {
   /** As the cluster itself says; {@code TARGET_NOT_FOUND} when it does not know it. */
   static ResourceDefinitionContext discovered(
       KubernetesClient client, String apiVersion, String kind) {
+    return served(client, apiVersion, kind)
+        .orElseThrow(
+            () ->
+                new RunbookException(
+                    RunbookError.TARGET_NOT_FOUND,
+                    Text.of("cluster.no-resource", kind, apiVersion)));
+  }
+
+  /** Empty if the cluster does not serve the kind in this version. */
+  public static Optional<ResourceDefinitionContext> served(
+      KubernetesClient client, String apiVersion, String kind) {
     APIResourceList known = client.getApiResources(apiVersion);
     return Optional.ofNullable(known)
         .flatMap(
@@ -66,12 +77,7 @@ public final class ApiPaths {
                     apiVersion,
                     kind,
                     resource.getName(),
-                    Boolean.TRUE.equals(resource.getNamespaced())))
-        .orElseThrow(
-            () ->
-                new RunbookException(
-                    RunbookError.TARGET_NOT_FOUND,
-                    Text.of("cluster.no-resource", kind, apiVersion)));
+                    Boolean.TRUE.equals(resource.getNamespaced())));
   }
 
   /**

@@ -49,6 +49,7 @@ public record InspectSecretHandler(KubernetesClients clients)
         writers.isEmpty() ? secret.map(InspectSecretHandler::controller).orElse("") : "",
         secret.orElse(NONE).at("/immutable").asBoolean() || neverRefreshes(external),
         external.name(),
+        external.text("/apiVersion"),
         store(external),
         FlatFields.text(external.text("/status/syncedResourceVersion"), 200),
         external

@@ -6,12 +6,11 @@ import dev.tasuki.activities.kubernetes.read.ObjectReads;
 import dev.tasuki.catalogue.kubernetes.ReviewedKinds;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Pod;
+import io.fabric8.kubernetes.api.model.APIGroup;
+import io.fabric8.kubernetes.api.model.GroupVersionForDiscovery;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
-import java.net.HttpURLConnection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -68,25 +67,21 @@ public record ClusterInventory(KubernetesClient client) {
     return new ObjectReads(client).get(definition(kind), namespace, name).map(ApiObject::new);
   }
 
-  /** Custom resources of version {@code v1}; none if the cluster does not serve them. */
+  /** Custom resources, in the best version that the cluster serves; none if it serves none. */
   public List<ApiObject> custom(String group, String kind, String namespace) {
-    try {
-      return list(
-          new ResourceDefinitionContext.Builder()
-              .withGroup(group)
-              .withVersion("v1")
-              .withKind(kind)
-              .withPlural(kind.toLowerCase(Locale.ROOT) + "s")
-              .withNamespaced(!namespace.isEmpty())
-              .build(),
-          namespace,
-          "");
-    } catch (KubernetesClientException e) {
-      if (e.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {
-        return List.of();
-      }
-      throw e;
+    APIGroup served = client.getApiGroup(group);
+    if (served == null) {
+      return List.of();
     }
+    // The server lists the versions of a group best first, and not every version has every kind.
+    for (GroupVersionForDiscovery version : served.getVersions()) {
+      Optional<ResourceDefinitionContext> found =
+          ApiPaths.served(client, version.getGroupVersion(), kind);
+      if (found.isPresent()) {
+        return list(found.get(), namespace, "");
+      }
+    }
+    return List.of();
   }
 
   private List<ApiObject> list(ResourceDefinitionContext of, String namespace, String fields) {

@@ -26,13 +26,23 @@ public record ComposedRead<I extends Record, O>(
   public static final ComposedRead<PlanRuleFix.Input, PlanRuleFix.Output> RULE_FIX =
       new ComposedRead<>(PlanRuleFix.CONTRACT, List.of(), (input, _) -> RuleDrift.fix(input));
 
+  public static final ComposedRead<ReadRecentInstances.Input, ReadRecentInstances.Output>
+      RECENT_INSTANCES =
+          new ComposedRead<>(
+              ReadRecentInstances.CONTRACT, RecentInstances.REQUESTS, RecentInstances::read);
+  public static final ComposedRead<ReadLaunchFailure.Input, ReadLaunchFailure.Output>
+      LAUNCH_FAILURE =
+          new ComposedRead<>(
+              ReadLaunchFailure.CONTRACT, LaunchFailure.REQUESTS, LaunchFailure::read);
+
   public ComposedRead {
     requests = List.copyOf(requests);
   }
 
   /** Empty for any other kind of action. */
   public static Optional<ComposedRead<?, ?>> of(String action) {
-    return Stream.<ComposedRead<?, ?>>of(AUDIT_RECORDING, DATABASE, RULE_DRIFT, RULE_FIX)
+    return Stream.<ComposedRead<?, ?>>of(
+            AUDIT_RECORDING, DATABASE, RULE_DRIFT, RULE_FIX, RECENT_INSTANCES, LAUNCH_FAILURE)
         .filter(one -> one.contract().name().equals(action))
         .findFirst();
   }

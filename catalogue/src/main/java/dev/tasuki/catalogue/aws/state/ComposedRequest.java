@@ -21,19 +21,22 @@ public sealed interface ComposedRequest {
   /**
    * As by {@code aws.call}.
    *
-   * @param firstOnly only the first item of its list is needed; otherwise a list that was cut fails
-   *     the read
+   * @param first how many items of its list are needed; 0 for all, and then a list that was cut
+   *     fails the read
    */
-  record Call(String name, String service, String operation, boolean firstOnly)
-      implements ComposedRequest {
+  record Call(String name, String service, String operation, int first) implements ComposedRequest {
     private static final int MOST_ITEMS = 1_000;
 
     Call(String name, String service, String operation) {
-      this(name, service, operation, false);
+      this(name, service, operation, 0);
     }
 
     public int limit() {
-      return firstOnly ? 1 : MOST_ITEMS;
+      return firstOnly() ? first : MOST_ITEMS;
+    }
+
+    public boolean firstOnly() {
+      return first > 0;
     }
 
     @Override

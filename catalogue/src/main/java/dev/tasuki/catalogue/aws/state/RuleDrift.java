@@ -17,7 +17,7 @@ import java.util.function.Function;
 
 /** Compares the rules that EC2 has with those that AWS Config recorded. */
 final class RuleDrift {
-  private static final Call PAST = new Call("past", "config", "GetResourceConfigHistory", true);
+  private static final Call PAST = new Call("past", "config", "GetResourceConfigHistory", 1);
   private static final Call GROUP = new Call("group", "ec2", "DescribeSecurityGroups");
   private static final Call ACL = new Call("acl", "ec2", "DescribeNetworkAcls");
   private static final Call TABLE = new Call("table", "ec2", "DescribeRouteTables");

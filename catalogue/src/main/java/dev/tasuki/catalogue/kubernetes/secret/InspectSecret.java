@@ -53,6 +53,11 @@ public final class InspectSecret {
           @Bounds(max = "253")
           String externalSecret,
       @Describe(
+              value = "The version in which the cluster serves it.",
+              example = "external-secrets.io/v1")
+          @Bounds(max = "100")
+          String apiVersion,
+      @Describe(
               value = "Where that reads the values; empty if it only generates them.",
               example = "ClusterSecretStore/aws")
           @Bounds(max = "320")

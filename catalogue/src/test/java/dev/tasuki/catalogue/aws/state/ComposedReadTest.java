@@ -193,4 +193,58 @@ final class ComposedReadTest implements AwsReads {
     assertThatThrownBy(() -> fix("acl-1", "in tcp 22 22 sg-2"))
         .hasMessageContaining("in|out NUMBER allow|deny");
   }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          false | 'tags': [{'key': 'Environment', 'value': 'preprod'}]
+          true  | 'tags': [{'key': 'app/Environment', 'value': 'Production'}]
+          true  | 'tags': [{'key': 'karpenter.sh/nodepool', 'value': 'gpu'}]
+          true  | 'tags': [{'key': 'tasuki:keep', 'value': ''}]
+          true  | 'instanceLifecycle': 'spot'
+          true  | 'networkInterfaces': [{'attachment': {'deviceIndex': 0, 'attachTime': '2025-01-01T00:00:00Z'}}]
+          false | 'networkInterfaces': [{'attachment': {'deviceIndex': 1, 'attachTime': '2025-01-01T00:00:00Z'}}]
+          """)
+  void aRecentInstanceIsSparedIfStoppingItWouldFailOrDoHarm(boolean spared, String fields) {
+    answers.put(
+        "running",
+        """
+        {'reservations': [{'instances': [{'instanceId': 'i-old', 'launchTime': '2026-01-01T00:00:00Z'},
+          {'instanceId': 'i-1', 'instanceType': 'p3.8xlarge', 'rootDeviceType': 'ebs', 'launchTime': '%s', %s}]}]}
+        """
+            .formatted(NOW, fields));
+    var input = new ReadRecentInstances.Input(List.of("p3.8xlarge"), NOW, "eu-west-1");
+
+    assertThat(ComposedRead.RECENT_INSTANCES.read(input, this).instances())
+        .containsExactly(new ReadRecentInstances.Instance("i-1", "i-1 p3.8xlarge", "", spared));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "quota, Failed, Could not launch Spot Instances. MaxSpotInstanceCountExceeded",
+    "spot, Failed, Could not launch Spot Instances. UnfulfillableCapacity",
+    "addresses, Failed, There are not enough free addresses in subnet subnet-1",
+    "key, Cancelled, Client.InternalError: Client error on launch",
+    "other, Successful, ''"
+  })
+  void onlyTheNewestLaunchThatHasEndedNamesTheCause(String cause, String status, String message) {
+    answers.put(
+        "activities",
+        """
+        {'truncated': true, 'activities': [{'description': 'Launching a new EC2 instance', 'statusCode': 'InProgress'},
+          {'description': 'Terminating EC2 instance', 'statusCode': 'Successful'},
+          {'description': 'Launching a new EC2 instance', 'statusCode': '%s', 'statusMessage': '%s'},
+          {'description': 'Launching a new EC2 instance', 'statusCode': 'Failed', 'statusMessage': 'The key pair does not exist'}]}
+        """
+            .formatted(status, message));
+
+    var found =
+        ComposedRead.LAUNCH_FAILURE.read(new ReadLaunchFailure.Input("web", "eu-west-1"), this);
+
+    assertThat(found.cause()).isEqualTo(cause);
+    assertThat(found.error()).isEqualTo(message);
+  }
 }
