@@ -311,7 +311,7 @@ webhook-fails-while-ready:
     - deploy: { spec: { replicas: 2 } }
     - shows: failed calling webhook
   findings: [{ runbook: admission-webhook-bypass, says: [check.example.com refuses requests, check; 1 Ready pod] }]
-  fixes: [{ runbook: admission-webhook-bypass, says: [Restart $NS/check] }]
+  fixes: [{ runbook: admission-webhook-bypass, ends: unverified, says: [Restart $NS/check] }]
   afterwards: [{ kubectl: [delete, validatingwebhookconfiguration/$NS] }]
 
 # Volumes
