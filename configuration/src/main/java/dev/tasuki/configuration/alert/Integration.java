@@ -1,6 +1,5 @@
 package dev.tasuki.configuration.alert;
 
-
 import dev.tasuki.configuration.secret.SecretReference;
 import java.util.List;
 

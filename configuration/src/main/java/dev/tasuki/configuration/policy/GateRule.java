@@ -1,6 +1,5 @@
 package dev.tasuki.configuration.policy;
 
-
 import java.time.Duration;
 import java.util.List;
 

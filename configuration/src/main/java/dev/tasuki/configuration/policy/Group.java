@@ -1,6 +1,5 @@
 package dev.tasuki.configuration.policy;
 
-
 import dev.tasuki.configuration.secret.SecretReference;
 import java.util.List;
 import java.util.Optional;

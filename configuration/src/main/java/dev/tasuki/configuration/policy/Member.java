@@ -1,6 +1,5 @@
 package dev.tasuki.configuration.policy;
 
-
 import java.util.List;
 import java.util.Optional;
 

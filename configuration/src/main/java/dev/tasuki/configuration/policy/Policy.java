@@ -1,6 +1,5 @@
 package dev.tasuki.configuration.policy;
 
-
 import dev.tasuki.runs.signed.BreakGlass;
 import dev.tasuki.runs.signed.ContainFirst;
 import java.util.List;

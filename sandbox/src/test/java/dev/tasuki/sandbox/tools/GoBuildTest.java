@@ -200,18 +200,16 @@ class GoBuildTest {
     pretendGo("true");
     script(bin.resolve("helm"), "echo v3.18.4+g1a2b3c4");
 
-    assertThat(
-            cache("")
-                .programs(
-                    new GoTool(
-                        "helm",
-                        Text.literal("Helm"),
-                        List.of("helm"),
-                        List.of(
-                            new GoProgram(
-                                "helm", "helm", "helm.sh/helm/v4", List.of("version", "--short")))))
-                .get("helm")
-                .toString())
+    GoTool helm =
+        new GoTool(
+            "helm",
+            Text.literal("Helm"),
+            List.of("helm"),
+            List.of(
+                new GoProgram("helm", "helm", "helm.sh/helm/v4", List.of("version", "--short"))));
+
+    assertThat(cache("").programs(helm).get("helm"))
+        .asString()
         .contains("/cache/tasuki/tools/helm-");
 
     assertThat(lines)

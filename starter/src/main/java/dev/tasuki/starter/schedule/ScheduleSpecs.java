@@ -1,6 +1,5 @@
 package dev.tasuki.starter.schedule;
 
-
 import com.google.protobuf.util.Durations;
 import dev.tasuki.runbook.definition.Schedule.Overlap;
 import dev.tasuki.runbook.trigger.CronFields;

@@ -1,9 +1,5 @@
 package dev.tasuki.workflows.incident.state;
 
-import dev.tasuki.values.json.Json;
-
-import dev.tasuki.incidents.model.IncidentEntry;
-
 import static dev.tasuki.incidents.model.IncidentOrigin.LAST_RESORT;
 import static dev.tasuki.incidents.rule.IncidentSeverity.SEV1;
 import static dev.tasuki.incidents.rule.IncidentSeverity.SEV2;
@@ -26,6 +22,7 @@ import dev.tasuki.incidents.model.IncidentCommand.SetPhase;
 import dev.tasuki.incidents.model.IncidentCommand.SetSeverity;
 import dev.tasuki.incidents.model.IncidentCommand.StatusUpdate;
 import dev.tasuki.incidents.model.IncidentCommand.Take;
+import dev.tasuki.incidents.model.IncidentEntry;
 import dev.tasuki.incidents.model.IncidentNotice;
 import dev.tasuki.incidents.model.IncidentOpening;
 import dev.tasuki.incidents.model.IncidentPhase;
@@ -36,6 +33,7 @@ import dev.tasuki.protocol.incident.IncidentTold;
 import dev.tasuki.protocol.notice.PageAnswers;
 import dev.tasuki.protocol.notice.PageAnswers.Answered;
 import dev.tasuki.runs.signed.Person;
+import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.time.ZoneOffset;
