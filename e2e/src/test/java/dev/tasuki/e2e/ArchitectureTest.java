@@ -158,6 +158,7 @@ final class ArchitectureTest {
             "ErrorText",
             "IncidentLanes",
             "IncidentMachine",
+            "Pause",
             "RefusalLines",
             "RunHandlers",
             "RunbookException",

@@ -31,8 +31,16 @@ public record Pause(
           case TARGET -> Text.of("pause.of-target", name, by, since);
           case EVERYTHING -> Text.of("pause.of-everything", by, since);
         };
-    Text why = by.equals("tasuki") ? Text.beside(reason, Switchboard.LOST) : Text.literal(reason);
-    return reason.isBlank() ? paused : Text.join(": ", paused, why);
+
+    return reason.isBlank() ? paused : Text.join(": ", paused, reasonText());
+  }
+
+  private Text reasonText() {
+    if (reason.equals(Switchboard.LOST.english())) {
+      return Switchboard.LOST;
+    }
+    // Earlier releases stored other words for the pause after a loss.
+    return by.equals(Switchboard.LOST_BY) ? Text.unkeyed(reason) : Text.literal(reason);
   }
 
   /** The same, with the command that resumes it. */

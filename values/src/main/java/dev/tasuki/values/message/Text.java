@@ -224,16 +224,16 @@ public final class Text {
     return form instanceof String;
   }
 
-  /** With all its data rewritten, for example to hide an id. The change must leave keys alone. */
+  /** With all its data rewritten, for example to hide an id. Keys and separators stay. */
   public Text rewritten(UnaryOperator<String> change) {
-    return new Text(
-        TextForm.replace(form, inner -> inner instanceof String data ? change.apply(data) : inner),
-        change.apply(english));
+    return new Text(TextForm.rewrite(form, change), change.apply(english));
   }
 
   /** With spaces in place of line breaks and other control characters. */
   public Text oneLine() {
-    return new Text(rewritten(data -> oneLine(data)).form, oneLine(english).strip());
+    return new Text(
+        TextForm.replace(form, inner -> inner instanceof String data ? oneLine(data) : inner),
+        oneLine(english).strip());
   }
 
   private static String oneLine(String text) {

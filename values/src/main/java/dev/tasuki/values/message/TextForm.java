@@ -89,6 +89,18 @@ final class TextForm {
     return List.copyOf(edited);
   }
 
+  /** Changes the literal arguments, at any depth. */
+  static Object rewrite(Object form, UnaryOperator<String> change) {
+    if (!(form instanceof List<?> list)) {
+      return change.apply(form.toString());
+    }
+    List<Object> rewritten = new ArrayList<>(list);
+    for (int at = list.indexOf(JOINED) == 0 ? 2 : 1; at < list.size(); at++) {
+      rewritten.set(at, rewrite(list.get(at), change));
+    }
+    return List.copyOf(rewritten);
+  }
+
   /** Changes the innermost first. */
   static Object replace(Object form, UnaryOperator<Object> change) {
     return change.apply(

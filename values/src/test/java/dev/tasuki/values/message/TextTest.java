@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import dev.tasuki.values.json.Json;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -76,5 +77,16 @@ class TextTest {
     assertThat(cut.english()).hasSize(100).endsWith("…");
     assertThat(cut.in(JAPANESE)).startsWith("なし: xxx").endsWith("…").hasSizeLessThan(120);
     assertThat(Json.write(cut)).hasSizeLessThan(150);
+  }
+
+  @Test
+  void rewritingChangesTheDataInEveryLanguageAndKeepsKeysAndSeparators() {
+    Text text = Text.join(": ", " drain ", Text.of("drain.progress", "drain", 4));
+
+    Text hidden = text.rewritten(data -> data.strip().replace("drain", "-"));
+
+    assertThat(hidden.in(Locale.JAPANESE))
+        .isEqualTo("-: " + Text.of("drain.progress", "-", 4).in(Locale.JAPANESE));
+    assertThat(hidden.english()).doesNotContain("drain");
   }
 }
