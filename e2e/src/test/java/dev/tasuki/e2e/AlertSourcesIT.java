@@ -199,7 +199,7 @@ final class AlertSourcesIT {
                     .filter(id -> !id.equals(looked))
                     .findFirst()
                     .orElseThrow());
-    assertThat(run)
+    assertThat(run.start())
         .extracting("mode", "requester.name", "parameters")
         .containsExactly(Mode.EXECUTE, "hanako", Map.of("app", "offer-shop"));
   }

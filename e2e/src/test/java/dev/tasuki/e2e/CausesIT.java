@@ -257,7 +257,10 @@ final class CausesIT {
 
     sandbox.killWorker();
     RunView replayed = nobody.page(ended).view();
-    assertThat(replayed).usingRecursiveComparison().ignoringFields("notes").isEqualTo(byWorker);
+    assertThat(replayed)
+        .usingRecursiveComparison()
+        .ignoringFields("progress.notes")
+        .isEqualTo(byWorker);
 
     useKey("history-2");
     sandbox.startWorker();

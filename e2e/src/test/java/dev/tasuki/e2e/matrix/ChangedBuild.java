@@ -29,7 +29,7 @@ enum ChangedBuild {
   static final String OLD_MESSAGE = "Every step is done.";
   static final String NEW_MESSAGE = "Every step is done, " + TIMER + ".";
 
-  private static final String OLD_TEXT = "Text.of(\"every-step-done\")";
+  private static final String OLD_TEXT = "Text.of(\"ending.all-done\")";
   private static final Path SOURCES = Path.of("workflows", "src", "main", "java");
 
   private final int semantics;
