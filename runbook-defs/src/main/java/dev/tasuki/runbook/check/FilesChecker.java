@@ -121,7 +121,6 @@ public final class FilesChecker {
       Optional<TasukiConfiguration> configuration) {
     List<YamlFile> all = files.stream().flatMap(List::stream).toList();
     Limits limits = Limits.of(all, adjustment.limits());
-    // The steps that a team adds in its settings keep the region that they name.
     DefaultRegion region = new DefaultRegion(all, catalogue);
     List<Read> read = read(files, file -> limits.filled(adjustment.applied(region.filled(file))));
     Problems problems = new Problems();

@@ -11,6 +11,7 @@ import dev.tasuki.record.Target;
 import dev.tasuki.runbook.check.Adjustment;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.check.FilesChecker;
+import dev.tasuki.runbook.parse.DefaultRegion;
 import dev.tasuki.runbook.parse.FileKind;
 import dev.tasuki.runbook.pinned.SettingScope;
 import dev.tasuki.values.message.Text;
@@ -51,7 +52,11 @@ final class RunbookVariants {
   /** The one for all targets comes first. They are of no use if an error was reported. */
   List<CheckedRunbook> of(CheckedRunbook runbook) {
     settings.steps().forEach(this::checkBlock);
-    Mapping root = new OwnSteps(runbook.pin(), problems).into(files.runbook(id), settings.steps());
+    // The region is filled in first, so the steps that a team adds keep the one that they name.
+    Mapping written =
+        new DefaultRegion(plain.files().stream().flatMap(List::stream).toList(), plain.catalogue())
+            .filled(files.runbook(id));
+    Mapping root = new OwnSteps(runbook.pin(), problems).into(written, settings.steps());
     // The team's blocks may bring limits of their own.
     CheckedRunbook withSteps =
         settings.steps().isEmpty() || problems.hasErrors()

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -65,13 +64,14 @@ public final class DefaultRegion {
   }
 
   public YamlFile filled(YamlFile file) {
-    Optional<Entry> region =
-        file.mapping()
-            .flatMap(root -> root.entry(KEY))
-            .filter(entry -> entry.value() instanceof Scalar);
-    return file.defines().isEmpty() || region.isEmpty()
-        ? file
-        : file.with(inStep(file.mapping().orElseThrow(), region.get()));
+    return file.defines().isEmpty() ? file : file.with(filled(file.mapping().orElseThrow()));
+  }
+
+  public Mapping filled(Mapping root) {
+    return root.entry(KEY)
+        .filter(region -> region.value() instanceof Scalar)
+        .map(region -> inStep(root, region))
+        .orElse(root);
   }
 
   private Mapping inStep(Mapping step, Entry region) {
