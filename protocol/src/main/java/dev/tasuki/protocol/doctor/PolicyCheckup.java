@@ -72,7 +72,10 @@ public final class PolicyCheckup implements Checkup {
         : found;
   }
 
-  /** The risks that no gate rule matches in this environment, so that nobody could approve them. */
+  /**
+   * The risks that nobody could approve in this environment outside an incident, since no gate rule
+   * matches.
+   */
   private List<String> ungated(String environment) {
     return Arrays.stream(Risk.values())
         .filter(Risk::changes)
@@ -80,6 +83,7 @@ public final class PolicyCheckup implements Checkup {
         .filter(
             risk ->
                 configuration.policy().gates().stream()
+                    .filter(rule -> rule.severities().isEmpty())
                     .noneMatch(
                         rule -> fits(rule.risks(), risk) && fits(rule.environments(), environment)))
         .toList();

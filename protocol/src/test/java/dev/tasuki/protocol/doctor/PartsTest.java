@@ -94,6 +94,28 @@ final class PartsTest {
   }
 
   @Test
+  void aGateRuleForSomeSeveritiesDoesNotCoverOtherRuns() throws IOException {
+    String settings =
+        """
+        clusters: { a: { environment: production } }
+        people: { members: { aiko: {} }, groups: { "@sre": [aiko] } }
+        policy:
+          may: [ { verbs: [execute], who: ["@sre"] } ]
+          gates:
+            - { severities: [SEV1], approvers: ["@sre"] }
+        """;
+    TasukiConfiguration alone = Read.configuration(folder, settings);
+    assertThat(wrong(new PolicyCheckup(alone, Locale.ENGLISH).look()))
+        .singleElement()
+        .asString()
+        .contains("no rule fits the environment \"production\"");
+
+    TasukiConfiguration complete =
+        Read.configuration(folder, settings + "    - { approvers: ['@sre'] }\n");
+    assertThat(wrong(new PolicyCheckup(complete, Locale.ENGLISH).look())).isEmpty();
+  }
+
+  @Test
   void withOnlyAnOwnApiThePolicyIsCheckedForRunsWithoutATarget() throws IOException {
     TasukiConfiguration configuration =
         Read.configuration(
