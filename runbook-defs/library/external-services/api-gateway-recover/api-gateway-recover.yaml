@@ -40,13 +40,15 @@ preflight:
   - { id: api, run: api-stage-state, with: { api: "${params.api}", stage: "${params.stage}" } }
 
 decide:
-  - set: { fails: steps.api.failing > params.normal, deployment: params.toDeployment.orValue(steps.api.fallback) }
+  - set:
+      fails: steps.api.failing > params.normal
+      throttled: steps.api.refused > params.normal && steps.api.limit > 0.0 && steps.api.rate * 100.0 >= steps.api.limit * limits.rateLimitPercent
+      deployment: params.toDeployment.orValue(steps.api.fallback)
   - set:                                  # the setting of the stage, its value now, and its new value
       remedy: >-
         vars.fails && steps.api.canary > 0.0 ? ["/canarySettings/percentTraffic", string(steps.api.canary), "0.0"]
         : vars.fails && vars.deployment != "" ? ["/deploymentId", steps.api.deployment, vars.deployment]
-        : !vars.fails && steps.api.refused > params.normal && steps.api.limit > 0.0 && steps.api.rate * 100.0 >= steps.api.limit * limits.rateLimitPercent
-        ? ["/*/*/throttling/rateLimit", string(steps.api.limit), string(steps.api.limit * 2.0)] : []
+        : !vars.fails && vars.throttled ? ["/*/*/throttling/rateLimit", string(steps.api.limit), string(steps.api.limit * 2.0)] : []
   - when: size(vars.remedy) == 0
     finish:
       outcome: handed-over

@@ -34,13 +34,13 @@ preflight:
     action: kubernetes.get
     with: { apiVersion: apps/v1, kind: Deployment, namespace: "${params.namespace}", name: "${params.deployment}" }
     keep:
-      configMaps: >-
-        [result.spec.template.spec].map(pod, flatten(pod.containers.map(c,
-        c.?envFrom.orValue([]).map(e, string(e.?configMapRef.?name.orValue("")))
-        + c.?env.orValue([]).filter(e, e.?valueFrom.?configMapKeyRef.?key.orValue("") == params.key)
-        .map(e, string(e.valueFrom.configMapKeyRef.name))))
-        + flatten(pod.?volumes.orValue([]).map(v, [v] + v.?projected.?sources.orValue([])))
-        .map(v, string(v.?configMap.?name.orValue(""))))[0]
+      imported: flatten(result.spec.template.spec.containers.map(c, c.?envFrom.orValue([]))).map(e, string(e.?configMapRef.?name.orValue("")))
+      readByKey: >-
+        flatten(result.spec.template.spec.containers.map(c, c.?env.orValue([])))
+        .filter(e, e.?valueFrom.?configMapKeyRef.?key.orValue("") == params.key).map(e, string(e.valueFrom.configMapKeyRef.name))
+      mounted: >-
+        flatten(result.spec.template.spec.?volumes.orValue([]).map(v, [v] + v.?projected.?sources.orValue([])))
+        .map(v, string(v.?configMap.?name.orValue("")))
   - id: before
     action: kubernetes.get
     with: { apiVersion: v1, kind: ConfigMap, namespace: "${params.namespace}", name: "${params.configMap}" }
@@ -54,7 +54,7 @@ preflight:
 
 decide:
   - id: isSwitch
-    assert: steps.before.value != "" && params.configMap in steps.template.configMaps
+    assert: steps.before.value != "" && params.configMap in steps.template.imported + steps.template.readByKey + steps.template.mounted
     message: ${params.configMap} has no value for ${params.key}, or ${params.deployment} does not read it.
   - id: well
     when: steps.before.value == params.to || steps.present.ok.orValue(false)

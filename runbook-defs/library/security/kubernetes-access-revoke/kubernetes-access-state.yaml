@@ -32,12 +32,15 @@ steps:
     assert: failure.entry in ["", "not-found"]
     message: The access entry of ${params.user} cannot be read. Check eks-name in tasuki.yml, and Tasuki's permissions.
   - set:
+      needed: >-                          # the bindings of the cluster itself and of Tasuki
+        (steps.local.found + steps.global.found).filter(b, !b.name.matches("^[a-z0-9][-a-z0-9.]*$") || b.namespace.matches("^(kube-.*|tasuki)$")
+        || b.subjects.exists(s, s.matches("^ServiceAccount/(kube-system|tasuki)/|^(User|Group)/(tasuki|eks:|system:(masters|node|kube-|bootstrap))")))
+        .map(b, [b.namespace, b.name])
+  - set:
       all: >-
         (steps.local.found + steps.global.found).map(b, {"name": b.name, "space": b.namespace, "uid": b.uid,
         "text": (b.namespace == "" ? "" : b.namespace + "/") + b.name + " (" + b.role + " → " + b.subjects.join(" + ") + ")",
-        "goes": string((b.name == params.binding || b.subjects.all(s, s in vars.subjects))
-        && b.name.matches("^[a-z0-9][-a-z0-9.]*$") && !b.namespace.matches("^(kube-.*|tasuki)$") && !b.subjects.exists(s,
-        s.matches("^ServiceAccount/(kube-system|tasuki)/|^(User|Group)/(tasuki|eks:|system:(masters|node|kube-|bootstrap))")))})
+        "goes": string((b.name == params.binding || b.subjects.all(s, s in vars.subjects)) && !([b.namespace, b.name] in vars.needed))})
 outputs:
   bindings: vars.all.filter(b, b.goes == "true")
   left: vars.all.filter(b, b.goes == "false").map(b, b.text)
