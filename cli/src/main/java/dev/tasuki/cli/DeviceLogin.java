@@ -1,6 +1,17 @@
 package dev.tasuki.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.nimbusds.oauth2.sdk.Request;
+import com.nimbusds.oauth2.sdk.Scope;
+import com.nimbusds.oauth2.sdk.TokenRequest;
+import com.nimbusds.oauth2.sdk.device.DeviceAuthorizationRequest;
+import com.nimbusds.oauth2.sdk.device.DeviceCode;
+import com.nimbusds.oauth2.sdk.device.DeviceCodeGrant;
+import com.nimbusds.oauth2.sdk.http.HTTPRequest;
+import com.nimbusds.oauth2.sdk.id.ClientID;
+import com.nimbusds.oauth2.sdk.pkce.CodeChallenge;
+import com.nimbusds.oauth2.sdk.pkce.CodeChallengeMethod;
+import com.nimbusds.oauth2.sdk.pkce.CodeVerifier;
 import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.systems.PrivateUrls;
 import dev.tasuki.protocol.api.login.LoginIssuer;
@@ -13,19 +24,19 @@ import java.net.URISyntaxException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Base64;
-import java.util.HexFormat;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Gets an ID token by the device flow (RFC 8628), which works where there is no browser, too. */
+/**
+ * Gets an ID token by the device flow (RFC 8628), which works where there is no browser, too. The
+ * library builds the requests. The answers are read here, because those of Google and Okta depart
+ * from the RFC.
+ */
 record DeviceLogin(Terminal terminal, Messages texts) {
   private static final Duration ANSWER = Duration.ofSeconds(20);
   private static final int PAUSE_SECONDS = 5;
-  private static final SecureRandom RANDOM = new SecureRandom();
 
   String idToken(LoginIssuer issuer) throws InterruptedException {
     JsonNode discovery =
@@ -33,27 +44,38 @@ record DeviceLogin(Terminal terminal, Messages texts) {
             HttpRequest.newBuilder(
                 privateUrl(
                     issuer.url().replaceFirst("/$", "") + "/.well-known/openid-configuration")));
-    String client =
-        "client_id="
-            + Api.encoded(issuer.clientId())
-            + issuer.publicClientSecret().map(it -> "&client_secret=" + Api.encoded(it)).orElse("");
-    String device = field(discovery, "device_authorization_endpoint");
-    String asking = client + "&scope=" + Api.encoded(issuer.scope().orElse("openid email"));
-    JsonNode code = post(device, asking);
-    String proof = "";
+    ClientID client = new ClientID(issuer.clientId());
+    DeviceAuthorizationRequest.Builder authorization =
+        new DeviceAuthorizationRequest.Builder(client)
+            .endpointURI(privateUrl(field(discovery, "device_authorization_endpoint")))
+            .scope(Scope.parse(issuer.scope().orElse("openid email")));
+    issuer
+        .publicClientSecret()
+        .ifPresent(secret -> authorization.customParameter("client_secret", secret));
+    JsonNode code = post(authorization.build());
+    Optional<CodeVerifier> verifier = Optional.empty();
     // RFC 8628 has no PKCE, but a client in Keycloak can require it.
     if (code.path("error_description").asText().contains("code_challenge")) {
-      byte[] random = new byte[32];
-      RANDOM.nextBytes(random);
-      String verifier = base64(random);
-      code = post(device, asking + "&code_challenge_method=S256&code_challenge=" + hash(verifier));
-      proof = "&code_verifier=" + verifier;
+      verifier = Optional.of(new CodeVerifier());
+      CodeChallenge challenge = CodeChallenge.compute(CodeChallengeMethod.S256, verifier.get());
+      code =
+          post(
+              authorization
+                  .customParameter("code_challenge_method", "S256")
+                  .customParameter("code_challenge", challenge.getValue())
+                  .build());
     }
-    String grant =
-        client
-            + proof
-            + "&grant_type=urn:ietf:params:oauth:grant-type:device_code&device_code="
-            + Api.encoded(field(code, "device_code"));
+    TokenRequest.Builder token =
+        new TokenRequest.Builder(
+            privateUrl(field(discovery, "token_endpoint")),
+            client,
+            new DeviceCodeGrant(new DeviceCode(field(code, "device_code"))));
+    issuer.publicClientSecret().ifPresent(secret -> token.customParameter("client_secret", secret));
+    verifier.ifPresent(proof -> token.customParameter("code_verifier", proof.getValue()));
+    return awaitConfirmation(code, token.build());
+  }
+
+  private String awaitConfirmation(JsonNode code, TokenRequest token) throws InterruptedException {
     // Google's name for it is older than the RFC.
     String page = code.has("verification_url") ? "verification_url" : "verification_uri";
     terminal.complain(
@@ -65,7 +87,7 @@ record DeviceLogin(Terminal terminal, Messages texts) {
     int pause = code.path("interval").asInt(PAUSE_SECONDS);
     while (true) {
       Thread.sleep(Duration.ofSeconds(pause));
-      JsonNode answer = post(field(discovery, "token_endpoint"), grant);
+      JsonNode answer = post(token);
       String error = answer.path("error").asText();
       if (!error.matches("authorization_pending|slow_down")
           || terminal.clock().instant().isAfter(expires)) {
@@ -88,7 +110,7 @@ record DeviceLogin(Terminal terminal, Messages texts) {
   }
 
   private String field(JsonNode answer, String name) {
-    if (!answer.path(name).isTextual()) {
+    if (!answer.path(name).isTextual() || answer.path(name).asText().isBlank()) {
       throw new CliException(
           ExitCode.NO, texts.text("login.refused", name, TerminalText.line(reason(answer))));
     }
@@ -104,20 +126,12 @@ record DeviceLogin(Terminal terminal, Messages texts) {
         .orElse("-");
   }
 
-  private static String hash(String verifier) {
-    String digest = Json.digestOfText(verifier);
-    return base64(HexFormat.of().parseHex(digest.substring(digest.indexOf(':') + 1)));
-  }
-
-  private static String base64(byte[] bytes) {
-    return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
-  }
-
-  private JsonNode post(String url, String form) throws InterruptedException {
+  private JsonNode post(Request request) throws InterruptedException {
+    HTTPRequest form = request.toHTTPRequest();
     return send(
-        HttpRequest.newBuilder(privateUrl(url))
+        HttpRequest.newBuilder(form.getURI())
             .header("Content-Type", "application/x-www-form-urlencoded")
-            .POST(HttpRequest.BodyPublishers.ofString(form)));
+            .POST(HttpRequest.BodyPublishers.ofString(form.getBody())));
   }
 
   private JsonNode send(HttpRequest.Builder builder) throws InterruptedException {
