@@ -28,7 +28,7 @@ final class SignatureCost {
       micros.add(spent / 1000.0 / CHECKS);
     }
     // The first half is for the compiler.
-    Measurements figures = Measurements.of(micros.subList(ROUNDS, ROUNDS * 2));
-    return "One check of a signature: %s µs of CPU.%n".formatted(figures.text());
+    Measurements measured = Measurements.of(micros.subList(ROUNDS, ROUNDS * 2));
+    return "One check of a signature: %s µs of CPU.%n".formatted(measured.text());
   }
 }

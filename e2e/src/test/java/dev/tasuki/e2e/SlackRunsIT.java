@@ -228,7 +228,7 @@ final class SlackRunsIT {
           .isTrue();
       assertThat(terminal.show(run)).contains("Slack is behind", "is_archived");
     } finally {
-      seen.slack().faults().mend();
+      seen.slack().faults().recover();
     }
     seen.message(run, "· done");
     seen.watch().await(run, "has told Slack", view -> !ChatNotes.isBehind(view));

@@ -1,6 +1,5 @@
 package dev.tasuki.sandbox;
 
-import dev.tasuki.configuration.installation.Installation;
 import dev.tasuki.runbook.testing.RunbookTestAlert;
 import dev.tasuki.sandbox.alert.SourcePost;
 import dev.tasuki.sandbox.aws.FakeAws;
@@ -24,9 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Deque;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
@@ -39,8 +36,6 @@ import java.util.stream.Stream;
  * everything. Not thread-safe.
  */
 public final class Sandbox implements AutoCloseable {
-  /** Writing an archive of classes takes over a minute on two very busy cores. */
-  private static final Duration FIRST_END = Duration.ofMinutes(3);
 
   private static final Duration ALERT = Duration.ofMinutes(3);
 
@@ -57,10 +52,10 @@ public final class Sandbox implements AutoCloseable {
   private final FakeAws aws;
   private final FakeSystems systems;
   private final SandboxCluster cluster;
-  private boolean reloads;
+
   private ChildProcess temporal;
   private final ChildProcess moto;
-  private final Map<Application, ChildProcess> applications = new EnumMap<>(Application.class);
+  private final SandboxApplications applications;
 
   private Sandbox(SandboxOptions options) {
     this.options = options;
@@ -69,6 +64,7 @@ public final class Sandbox implements AutoCloseable {
             options.home(), options.environment(), options.progress(), options.language());
     this.tools = cache.fetch();
     this.folder = part(StateFolder.make(options.folder()));
+    this.applications = new SandboxApplications(options, folder);
     this.api = new StarterApi(starterUrl());
     try {
       tell("progress.servers");
@@ -131,22 +127,22 @@ public final class Sandbox implements AutoCloseable {
 
   /** Has each starter from now on follow the files in its folders of runbooks. */
   public void reloadRunbooks() {
-    reloads = true;
+    applications.reloadRunbooks();
   }
 
   /** Starts worker and starter at once and waits for both. */
   public void startApplications() {
-    launch(Application.WORKER, Application.STARTER);
+    applications.launch(Application.WORKER, Application.STARTER);
   }
 
   /** Starts the worker and waits until it is ready. */
   public void startWorker() {
-    launch(Application.WORKER);
+    applications.launch(Application.WORKER);
   }
 
   /** Starts the starter, on its old port, and waits until it is ready. */
   public void startStarter() {
-    launch(Application.STARTER);
+    applications.launch(Application.STARTER);
   }
 
   /** Starts Temporal again on its database file and its old ports, and waits until it serves. */
@@ -156,12 +152,12 @@ public final class Sandbox implements AutoCloseable {
 
   /** Ends the worker as a crash would. */
   public void killWorker() {
-    running(Application.WORKER).kill();
+    applications.kill(Application.WORKER);
   }
 
   /** Ends the starter as a crash would. */
   public void killStarter() {
-    running(Application.STARTER).kill();
+    applications.kill(Application.STARTER);
   }
 
   /** Ends Temporal as a crash would. */
@@ -314,33 +310,22 @@ public final class Sandbox implements AutoCloseable {
 
   /** The running child processes, for measuring. */
   public List<ChildProcess> processes() {
-    return Stream.concat(Stream.of(temporal, moto), applications.values().stream())
+    return Stream.concat(Stream.of(temporal, moto), applications.processes())
         .filter(ChildProcess::alive)
         .toList();
   }
 
-  /** The first of each after a build may write its archive of classes; later ones are killed. */
+  /**
+   * Kills worker and starter. One that has no class archive yet is first given time to write it.
+   */
   public void endApplications() {
-    applications.keySet().stream()
-        .map(one -> Await.beside(() -> end(one)))
-        .toList()
-        .forEach(Await::result);
+    applications.endAll();
   }
 
   @Override
   public void close() {
     endApplications();
     closeParts();
-  }
-
-  private ChildProcess end(Application application) {
-    ChildProcess running = running(application);
-    if (running.alive() && !application.archived(place(application))) {
-      tell("progress.classes", application.module());
-      running.stop(FIRST_END);
-    }
-    running.kill();
-    return running;
   }
 
   private void closeParts() {
@@ -375,32 +360,5 @@ public final class Sandbox implements AutoCloseable {
 
   private void tell(String key, Object... arguments) {
     options.progress().accept(Messages.of(Sandbox.class, options.language()).text(key, arguments));
-  }
-
-  private void launch(Application... these) {
-    List.of(these).forEach(one -> applications.put(one, one.launch(place(one), reloads)));
-    List.of(these).forEach(one -> one.awaitReady(running(one), place(one)));
-  }
-
-  private Application.Place place(Application application) {
-    int port =
-        switch (application) {
-          case WORKER -> options.ports().workerManagement();
-          case STARTER -> options.ports().starterManagement();
-        };
-    return new Application.Place(
-        Installation.at(options.home()),
-        folder.configuration(),
-        port,
-        options.environment(),
-        folder.log(application.module()));
-  }
-
-  private ChildProcess running(Application application) {
-    ChildProcess process = applications.get(application);
-    if (process == null) {
-      throw new IllegalStateException("the " + application.module() + " has not been started");
-    }
-    return process;
   }
 }

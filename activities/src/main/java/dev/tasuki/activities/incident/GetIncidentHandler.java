@@ -74,7 +74,7 @@ public record GetIncidentHandler(
         view.prevention().stream()
             .filter(it -> it.done().isEmpty())
             .limit(50)
-            .map(this::todo)
+            .map(this::actionItem)
             .toList(),
         view.rule().review().word(),
         businessDaysAfter(view.phaseSince(), view.rule().reviewWithinDays()),
@@ -103,7 +103,7 @@ public record GetIncidentHandler(
     return all.subList(Math.max(0, all.size() - 100), all.size());
   }
 
-  private Todo todo(IncidentView.Prevention it) {
+  private Todo actionItem(IncidentView.Prevention it) {
     return new Todo(
         it.number(),
         ShortText.of(it.what(), LINE),

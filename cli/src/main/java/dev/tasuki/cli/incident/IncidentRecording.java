@@ -103,7 +103,7 @@ final class IncidentRecording {
         index = "1",
         paramLabel = "NOTIFICATION",
         description = "As the incident shows it, such as appi-prompt.")
-    String duty = "";
+    String notification = "";
 
     @Parameters(
         index = "2..*",
@@ -114,7 +114,7 @@ final class IncidentRecording {
 
     @Override
     public ExitCode execute() {
-      return send(new IncidentCommand.Reported(duty, joined(words)));
+      return send(new IncidentCommand.Reported(notification, joined(words)));
     }
   }
 
@@ -124,14 +124,14 @@ final class IncidentRecording {
         index = "1",
         paramLabel = "NOTIFICATION",
         description = "As the incident shows it, such as appi-prompt.")
-    String duty = "";
+    String notification = "";
 
     @Parameters(index = "2..*", arity = "1..*", paramLabel = "TEXT", description = "Why.")
     List<String> words = new ArrayList<>();
 
     @Override
     public ExitCode execute() {
-      return send(new IncidentCommand.Waive(duty, joined(words)));
+      return send(new IncidentCommand.Waive(notification, joined(words)));
     }
   }
 

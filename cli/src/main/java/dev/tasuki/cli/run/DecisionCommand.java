@@ -55,10 +55,10 @@ abstract class DecisionCommand extends OneRunCommand {
     String digits = digits();
     Api api = api();
     RunPage page = page(api);
-    OpenApproval approval = question(page);
+    OpenApproval approval = openRequest(page);
     if (output == Output.text) {
       RunText text = new RunText(terminal().runStyle(false));
-      terminal().show(text.question(page.view(), approval) + "\n");
+      terminal().show(text.approvalRequest(page.view(), approval) + "\n");
     }
     boolean toType = verdict() == Verdict.APPROVE && !approval.confirm().isEmpty();
     String confirmation = toType ? typed() : "";
@@ -122,7 +122,7 @@ abstract class DecisionCommand extends OneRunCommand {
         all.substring(0, Math.min(SHOWN_DIGITS, all.length())));
   }
 
-  private OpenApproval question(RunPage page) {
+  private OpenApproval openRequest(RunPage page) {
     List<OpenApproval> open = page.view().open().approvals();
     if (open.isEmpty()) {
       throw new CliException(

@@ -32,7 +32,7 @@ import java.util.TreeMap;
  * rules.
  */
 public final class IncidentsReader {
-  private static final String ROTA = "incident";
+  private static final String ON_CALL_SCHEDULE = "incident";
   private static final String NEVER = "never";
   private static final Duration SHORTEST = Duration.ofMinutes(1);
   private static final Duration LONGEST = Duration.ofDays(365);
@@ -62,7 +62,7 @@ public final class IncidentsReader {
   public static IncidentSettings incidents(
       Binder root, People people, SortedSet<String> drillTargets) {
     IncidentRules shipped =
-        Optional.ofNullable(people.duty().get(ROTA))
+        Optional.ofNullable(people.duty().get(ON_CALL_SCHEDULE))
             .map(
                 schedule ->
                     IncidentRules.calling(
@@ -142,27 +142,28 @@ public final class IncidentsReader {
   }
 
   private static List<NotificationRule> reporting(Binder in, List<NotificationRule> shipped) {
-    SortedMap<String, NotificationRule> duties = new TreeMap<>();
-    shipped.forEach(notification -> duties.put(notification.name(), notification));
+    SortedMap<String, NotificationRule> rulesByName = new TreeMap<>();
+    shipped.forEach(notification -> rulesByName.put(notification.name(), notification));
     for (Entry entry : in.yaml().entries("reporting")) {
       String name =
           ValueForms.name(Text.of("noun.regulatory-notification"))
               .read(entry.key(), in)
               .orElse(entry.name());
-      Optional<NotificationRule> before = Optional.ofNullable(duties.remove(name));
+      Optional<NotificationRule> before = Optional.ofNullable(rulesByName.remove(name));
       if (before.isEmpty()
           || !(entry.value() instanceof Scalar word && word.text().equals(NEVER))) {
         in.bind(
                 entry.value(),
                 Text.of("subject.regulatory-notification", name),
-                notification -> duty(name, notification, before))
-            .ifPresent(notification -> duties.put(name, notification));
+                notification -> notificationRule(name, notification, before))
+            .ifPresent(notification -> rulesByName.put(name, notification));
       }
     }
-    return List.copyOf(duties.values());
+    return List.copyOf(rulesByName.values());
   }
 
-  private static NotificationRule duty(String name, Binder in, Optional<NotificationRule> shipped) {
+  private static NotificationRule notificationRule(
+      String name, Binder in, Optional<NotificationRule> shipped) {
     if (shipped.isEmpty()) {
       List.of("trigger", "recipient", "within").forEach(in.yaml()::require);
     }

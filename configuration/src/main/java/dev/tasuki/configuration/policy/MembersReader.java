@@ -55,7 +55,7 @@ public final class MembersReader {
     MembersReader reader = new MembersReader(in);
     SortedMap<String, Member> members = in.entries("members", reader::member);
     SortedMap<String, Group> groups = in.entries("groups", reader::group);
-    SortedMap<String, OnCallSchedule> duty = new TreeMap<>();
+    SortedMap<String, OnCallSchedule> schedules = new TreeMap<>();
     in.named(
             in.renamed("on-call", "duty"),
             Text.of("noun.on-call-schedule"),
@@ -63,11 +63,11 @@ public final class MembersReader {
             (name, schedule) -> OnCallScheduleReader.schedule(name, schedule, zone))
         .forEach(
             (name, read) -> {
-              duty.put(name, read.schedule());
+              schedules.put(name, read.schedule());
               read.groups().forEach(group -> groups.put(group.name(), group));
             });
     return new People(
-        members, groups, in.entries("roles", role -> reader.role(role, groups)), duty);
+        members, groups, in.entries("roles", role -> reader.role(role, groups)), schedules);
   }
 
   /** The group that members of a role are in here. */

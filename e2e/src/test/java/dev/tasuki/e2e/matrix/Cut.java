@@ -37,7 +37,7 @@ final class Cut implements AutoCloseable {
     open.forEach(Cut::quietly);
   }
 
-  void mend() {
+  void recover() {
     cut = false;
   }
 

@@ -126,7 +126,7 @@ final class Round {
       Together.each(late, Standing::awaitUnknown);
       late.forEach(Standing::goOn);
       Together.each(all, Standing::assertEverythingHappenedOnce);
-      wire.mend();
+      wire.recover();
       Together.each(all, Standing::assertEverythingHappenedOnce);
       rig.killWorker("b");
     }

@@ -27,7 +27,7 @@ public record DrillScore(int total, List<Item> items) {
   private static final Duration ANSWER = Duration.ofMinutes(15);
   private static final Duration COMMAND = Duration.ofMinutes(10);
   private static final Duration PRESS = Duration.ofMinutes(30);
-  private static final int LOST_FOR_LATE_NEWS = 5;
+  private static final int LOST_FOR_LATE_UPDATE = 5;
   private static final int TO_TRAIN = 3;
 
   public DrillScore {
@@ -52,7 +52,7 @@ public record DrillScore(int total, List<Item> items) {
                 sheet.runbook(),
                 sheet.evidence(),
                 sheet.approvals(),
-                sheet.news(),
+                sheet.statusUpdates(),
                 sheet.recovery(),
                 sheet.handOver())
             .flatMap(Optional::stream)
@@ -164,7 +164,7 @@ public record DrillScore(int total, List<Item> items) {
                       && !answer.at().isBefore(moment(inject)));
     }
 
-    Optional<Item> news() {
+    Optional<Item> statusUpdates() {
       long late =
           entries(Kind.NEWS_OVERDUE).count()
               + entries(Kind.OUTSIDE_NEWS_OVERDUE).count()
@@ -176,7 +176,7 @@ public record DrillScore(int total, List<Item> items) {
       int points =
           entries(Kind.NEWS).findAny().isEmpty()
               ? 0
-              : (int) Math.max(0, 15 - LOST_FOR_LATE_NEWS * late);
+              : (int) Math.max(0, 15 - LOST_FOR_LATE_UPDATE * late);
       return Optional.of(new Item("news", points, 15));
     }
 

@@ -13,22 +13,22 @@ import java.util.stream.Stream;
 public final class MetricsText {
   private MetricsText() {}
 
-  public static IncidentText of(IncidentMetrics figures, Locale language, ZoneId zone) {
+  public static IncidentText of(IncidentMetrics metrics, Locale language, ZoneId zone) {
     Wording words = new Wording(language, zone);
     List<IncidentText.Section> sections = new ArrayList<>();
     sections.add(
         words.section(
             "figures.all",
             Wording.all(
-                Stream.of(words.text("figures.count", figures.incidents(), figures.drills())),
-                times(figures.times(), words),
+                Stream.of(words.text("figures.count", metrics.incidents(), metrics.drills())),
+                times(metrics.times(), words),
                 Stream.of(
                     words.text(
                         "figures.todos",
-                        figures.todos(),
-                        figures.todosInTime(),
-                        figures.todosOverdue())))));
-    for (IncidentMetrics.OfSeverity one : figures.severities()) {
+                        metrics.todos(),
+                        metrics.todosInTime(),
+                        metrics.todosOverdue())))));
+    for (IncidentMetrics.OfSeverity one : metrics.severities()) {
       sections.add(
           new IncidentText.Section(
               one.severity().word(),
@@ -40,7 +40,7 @@ public final class MetricsText {
     sections.add(
         words.section(
             "figures.runbooks",
-            figures.runbooks().stream()
+            metrics.runbooks().stream()
                 .map(
                     it ->
                         words.text(
@@ -53,7 +53,7 @@ public final class MetricsText {
     sections.add(
         words.section(
             "figures.people",
-            figures.people().stream()
+            metrics.people().stream()
                 .map(
                     it ->
                         words.text(
@@ -65,7 +65,7 @@ public final class MetricsText {
                             it.atNight(),
                             it.decisions()))));
     return new IncidentText(
-        words.text("figures.headline", figures.from(), figures.until()), sections);
+        words.text("figures.headline", metrics.from(), metrics.until()), sections);
   }
 
   private static Stream<String> times(List<Spread> times, Wording words) {

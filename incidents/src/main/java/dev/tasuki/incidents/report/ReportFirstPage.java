@@ -178,7 +178,7 @@ record ReportFirstPage(IncidentReport report, Wording words) {
   private Stream<String> prevention() {
     return report.prevention().stream()
         .filter(it -> !it.what().startsWith(report.id() + ": "))
-        .map(words::todo);
+        .map(words::actionItem);
   }
 
   private Stream<String> evidence() {
@@ -189,7 +189,7 @@ record ReportFirstPage(IncidentReport report, Wording words) {
 
   private Stream<String> reports() {
     return Wording.all(
-        report.reports().duties().stream().map(words::duty),
+        report.reports().duties().stream().map(words::notification),
         updates("outside", report.reports().outside()),
         updates("inside", report.reports().inside()));
   }

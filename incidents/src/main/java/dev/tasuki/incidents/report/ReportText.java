@@ -65,7 +65,9 @@ public final class ReportText {
         field("left", left()),
         words.section(
             "report.prevention.done",
-            report.prevention().stream().filter(it -> it.done().isPresent()).map(words::todo)),
+            report.prevention().stream()
+                .filter(it -> it.done().isPresent())
+                .map(words::actionItem)),
         words.section(
             "report.review",
             IncidentReport.REVIEW.stream()
@@ -83,7 +85,7 @@ public final class ReportText {
                     it ->
                         words.text(
                             "report.evidence.line", it.title(), it.reference(), keeper(it.by())))),
-        words.section("duties", report.reports().duties().stream().map(words::duty)),
+        words.section("duties", report.reports().duties().stream().map(words::notification)),
         field("log", course()));
   }
 
@@ -187,7 +189,7 @@ public final class ReportText {
         report.left().stream()
             .map(it -> IncidentWords.obstacle(it, report.recovery()).in(words.language())),
         words.missing(report.missing()),
-        report.prevention().stream().filter(it -> it.done().isEmpty()).map(words::todo));
+        report.prevention().stream().filter(it -> it.done().isEmpty()).map(words::actionItem));
   }
 
   private Stream<String> course() {

@@ -27,11 +27,11 @@ record IncidentStatus(IncidentView view, Instant now, Wording words) {
             words.section("cause", words.ifAny("plain", view.fields().getOrDefault("cause", ""))),
             suspected(),
             handOver(),
-            news(),
+            statusUpdates(),
             waiting(),
             runs(),
-            words.section("duties", view.duties().stream().map(words::duty)),
-            words.section("prevention", view.prevention().stream().map(words::todo)),
+            words.section("duties", view.duties().stream().map(words::notification)),
+            words.section("prevention", view.prevention().stream().map(words::actionItem)),
             closing(),
             words.section(
                 "links",
@@ -108,7 +108,7 @@ record IncidentStatus(IncidentView view, Instant now, Wording words) {
         offer.nextAt().stream().map(at -> words.text("hand-over.next-at", at)));
   }
 
-  Section news() {
+  Section statusUpdates() {
     return words.section(
         "news",
         Wording.all(

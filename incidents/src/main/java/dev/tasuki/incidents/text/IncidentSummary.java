@@ -45,7 +45,7 @@ public final class IncidentSummary {
         status.headline(),
         List.of(
             status.state(),
-            status.news(),
+            status.statusUpdates(),
             status.suspected(),
             words.section(
                 "summary.cause",
@@ -64,7 +64,9 @@ public final class IncidentSummary {
             status.handOver(),
             words.section(
                 "duties",
-                view.duties().stream().filter(it -> it.answered().isEmpty()).map(words::duty)),
+                view.duties().stream()
+                    .filter(it -> it.answered().isEmpty())
+                    .map(words::notification)),
             status.closing()));
   }
 

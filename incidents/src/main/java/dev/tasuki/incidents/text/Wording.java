@@ -208,7 +208,7 @@ public final class Wording {
         "with-id", with(text("run", title(run), mode, state(run)), local(result)), run.id());
   }
 
-  public String duty(NotificationClock clock) {
+  public String notification(NotificationClock clock) {
     String what =
         text("duty", clock.duty().recipient(language), clock.duty().name(), clock.deadline());
     return clock
@@ -226,7 +226,7 @@ public final class Wording {
         .orElseGet(() -> text("duty.open", what));
   }
 
-  public String todo(Prevention actionItem) {
+  public String actionItem(Prevention actionItem) {
     List<String> notes =
         new ArrayList<>(
             List.of(

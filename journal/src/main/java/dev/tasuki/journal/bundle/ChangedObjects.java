@@ -47,9 +47,9 @@ record ChangedObjects(List<StoredEntry> entries) {
                 one.entry().kind().equals("question")
                     && one.entry().run().equals(intent.entry().run()))
         .map(one -> one.entry().details().getOrDefault("question", Map.of()))
-        .filter(question -> field(question, "digest").anyMatch(intent.named("question")::contains))
+        .filter(request -> field(request, "digest").anyMatch(intent.named("question")::contains))
         .limit(1)
-        .flatMap(question -> field(question, "steps"))
+        .flatMap(request -> field(request, "steps"))
         .filter(step -> field(step, "path").anyMatch(intent.entry().step()::equals))
         .flatMap(step -> field(step, "effects"))
         .map(String::valueOf);

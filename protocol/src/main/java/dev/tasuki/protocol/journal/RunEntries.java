@@ -55,7 +55,7 @@ public record RunEntries(
         .once(run.firstRunId());
   }
 
-  public JournalEntry question(OpenApproval asked) {
+  public JournalEntry approvalRequest(OpenApproval asked) {
     return entry(
         "question",
         asked.gate(),

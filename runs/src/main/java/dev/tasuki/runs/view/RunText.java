@@ -79,7 +79,7 @@ public final class RunText {
   }
 
   /** One open approval request with its plan, and the exact commands that answer it. */
-  public String question(RunView view, OpenApproval request) {
+  public String approvalRequest(RunView view, OpenApproval request) {
     return String.join("\n", requests.lines(view, request)) + "\n";
   }
 

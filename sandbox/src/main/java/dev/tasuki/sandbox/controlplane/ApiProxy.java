@@ -100,7 +100,7 @@ public final class ApiProxy implements AutoCloseable {
   }
 
   /** Clears all injected faults. */
-  public void mend() {
+  public void recover() {
     faults.clear();
   }
 

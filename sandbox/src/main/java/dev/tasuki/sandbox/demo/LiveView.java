@@ -64,7 +64,7 @@ final class LiveView {
       Integer before = shownApprovalRequests.put(request.gate(), request.revision());
       if (before == null || before != request.revision()) {
         screen.line("");
-        screen.line(text.question(view, request));
+        screen.line(text.approvalRequest(view, request));
       }
     }
   }

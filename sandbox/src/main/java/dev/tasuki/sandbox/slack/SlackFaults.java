@@ -66,7 +66,7 @@ public final class SlackFaults {
     tiers = true;
   }
 
-  public synchronized void mend() {
+  public synchronized void recover() {
     always = Optional.empty();
     planned.clear();
     archived.clear();

@@ -94,7 +94,7 @@ class SlackMembersIT {
     fixture.slack.faults().revokeToken();
     approve(alice, "did not confirm who you are (token_revoked)");
     assertThat(fixture.service.counted).isEmpty();
-    fixture.slack.faults().mend();
+    fixture.slack.faults().recover();
     approve(alice, "Approved");
   }
 

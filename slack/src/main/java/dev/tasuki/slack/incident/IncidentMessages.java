@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 public final class IncidentMessages {
   private static final int LONGEST_LINE = 400;
   private static final int LONGEST_NOTICE = 2_500;
-  private static final int MOST_QUESTIONS = 5;
+  private static final int MOST_APPROVAL_REQUESTS = 5;
   private static final int MOST_MENTIONS = 100;
 
   /** Of a window that shows a report: Slack takes 100 blocks, and says nothing of their size. */
@@ -69,7 +69,7 @@ public final class IncidentMessages {
 
   /** All of how it stands, with the buttons of the card, for a window. */
   public List<Block> details(IncidentView view, Instant now) {
-    List<Block> last = new ArrayList<>(cardBlocks(view, now).waits(MOST_QUESTIONS));
+    List<Block> last = new ArrayList<>(cardBlocks(view, now).waits(MOST_APPROVAL_REQUESTS));
     last.add(buttons(view));
     IncidentText text = IncidentText.of(view, now, words);
     return blocks(

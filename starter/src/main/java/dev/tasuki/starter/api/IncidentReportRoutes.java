@@ -91,7 +91,7 @@ final class IncidentReportRoutes {
   /** Of this quarter, unless the period is given. */
   @Get("/incident-figures")
   @Produces(MediaType.ALL)
-  HttpResponse<byte[]> figures(HttpRequest<?> request) {
+  HttpResponse<byte[]> metrics(HttpRequest<?> request) {
     ZoneId zone = zone(request);
     LocalDate quarter =
         LocalDate.ofInstant(clock.instant(), zone).with(IsoFields.DAY_OF_QUARTER, 1);
@@ -103,7 +103,7 @@ final class IncidentReportRoutes {
     if (!until.isAfter(from)) {
       throw wrong("until", until.toString(), from.plusMonths(QUARTER_MONTHS).toString());
     }
-    IncidentMetrics figures =
+    IncidentMetrics metrics =
         IncidentMetrics.of(
             incidents.list(ApiAuthentication.personOf(request), true),
             from.atStartOfDay(zone).toInstant(),
@@ -112,8 +112,8 @@ final class IncidentReportRoutes {
             zone);
     return answer(
         request,
-        figures,
-        MetricsText.of(figures, language(request), zone),
+        metrics,
+        MetricsText.of(metrics, language(request), zone),
         Optional.empty(),
         from + "/" + until);
   }

@@ -40,7 +40,7 @@ public final class TemporalBreakers {
 
   /** Targets on which alerts have started something of late, sorted. */
   List<String> targets() {
-    return temporal.list(OPEN, Integer.MAX_VALUE).stream()
+    return temporal.visibility().list(OPEN, Integer.MAX_VALUE).stream()
         .map(found -> BreakerWorkflow.targetOf(found.getExecution().getWorkflowId()))
         .distinct()
         .sorted()

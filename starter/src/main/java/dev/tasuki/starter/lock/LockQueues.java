@@ -21,7 +21,7 @@ public final class LockQueues {
    */
   public static SortedMap<String, String> of(TemporalRuns temporal) {
     SortedMap<String, String> queues = new TreeMap<>();
-    temporal.list(RunLocks.OPEN, RunLocks.COUNTED).stream()
+    temporal.visibility().list(RunLocks.OPEN, RunLocks.COUNTED).stream()
         .filter(lock -> RunLocks.memo(lock).waiting() > 0)
         .limit(MOST)
         .map(WorkflowExecutionMetadata::getExecution)

@@ -90,7 +90,7 @@ public final class RunLocks {
   public Page list(int page, int size) {
     long before = (RunFilter.page(page) - 1L) * size;
     List<String> keys =
-        temporal.list(OPEN, Integer.MAX_VALUE).stream()
+        temporal.visibility().list(OPEN, Integer.MAX_VALUE).stream()
             .map(lock -> LockWorkflow.keyOf(lock.getExecution().getWorkflowId()))
             .distinct()
             .sorted()
@@ -115,7 +115,7 @@ public final class RunLocks {
     long held = 0;
     long waiting = 0;
     Optional<Instant> oldest = Optional.empty();
-    for (WorkflowExecutionMetadata lock : temporal.list(OPEN, COUNTED)) {
+    for (WorkflowExecutionMetadata lock : temporal.visibility().list(OPEN, COUNTED)) {
       LockMemo stands = memo(lock);
       waiting += stands.waiting();
       if (stands.since().isPresent()) {

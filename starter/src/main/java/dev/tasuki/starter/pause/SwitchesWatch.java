@@ -109,13 +109,15 @@ public final class SwitchesWatch {
     List<ListedRun> runs =
         namespace.ask(
             found ->
-                temporal.list(
-                    RunQuery.of(found).open().in(state).text(),
-                    MOST_RUNS,
-                    run ->
-                        run.state().equals(state.word())
-                            && run.summary().started().isBefore(before),
-                    MOST_RUNS));
+                temporal
+                    .visibility()
+                    .list(
+                        RunQuery.of(found).open().in(state).text(),
+                        MOST_RUNS,
+                        run ->
+                            run.state().equals(state.word())
+                                && run.summary().started().isBefore(before),
+                        MOST_RUNS));
     for (ListedRun run : runs) {
       try {
         temporal.signal(run.id(), SwitchesWorkflow.LIFTED);

@@ -60,7 +60,7 @@ public final class PlannedGates {
       String requester,
       Optional<String> severity,
       ShownTemplates shown) {
-    List<PlannedGate> questions = new ArrayList<>();
+    List<PlannedGate> requests = new ArrayList<>();
     List<PlacedStep> placedSteps = Outline.of(runbook.definition()).placedSteps();
     for (PlacedStep placed : placedSteps) {
       placed
@@ -68,8 +68,8 @@ public final class PlannedGates {
           .gate()
           .ifPresent(
               gate ->
-                  questions.add(
-                      question(
+                  requests.add(
+                      approvalRequest(
                           runbook,
                           place,
                           requester,
@@ -79,7 +79,7 @@ public final class PlannedGates {
                           gate,
                           risk(runbook, placedSteps, placed))));
     }
-    return questions;
+    return requests;
   }
 
   /** As a run weighs it: the highest of the changes that this gate and no nearer one covers. */
@@ -100,7 +100,7 @@ public final class PlannedGates {
     return placed.step() instanceof Step.Action action ? Optional.of(action) : Optional.empty();
   }
 
-  private PlannedGate question(
+  private PlannedGate approvalRequest(
       PinnedRunbook runbook,
       Target place,
       String requester,

@@ -31,6 +31,7 @@ public record ResolvedAlerts(TemporalRuns temporal, Clock clock) {
       return List.of();
     }
     return temporal
+        .visibility()
         .list(
             "ExecutionStatus = 'Running' AND WorkflowType IN ('"
                 + String.join("','", runbooks)

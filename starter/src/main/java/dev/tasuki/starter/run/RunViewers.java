@@ -180,7 +180,7 @@ public final class RunViewers {
       for (List<String> some : Lists.partition(named, TOGETHER)) {
         String query =
             "ExecutionStatus = 'Running' AND WorkflowId IN ('" + String.join("', '", some) + "')";
-        temporal.list(query, TOGETHER).stream()
+        temporal.visibility().list(query, TOGETHER).stream()
             .map(ListedRun::new)
             .forEach(run -> known.put(run.id(), run.visibleTo(person, allowances)));
       }

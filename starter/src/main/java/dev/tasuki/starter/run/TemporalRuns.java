@@ -23,26 +23,21 @@ import io.temporal.client.UpdateOptions;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowExecutionAlreadyStarted;
 import io.temporal.client.WorkflowExecutionDescription;
-import io.temporal.client.WorkflowExecutionMetadata;
 import io.temporal.client.WorkflowOptions;
 import io.temporal.client.WorkflowStub;
 import io.temporal.client.WorkflowUpdateStage;
 import io.temporal.common.converter.DataConverter;
 import io.temporal.payload.context.WorkflowSerializationContext;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The only place that calls Temporal. No call pins a run id. */
+/** Starts, reads and updates a run in Temporal. Each call goes to its latest execution. */
 public final class TemporalRuns {
   /**
    * Updates of one run go one after the other: one that is refused leaves nothing in the history
@@ -50,9 +45,6 @@ public final class TemporalRuns {
    * more than ten at a time.
    */
   private static final int AT_ONCE = 1;
-
-  /** Runs that a list passes over, at most, since its reader may not view them. */
-  private static final long HIDDEN = 20_000;
 
   private static final Logger LOG = LoggerFactory.getLogger(TemporalRuns.class);
   private static final int LANES = 1_024;
@@ -169,64 +161,16 @@ public final class TemporalRuns {
         listed.incident());
   }
 
-  /** Reads what was written for this run. */
+  public TemporalVisibility visibility() {
+    return new TemporalVisibility(client);
+  }
+
+  /** Decodes the payloads of this run. */
   private DataConverter data(String id) {
     return client
         .getOptions()
         .getDataConverter()
         .withContext(new WorkflowSerializationContext(client.getOptions().getNamespace(), id));
-  }
-
-  /** What visibility knows, in its own order; at most {@code limit}. */
-  public List<WorkflowExecutionMetadata> list(String query, int limit) {
-    return found(query, all -> all.limit(limit).toList());
-  }
-
-  /**
-   * Runs as visibility knows them, in its own order.
-   *
-   * @param searched runs that are looked at, at most
-   * @param limit of those that are wanted
-   */
-  public List<ListedRun> list(String query, int searched, Predicate<ListedRun> wanted, int limit) {
-    return found(
-        query, all -> all.limit(searched).map(ListedRun::new).filter(wanted).limit(limit).toList());
-  }
-
-  /** Likewise among the runs that somebody may view; the others do not count as looked at. */
-  public List<ListedRun> list(
-      String query,
-      Predicate<ListedRun> visible,
-      int searched,
-      Predicate<ListedRun> wanted,
-      int limit) {
-    return found(
-        query,
-        all ->
-            all.limit(searched + HIDDEN)
-                .map(ListedRun::new)
-                .filter(visible)
-                .limit(searched)
-                .filter(wanted)
-                .limit(limit)
-                .toList());
-  }
-
-  private <T> T found(String query, Function<Stream<WorkflowExecutionMetadata>, T> read) {
-    try (Stream<WorkflowExecutionMetadata> found = client.listExecutions(query)) {
-      return read.apply(found);
-    } catch (RuntimeException e) {
-      throw TemporalFailures.ofServer(e, "");
-    }
-  }
-
-  /** How many there are in visibility. */
-  public long count(String query) {
-    try {
-      return client.countWorkflows(query).getCount();
-    } catch (RuntimeException e) {
-      throw TemporalFailures.ofServer(e, "");
-    }
   }
 
   /**

@@ -38,7 +38,7 @@ import java.util.function.Supplier;
  */
 final class Announcements {
   /** Histories of earlier builds start no workflow for it. */
-  private static final String LAST_NEWS = "tasuki-last-news";
+  private static final String LAST_UPDATE = "tasuki-last-news";
 
   /** The initial and the maximum delay before a failed announcement is retried. */
   private static final Duration AGAIN = Duration.ofSeconds(30);
@@ -131,7 +131,7 @@ final class Announcements {
     if (wanted) {
       var _ = send();
       if (behind.isPresent()
-          && Workflow.getVersion(LAST_NEWS, Workflow.DEFAULT_VERSION, 1)
+          && Workflow.getVersion(LAST_UPDATE, Workflow.DEFAULT_VERSION, 1)
               != Workflow.DEFAULT_VERSION) {
         leaveLastUpdate();
       }

@@ -116,7 +116,7 @@ final class RunJournal {
             it ->
                 once(
                     "question " + it.gate() + " " + it.revision(),
-                    entries -> entries.question(it)));
+                    entries -> entries.approvalRequest(it)));
     view.open()
         .forms()
         .forEach(

@@ -59,7 +59,7 @@ final class CuttingProxy implements AutoCloseable {
   }
 
   /** Lets everything through again, and says whether the line was cut. */
-  boolean mend() {
+  boolean recover() {
     boolean was = cut;
     cutAt = _ -> false;
     cut = false;

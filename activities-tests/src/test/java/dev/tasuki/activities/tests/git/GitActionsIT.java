@@ -428,7 +428,7 @@ final class GitActionsIT {
     on.awaitState("ready");
     on.line.cut(request -> FakeGitServer.change(request).isPresent(), Moment.BEFORE_EFFECT);
     assertThatThrownBy(merge::act).isInstanceOf(SystemFailure.class);
-    on.line.mend();
+    on.line.recover();
     String squash = on.team.commit("main", "Revert 1.8", Map.of(GitFixture.API, GitFixture.FIXED));
 
     assertThat(merge.act())

@@ -92,7 +92,7 @@ final class InterruptedGitActionsIT {
     on.restartWorker();
     cutting.accept(on.line);
     Throwable failure = catchThrowable(() -> assertThat(step.finish().changed()).isTrue());
-    if (!on.line.mend()) {
+    if (!on.line.recover()) {
       assertThat(failure).isNull();
       return false;
     }

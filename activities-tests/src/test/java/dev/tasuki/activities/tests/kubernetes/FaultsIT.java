@@ -276,7 +276,7 @@ class FaultsIT {
         .as("%s: %s", fault, failure)
         .isEqualTo(RunbookError.OUTCOME_UNKNOWN.id());
     assertThat(seen).as("nothing is sent again by itself").hasValue(1);
-    proxy.mend();
+    proxy.recover();
     return handlers.act(contract, input, first.again());
   }
 
@@ -305,7 +305,7 @@ class FaultsIT {
       FailureDetails failure =
           failure(ListObjects.CONTRACT, () -> handlers.act(ListObjects.CONTRACT, all));
       assertThat(failure.code()).as("%s", fault).isEqualTo(RunbookError.TARGET_TRANSIENT.id());
-      proxy.mend();
+      proxy.recover();
       var _ = handlers.act(ListObjects.CONTRACT, all);
     }
   }

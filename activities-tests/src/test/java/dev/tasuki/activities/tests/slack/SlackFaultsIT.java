@@ -88,7 +88,7 @@ class SlackFaultsIT {
             .allMatch(page -> page.groups().equals(List.of("@sre-oncall")));
         fixture.clock.move(Duration.ofMinutes(30));
       }
-      fixture.slack.faults().mend();
+      fixture.slack.faults().recover();
       fixture.announce(asking, new TreeMap<>());
       assertThat(fixture.replies("Approval needed")).hasSize(1);
     }

@@ -126,7 +126,7 @@ record IncidentForms(
           Stream.of(form("reported").asking(proof()), form("waive").asking(reason()))
               .map(form -> form.carrying("about", clock.duty().name()))
               .toList();
-      items.add(item("duty", wording.duty(clock), clock.answered().isPresent(), forms));
+      items.add(item("duty", wording.notification(clock), clock.answered().isPresent(), forms));
     }
     for (IncidentView.Obstacle obstacle : incident.obstacles()) {
       if (obstacle.cause() == IncidentView.Cause.DEBT
@@ -149,7 +149,7 @@ record IncidentForms(
       items.add(
           item(
               "todo",
-              wording.todo(actionItem),
+              wording.actionItem(actionItem),
               actionItem.done().isPresent(),
               actionItem.ticket().isEmpty() ? List.of(done, ticket) : List.of(done)));
     }

@@ -66,12 +66,14 @@ public final class RunIndex {
     List<ListedRun> found =
         namespace.ask(
             attributes ->
-                temporal.list(
-                    RunQuery.of(attributes).of(filter).text(),
-                    visible,
-                    end + SEARCHED,
-                    filter::takes,
-                    end + 1));
+                temporal
+                    .visibility()
+                    .list(
+                        RunQuery.of(attributes).of(filter).text(),
+                        visible,
+                        end + SEARCHED,
+                        filter::takes,
+                        end + 1));
     List<ListedRun> page =
         found.stream().skip(end - (long) RunFilter.PAGE).limit(RunFilter.PAGE).toList();
     SortedMap<String, String> queues =
@@ -96,12 +98,14 @@ public final class RunIndex {
     List<ListedRun> found =
         namespace.ask(
             attributes ->
-                temporal.list(
-                    RunQuery.of(attributes).of(filter).text(),
-                    visible,
-                    SEARCHED,
-                    _ -> true,
-                    SEARCHED));
+                temporal
+                    .visibility()
+                    .list(
+                        RunQuery.of(attributes).of(filter).text(),
+                        visible,
+                        SEARCHED,
+                        _ -> true,
+                        SEARCHED));
     return new Found(found.stream().filter(filter::takes).toList(), found.size() == SEARCHED);
   }
 
@@ -110,11 +114,13 @@ public final class RunIndex {
     return namespace
         .ask(
             found ->
-                temporal.list(
-                    RunQuery.of(found).open().text(),
-                    Integer.MAX_VALUE,
-                    visible,
-                    Integer.MAX_VALUE))
+                temporal
+                    .visibility()
+                    .list(
+                        RunQuery.of(found).open().text(),
+                        Integer.MAX_VALUE,
+                        visible,
+                        Integer.MAX_VALUE))
         .stream()
         .map(run -> Map.entry(run.started(), run))
         .sorted(Map.Entry.comparingByKey(Comparator.reverseOrder()))
@@ -195,7 +201,7 @@ public final class RunIndex {
         found -> {
           RunQuery all = RunQuery.of(found).open();
           return all.surelyIn(state)
-              .map(known -> temporal.count(known.text()))
+              .map(known -> temporal.visibility().count(known.text()))
               .orElseGet(() -> (long) open(all, state).size());
         });
   }
@@ -221,7 +227,9 @@ public final class RunIndex {
   }
 
   private List<ListedRun> open(RunQuery which, RunState state) {
-    return temporal.list(which.text(), SEARCHED, run -> run.state().equals(state.word()), SEARCHED);
+    return temporal
+        .visibility()
+        .list(which.text(), SEARCHED, run -> run.state().equals(state.word()), SEARCHED);
   }
 
   /** Open runs on a target other than the given one, one line for each. */
@@ -247,7 +255,10 @@ public final class RunIndex {
   private List<ListedRun> find(
       UnaryOperator<RunQuery> which, Predicate<ListedRun> wanted, int limit) {
     return namespace.ask(
-        found -> temporal.list(which.apply(RunQuery.of(found)).text(), SEARCHED, wanted, limit));
+        found ->
+            temporal
+                .visibility()
+                .list(which.apply(RunQuery.of(found)).text(), SEARCHED, wanted, limit));
   }
 
   /** What Temporal knows of a run without any worker, in one line. */

@@ -52,7 +52,7 @@ record JournalComparison(
     }
     Duration kept = retention.get();
     Set<String> open =
-        temporal.list("ExecutionStatus = 'Running'", Integer.MAX_VALUE).stream()
+        temporal.visibility().list("ExecutionStatus = 'Running'", Integer.MAX_VALUE).stream()
             .map(run -> run.getExecution().getWorkflowId())
             .collect(Collectors.toSet());
     List<ForgottenRun> found = new ArrayList<>();

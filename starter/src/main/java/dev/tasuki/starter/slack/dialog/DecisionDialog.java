@@ -77,7 +77,7 @@ record DecisionDialog(RunService service) {
   }
 
   SlackReply askReason(PersonRequest visit) {
-    return reasonForm(visit, question(visit), Asked.above(visit.request()), "");
+    return reasonForm(visit, approvalRequest(visit), Asked.above(visit.request()), "");
   }
 
   static SlackReply reasonForm(
@@ -157,7 +157,7 @@ record DecisionDialog(RunService service) {
    * Many can edit a user group, so it counts only for an approval request that is known to be mild.
    */
   private boolean needsListed(PersonRequest visit) {
-    ApprovalReference clicked = question(visit);
+    ApprovalReference clicked = approvalRequest(visit);
     try {
       return service.page(visit.person(), clicked.workflowId()).view().open().approvals().stream()
           .filter(
@@ -175,7 +175,7 @@ record DecisionDialog(RunService service) {
   private SlackReply decide(
       PersonRequest visit, Person as, Verdict verdict, String reason, String typed) {
     SlackRequest click = visit.request();
-    ApprovalReference request = question(visit);
+    ApprovalReference request = approvalRequest(visit);
     boolean alone = click.name().equals(BREAK_GLASS);
     String id =
         SlackRequest.idOf(
@@ -208,8 +208,8 @@ record DecisionDialog(RunService service) {
     return visit.form(
         name,
         visit.request().name(),
-        question(visit).text(),
-        blocks(visit, name, question(visit), Asked.above(visit.request()), element));
+        approvalRequest(visit).text(),
+        blocks(visit, name, approvalRequest(visit), Asked.above(visit.request()), element));
   }
 
   private static List<Block> blocks(
@@ -233,7 +233,7 @@ record DecisionDialog(RunService service) {
     return text.isEmpty() ? visit.mistake(FIELD, name + ".empty") : then.apply(text);
   }
 
-  private static ApprovalReference question(PersonRequest visit) {
+  private static ApprovalReference approvalRequest(PersonRequest visit) {
     return ApprovalReference.parse(visit.request().value())
         .orElseThrow(() -> Declined.usage("not-ours"));
   }

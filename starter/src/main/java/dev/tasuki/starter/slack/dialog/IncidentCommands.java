@@ -103,12 +103,12 @@ final class IncidentCommands {
           form(
               "todo-ticket",
               in -> new ActionItemTicket(in.number("todo"), in.text("address")),
-              choice("todo", IncidentCommands::todos),
+              choice("todo", IncidentCommands::actionItems),
               of("address", Kind.WORD)),
           form(
               "todo-done",
               in -> new ActionItemDone(in.number("todo"), in.text("text")),
-              choice("todo", IncidentCommands::todos),
+              choice("todo", IncidentCommands::actionItems),
               TEXT.optional()),
           form(
               "field",
@@ -124,12 +124,12 @@ final class IncidentCommands {
           form(
               "reported",
               in -> new Reported(in.text("duty"), in.text("proof")),
-              choice("duty", IncidentCommands::duties),
+              choice("duty", IncidentCommands::notifications),
               text("proof")),
           form(
               "waive",
               in -> new Waive(in.text("duty"), in.text("reason")),
-              choice("duty", IncidentCommands::duties),
+              choice("duty", IncidentCommands::notifications),
               text("reason")),
           form(
               "settle",
@@ -208,14 +208,14 @@ final class IncidentCommands {
         name -> at.asked().text("incident.report." + name));
   }
 
-  private static SequencedMap<String, String> todos(Scene at) {
+  private static SequencedMap<String, String> actionItems(Scene at) {
     return choices(
         at.view().prevention().stream().filter(actionItem -> actionItem.done().isEmpty()),
         actionItem -> Integer.toString(actionItem.number()),
         actionItem -> actionItem.number() + ". " + actionItem.what());
   }
 
-  private static SequencedMap<String, String> duties(Scene at) {
+  private static SequencedMap<String, String> notifications(Scene at) {
     return choices(
         at.view().duties().stream().filter(clock -> clock.answered().isEmpty()),
         clock -> clock.duty().name(),

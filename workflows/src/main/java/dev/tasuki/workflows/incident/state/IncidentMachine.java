@@ -148,12 +148,12 @@ public final class IncidentMachine {
 
   /** Whether reminders still go by a deadline that an earlier version has set too late. */
   public boolean miscountsDays() {
-    return orders.duties.miscounted();
+    return orders.notifications.miscounted();
   }
 
   /** Moves those reminders to the deadline that is shown. */
   public void recountDays() {
-    orders.duties.recount();
+    orders.notifications.recount();
   }
 
   /** When something happens by time next. */
@@ -320,7 +320,7 @@ public final class IncidentMachine {
         memory.runs,
         memory.fields,
         memory.prevention,
-        orders.duties.shown(),
+        orders.notifications.shown(),
         orders.obstacles(""),
         memory.closed,
         memory.signature,

@@ -56,11 +56,11 @@ final class IncidentOrders {
   final Commanders commanders;
   final StatusUpdateCadence updates;
   final JoinedRuns runs;
-  final RegulatoryNotifications duties;
+  final RegulatoryNotifications notifications;
   private final IncidentContext incident;
   private final IncidentMemory memory;
   private final SeverityAndPhase severity;
-  private final ActionItems todos;
+  private final ActionItems actionItems;
   private final LooseEnds loose;
   private final Supplier<IncidentView> view;
 
@@ -72,8 +72,8 @@ final class IncidentOrders {
     commanders = new Commanders(incident, calls);
     updates = new StatusUpdateCadence(incident);
     severity = new SeverityAndPhase(incident, calls, updates, commanders);
-    duties = new RegulatoryNotifications(incident, severity);
-    todos = new ActionItems(incident);
+    notifications = new RegulatoryNotifications(incident, severity);
+    actionItems = new ActionItems(incident);
     loose = new LooseEnds(incident);
     runs = new JoinedRuns(incident, loose);
   }
@@ -97,13 +97,13 @@ final class IncidentOrders {
       case Attach it -> () -> incident.log(Kind.ATTACHED, by, it.reference(), it.title());
       case Link it -> link(by, it);
       case Join it -> () -> runs.join(by, it.run());
-      case ActionItem it -> todos.add(person, it);
-      case ActionItemTicket it -> todos.ticket(person, it);
-      case ActionItemDone it -> todos.done(person, it);
+      case ActionItem it -> actionItems.add(person, it);
+      case ActionItemTicket it -> actionItems.ticket(person, it);
+      case ActionItemDone it -> actionItems.done(person, it);
       case Field it -> () -> field(by, it);
-      case Aware it -> duties.aware(person, it);
-      case Reported it -> duties.reported(person, it);
-      case Waive it -> duties.waive(person, it);
+      case Aware it -> notifications.aware(person, it);
+      case Reported it -> notifications.reported(person, it);
+      case Waive it -> notifications.waive(person, it);
       case Found it -> loose.found(person, it);
       case Settle it -> loose.settle(person, it);
       case Close it -> close(person, it);
@@ -175,7 +175,7 @@ final class IncidentOrders {
   }
 
   List<IncidentView.Obstacle> obstacles(String sender) {
-    return Stream.of(runs.obstacles(sender), loose.obstacles(), duties.obstacles())
+    return Stream.of(runs.obstacles(sender), loose.obstacles(), notifications.obstacles())
         .flatMap(Function.identity())
         .toList();
   }
@@ -246,8 +246,8 @@ final class IncidentOrders {
             commanders.deadlines(),
             calls.deadlines(),
             updates.deadlines(),
-            duties.deadlines(),
-            todos.deadlines())
+            notifications.deadlines(),
+            actionItems.deadlines())
         .flatMap(Function.identity())
         .reduce((first, other) -> other.at().isBefore(first.at()) ? other : first);
   }

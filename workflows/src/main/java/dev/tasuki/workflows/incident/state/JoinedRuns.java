@@ -65,7 +65,7 @@ final class JoinedRuns {
       return;
     }
     memory.runs.set(memory.runs.indexOf(before), run);
-    Stream.of(answers(before, run), changes(before, run), questions(before, run))
+    Stream.of(answers(before, run), changes(before, run), approvalRequests(before, run))
         .flatMap(Function.identity())
         .sorted(Comparator.comparing(Happened::at))
         .forEachOrdered(it -> it.log().run());
@@ -164,7 +164,7 @@ final class JoinedRuns {
     }
   }
 
-  private Stream<Happened> questions(IncidentRun before, IncidentRun run) {
+  private Stream<Happened> approvalRequests(IncidentRun before, IncidentRun run) {
     return run.waits().stream()
         .filter(
             it ->

@@ -47,8 +47,8 @@ final class RegulatoryNotifications {
    * never move later.
    */
   Runnable aware(Person person, IncidentCommand.Aware aware) {
-    List<NotificationRule> duties = incident.origin.rules().notificationsOf(aware.trigger());
-    if (duties.isEmpty()) {
+    List<NotificationRule> applicable = incident.origin.rules().notificationsOf(aware.trigger());
+    if (applicable.isEmpty()) {
       throw refused(
           Text.of(
               "incident.no-trigger",
@@ -57,7 +57,7 @@ final class RegulatoryNotifications {
     }
     Instant known = aware.since().filter(incident.now::isAfter).orElse(incident.now);
     List<NotificationRule> started =
-        duties.stream()
+        applicable.stream()
             .filter(
                 notification ->
                     find(notification.name()).filter(it -> !it.known().isAfter(known)).isEmpty())

@@ -17,18 +17,18 @@ final class SeverityAndPhase {
   private final IncidentContext incident;
   private final IncidentMemory memory;
   private final IncidentPages calls;
-  private final StatusUpdateCadence news;
+  private final StatusUpdateCadence statusUpdates;
   private final Commanders commanders;
 
   SeverityAndPhase(
       IncidentContext incident,
       IncidentPages calls,
-      StatusUpdateCadence news,
+      StatusUpdateCadence statusUpdates,
       Commanders commanders) {
     this.incident = incident;
     this.memory = incident.memory;
     this.calls = calls;
-    this.news = news;
+    this.statusUpdates = statusUpdates;
     this.commanders = commanders;
   }
 
@@ -67,7 +67,7 @@ final class SeverityAndPhase {
       calls.end(IncidentMemory.Purpose.SEVERITY);
     }
     calls.endUnwanted();
-    news.adjust();
+    statusUpdates.adjust();
   }
 
   /** The later phases stop clocks, so they are the commander's word. */
@@ -102,7 +102,7 @@ final class SeverityAndPhase {
       commanders.withdraw();
     }
     calls.endUnwanted();
-    news.adjust();
+    statusUpdates.adjust();
   }
 
   Stream<Deadline> deadlines() {

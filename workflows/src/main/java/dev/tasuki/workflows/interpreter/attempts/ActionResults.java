@@ -109,7 +109,7 @@ final class ActionResults {
                 node.action().action(),
                 step.input,
                 step.output.orElseThrow()),
-            "stores the evidence of " + run.label(node)));
+            "stores the evidence of " + run.templates.label(node)));
   }
 
   void sealed(Node node, EvidenceReference reference) {
@@ -157,7 +157,10 @@ final class ActionResults {
       if (run.dryRun.begun()) {
         run.dryRun.waived(
             node,
-            Text.of("wait.would", ValueText.of(run.duration(node, until.within())), status.seen()));
+            Text.of(
+                "wait.would",
+                ValueText.of(run.templates.duration(node, until.within())),
+                status.seen()));
         return;
       }
       var bindings = status.bindings();
@@ -168,8 +171,8 @@ final class ActionResults {
         return;
       }
       boolean holdsNow = Expressions.test(until.condition(), bindings);
-      Duration stable = run.duration(node, until.stable());
-      Duration pause = run.duration(node, until.every());
+      Duration stable = run.templates.duration(node, until.stable());
+      Duration pause = run.templates.duration(node, until.every());
       if (holdsNow) {
         Instant since = step.holdsSince.orElse(run.now);
         step.holdsSince = Optional.of(since);
@@ -189,7 +192,7 @@ final class ActionResults {
         return;
       }
       pause = pause.compareTo(left) < 0 ? pause : left;
-      run.ends.rest(node, Purpose.BETWEEN_TRIES, pause, run.label(node) + " · next try");
+      run.ends.rest(node, Purpose.BETWEEN_TRIES, pause, run.templates.label(node) + " · next try");
     } catch (RunbookException e) {
       run.ends.fail(node, e);
     }

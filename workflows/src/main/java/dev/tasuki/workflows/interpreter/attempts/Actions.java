@@ -54,7 +54,7 @@ final class Actions {
     run.begin(node);
     step.showRunning();
     try {
-      step.input = run.inputs(node, node.action().with());
+      step.input = run.templates.inputs(node, node.action().with());
       if (run.tree.changes(node) && !node.aside() && !run.dryRun.on()) {
         if (outOfTime(node)) {
           return;
@@ -194,13 +194,13 @@ final class Actions {
             changes ? CallKind.CHANGE : CallKind.READ,
             run.calls.of(node, step).followedBy(together.after(node)),
             new Outbox.Pace(longest, facts.heartbeat(), changes ? longest : left),
-            run.label(node) + " · attempt " + step.attempts));
+            run.templates.label(node) + " · attempt " + step.attempts));
   }
 
   private Duration timeout(Node node) {
     Step.Action action = node.action();
     Optional<Template> limit = action.until().map(Until::within).or(action::timeout);
-    return limit.map(t -> run.duration(node, t)).orElseGet(() -> usual(node));
+    return limit.map(t -> run.templates.duration(node, t)).orElseGet(() -> usual(node));
   }
 
   /**

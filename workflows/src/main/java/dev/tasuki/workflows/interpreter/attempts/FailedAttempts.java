@@ -91,7 +91,8 @@ final class FailedAttempts {
     if (failure.unknown()) {
       step.loseAttempt();
       step.say(whileSettling(failure));
-      run.ends.rest(node, Purpose.SETTLE, run.facts(node).settle(), run.label(node) + " · settle");
+      run.ends.rest(
+          node, Purpose.SETTLE, run.facts(node).settle(), run.templates.label(node) + " · settle");
 
       return;
     }
@@ -151,7 +152,7 @@ final class FailedAttempts {
     }
     step.deadline = step.deadline.filter(_ -> step.attempt > 0);
     step.stoppedAt = Optional.of(run.now);
-    run.ends.rest(node, Purpose.BACKOFF, JOURNAL_AGAIN, run.label(node) + " · journal");
+    run.ends.rest(node, Purpose.BACKOFF, JOURNAL_AGAIN, run.templates.label(node) + " · journal");
     step.say(Run.cut(failure.withCode(), 300));
   }
 
@@ -224,7 +225,10 @@ final class FailedAttempts {
       return;
     }
     run.ends.rest(
-        node, Purpose.BACKOFF, pause, run.label(node) + " · attempt " + (step.attempts + 1));
+        node,
+        Purpose.BACKOFF,
+        pause,
+        run.templates.label(node) + " · attempt " + (step.attempts + 1));
     step.say(Run.cut(Text.of("run.again", failure.withCode()), 300));
   }
 

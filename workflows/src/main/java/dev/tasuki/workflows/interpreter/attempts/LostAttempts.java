@@ -98,7 +98,7 @@ final class LostAttempts {
             CallKind.PROBE,
             run.calls.of(node, step),
             Outbox.Pace.LOOK,
-            run.label(node) + " · did it happen?"));
+            run.templates.label(node) + " · did it happen?"));
   }
 
   /** The runbook's own way to find out: a read. */
@@ -114,7 +114,7 @@ final class LostAttempts {
             CallKind.READ,
             run.calls.of(node, input, step),
             Outbox.Pace.LOOK,
-            run.label(node) + " · did it happen?"));
+            run.templates.label(node) + " · did it happen?"));
   }
 
   void ownProbed(Node node, ActionAnswer answer) {

@@ -108,6 +108,9 @@ final class ReadsTogether {
   private NextRead read(Node node) {
     Step.Action action = node.action();
     return new NextRead(
-        action.action(), node.path, run.inputs(node, action.with()), run.scope.keeping(node));
+        action.action(),
+        node.path,
+        run.templates.inputs(node, action.with()),
+        run.scope.keeping(node));
   }
 }

@@ -66,7 +66,7 @@ final class Resets {
         node,
         Hold.Kind.RESET,
         RunbookError.RUN_RESET,
-        Text.of("reset.may-have-acted", run.label(node)),
+        Text.of("reset.may-have-acted", run.templates.label(node)),
         true);
   }
 

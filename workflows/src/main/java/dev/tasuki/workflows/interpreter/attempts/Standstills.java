@@ -126,7 +126,7 @@ final class Standstills {
   boolean quiet(Node node) {
     StepMemory step = run.step(node);
     if (step.unknown && run.facts(node).repeat() != Repeat.SAFE) {
-      run.ends.holdUnknown(node, Text.of("run.lost.switch", run.label(node)));
+      run.ends.holdUnknown(node, Text.of("run.lost.switch", run.templates.label(node)));
       return false;
     }
     step.comeToRest();

@@ -96,7 +96,8 @@ final class WaitStatus {
   }
 
   private Text holding(Instant since) {
-    return Text.of("wait.holds-since", since, ValueText.of(run.duration(node, until.stable())));
+    return Text.of(
+        "wait.holds-since", since, ValueText.of(run.templates.duration(node, until.stable())));
   }
 
   private Text seen(Expression condition) {

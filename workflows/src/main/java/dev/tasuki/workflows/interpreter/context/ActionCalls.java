@@ -146,7 +146,7 @@ public final class ActionCalls {
         // A preview sees what is there now, whatever an attempt before it ran on.
         of(node, input, run.step(node), Optional.empty()),
         Outbox.Pace.LOOK,
-        "look at what " + run.label(node) + " would do");
+        "look at what " + run.templates.label(node) + " would do");
   }
 
   /**
@@ -155,7 +155,7 @@ public final class ActionCalls {
    * @throws RunbookException when its name has no value
    */
   public String lookUpTarget(ServiceCall call, String owner, Node node) {
-    String name = run.text(node, node.step.cover().target().orElseThrow());
+    String name = run.templates.text(node, node.step.cover().target().orElseThrow());
     return run.call(
         owner,
         call,

@@ -1,12 +1,9 @@
 package dev.tasuki.workflows.interpreter.context;
 
 import dev.tasuki.attempt.RunReference;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.Lineage;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.definition.Step;
-import dev.tasuki.runbook.definition.Template;
-import dev.tasuki.runbook.expression.Expressions;
 import dev.tasuki.runbook.pinned.ActionFacts;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.signed.DecisionRecord;
@@ -19,7 +16,6 @@ import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.UndoState;
 import dev.tasuki.runs.view.parts.RunProposal;
 import dev.tasuki.values.message.Text;
-import dev.tasuki.values.type.Values;
 import dev.tasuki.workflows.interpreter.state.FormMemory;
 import dev.tasuki.workflows.interpreter.state.GateMemory;
 import dev.tasuki.workflows.interpreter.state.Hold;
@@ -28,7 +24,6 @@ import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.RunMemory;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import dev.tasuki.workflows.interpreter.state.StepPhase;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -51,6 +46,7 @@ public final class Run extends Outbox {
   public final Lineage lineage;
   public final StepTree tree;
   public final StepBindings scope;
+  public final StepTemplates templates;
   public final DryRun dryRun;
   public final ActionCalls calls;
   public final StepEnds ends;
@@ -78,6 +74,7 @@ public final class Run extends Outbox {
     this.lineage = lineage;
     this.tree = new StepTree(runbook, memory, start.body());
     this.scope = new StepBindings(this);
+    this.templates = new StepTemplates(this);
     this.dryRun = new DryRun(this);
     this.calls = new ActionCalls(this);
     this.ends = new StepEnds(this);
@@ -232,62 +229,6 @@ public final class Run extends Outbox {
           .forEach(all::add);
     }
     return all;
-  }
-
-  // Expressions and words.
-
-  /** Inputs rendered, with those that responders changed; absent optionals left out. */
-  public SortedMap<String, Object> inputs(Node node, SortedMap<String, Object> with) {
-    if (node.role == Node.Role.INVERSE) {
-      return tree.inverse(node).inputs(step(node.origin.orElseThrow()).input);
-    }
-    SortedMap<String, Object> changed = step(node).changed();
-    SortedMap<String, Object> written = new TreeMap<>(with);
-    written.keySet().removeAll(changed.keySet());
-    SortedMap<String, Object> input = scope.render(node, written);
-    input.putAll(changed);
-    return input;
-  }
-
-  public Duration duration(Node node, Template template) {
-    return Values.duration(Expressions.renderNeeded(template, scope.of(node)));
-  }
-
-  public String text(Node node, Template template) {
-    // Every title is written whenever the run is shown, and most are plain text.
-    return template.text().contains("${")
-        ? Expressions.text(template, scope.forTemplates(node, template.text()))
-        : template.text();
-  }
-
-  /** The step in a few words: its title, or its name and what it works on. */
-  public String label(Node node) {
-    Optional<Template> title = node.step.head().title();
-    if (title.isPresent()) {
-      try {
-        return cut(text(node, title.get()), SUMMARY_CHARACTERS);
-      } catch (RunbookException e) {
-        // What the title speaks of is not known yet; the name is.
-        return node.path;
-      }
-    }
-    String name = node.path.isEmpty() ? runbook.definition().title() : node.path;
-    if (node.item()) {
-      List<Object> items = node.parent.flatMap(loop -> step(loop).items).orElse(List.of());
-      return cut((name + " " + ValueText.nameOf(items.get(node.part))).strip(), SUMMARY_CHARACTERS);
-    }
-    if (!(node.step instanceof Step.Action)) {
-      return name;
-    }
-    StepMemory step = step(node);
-    String targets =
-        String.join(
-            " ",
-            facts(node).targetFields().stream()
-                .filter(f -> step.input.containsKey(f))
-                .map(f -> String.valueOf(step.input.get(f)))
-                .toList());
-    return cut(targets.isEmpty() ? name : name + " " + targets, SUMMARY_CHARACTERS);
   }
 
   // Ends of steps and of the run.

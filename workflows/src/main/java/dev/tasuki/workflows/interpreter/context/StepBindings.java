@@ -195,7 +195,7 @@ public final class StepBindings {
 
   /** Under which the evidence of a step is sealed. */
   public String title(Node node) {
-    return Run.cut(run.text(node, node.action().evidence().orElseThrow()), 200);
+    return Run.cut(run.templates.text(node, node.action().evidence().orElseThrow()), 200);
   }
 
   /** What some expressions of a step read, without {@code result}, as {@link Kept} writes it. */

@@ -59,7 +59,7 @@ public final class StepEnds {
         case CONTINUE -> run.over(node, StepState.TIMED_OUT, why);
         case UNDO -> {
           run.over(node, StepState.TIMED_OUT, why);
-          run.end(RunState.FAILED, Text.join(" ", run.label(node), why), true);
+          run.end(RunState.FAILED, Text.join(" ", run.templates.label(node), why), true);
         }
       }
       return;
@@ -101,7 +101,7 @@ public final class StepEnds {
       case CONTINUE -> run.over(node, state, coded);
       case UNDO -> {
         run.over(node, state, coded);
-        run.end(RunState.FAILED, Text.join(": ", run.label(node), coded), true);
+        run.end(RunState.FAILED, Text.join(": ", run.templates.label(node), coded), true);
       }
     }
   }
@@ -116,7 +116,7 @@ public final class StepEnds {
     if (run.dryRun.on()) {
       // Nobody is asked to help a dry run on; it says what is wrong and ends.
       run.over(node, StepState.FAILED, why);
-      run.end(RunState.FAILED, Text.of("dry-run.stops", run.label(node), why), true);
+      run.end(RunState.FAILED, Text.of("dry-run.stops", run.templates.label(node), why), true);
       return;
     }
     if (endsInstead(node, unknown)) {
@@ -175,7 +175,7 @@ public final class StepEnds {
             .filter(node -> node.step instanceof Step.Action)
             .toList()
             .stream()
-            .map(run::label)
+            .map(run.templates::label)
             .toList();
     return unread.isEmpty()
         ? ending.messageText()
@@ -190,7 +190,8 @@ public final class StepEnds {
     if (code == RunbookError.ASSERT_FAILED) {
       run.end(RunState.REFUSED, why, true);
     } else {
-      run.end(RunState.FAILED, Text.of("diagnosis.unchecked", run.label(node), why), true);
+      run.end(
+          RunState.FAILED, Text.of("diagnosis.unchecked", run.templates.label(node), why), true);
     }
   }
 
@@ -211,6 +212,6 @@ public final class StepEnds {
   }
 
   public void askWhatHappened(Node node, Text because) {
-    holdUnknown(node, Text.of("run.unknown", run.label(node), because));
+    holdUnknown(node, Text.of("run.unknown", run.templates.label(node), because));
   }
 }

@@ -62,9 +62,9 @@ final class AskSteps {
       form.opened = Optional.of(run.now);
       form.expires = Optional.empty();
       if (ask.within().isPresent()) {
-        Duration within = run.duration(node, ask.within().get());
+        Duration within = run.templates.duration(node, ask.within().get());
         form.expires = Optional.of(run.now.plus(within));
-        String summary = "the form of " + run.label(node) + " expires";
+        String summary = "the form of " + run.templates.label(node) + " expires";
         form.timer = Optional.of(run.timer(node.path, Purpose.FORM_EXPIRES, within, summary));
       }
     } catch (RunbookException e) {
@@ -175,7 +175,7 @@ final class AskSteps {
         run.step(node).code = Optional.of(RunbookError.QUESTION_CLOSED);
         run.over(node, StepState.TIMED_OUT, why);
         if (!node.aside()) {
-          run.end(RunState.FAILED, Text.join(": ", run.label(node), why), true);
+          run.end(RunState.FAILED, Text.join(": ", run.templates.label(node), why), true);
         }
       }
     }

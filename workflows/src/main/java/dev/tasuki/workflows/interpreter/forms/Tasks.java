@@ -54,7 +54,7 @@ final class Tasks {
     form.state = FormMemory.State.OPEN;
     form.opened = Optional.of(run.now);
     form.expires = Optional.of(run.now.plus(left));
-    String summary = "the time for " + run.label(node) + " is up";
+    String summary = "the time for " + run.templates.label(node) + " is up";
     form.timer = Optional.of(run.timer(node.path, Purpose.FORM_EXPIRES, left, summary));
     // From now on somebody may be at it.
     step.began = true;

@@ -89,12 +89,12 @@ final class ApprovalRequests {
     for (String path : waiting) {
       Node node = run.tree.node(path);
       GateMemory gate = run.gate(node);
-      Optional<PremiseMemory.Failure> trouble = guards.premiseProblem();
+      Optional<PremiseMemory.Failure> problem = guards.premiseProblem();
       if (gate.state != GateMemory.State.PREPARING || run.memory.ending.isPresent()) {
         continue;
       }
-      if (trouble.isPresent()) {
-        cannotAsk(node, CallFailure.reported(trouble.get().code(), trouble.get().whyText()));
+      if (problem.isPresent()) {
+        cannotAsk(node, CallFailure.reported(problem.get().code(), problem.get().whyText()));
       } else {
         List<GateMemory.Part> before = gate.before;
         gate.before = new ArrayList<>();
@@ -136,7 +136,7 @@ final class ApprovalRequests {
     GateMemory gate = run.gate(node);
     Risk risk = Risk.REVERSIBLE;
     try {
-      gate.ask = Run.cut(run.text(node, node.gate().orElseThrow().ask()), 1000);
+      gate.ask = Run.cut(run.templates.text(node, node.gate().orElseThrow().ask()), 1000);
       for (Node covered : approvals.covered(node)) {
         Step.Action action = covered.action();
         Risk own = run.tree.risk(covered);
@@ -167,7 +167,7 @@ final class ApprovalRequests {
             run.target(node),
             node.gate().orElseThrow().approvers(),
             run.start.body().occasion().flatMap(Occasion::severity)),
-        "who may pass the gate of " + run.label(node));
+        "who may pass the gate of " + run.templates.label(node));
   }
 
   private void join(GateMemory gate, Node waiter) {
@@ -305,7 +305,7 @@ final class ApprovalRequests {
     gate.asides.forEach(aside -> lines.addAll(Approvals.lines(aside)));
     gate.asked.put(gate.revision, lines);
     gate.covered = approvals.covered(gate);
-    ApprovalRequest request = approvals.question(node, gate);
+    ApprovalRequest request = approvals.approvalRequest(node, gate);
     gate.question = Optional.of(request);
     gate.digest = request.digest();
     gate.digests.put(gate.revision, gate.digest);

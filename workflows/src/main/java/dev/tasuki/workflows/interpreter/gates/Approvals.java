@@ -64,7 +64,7 @@ final class Approvals {
             ready.put(name, tree);
           }
         });
-    SortedMap<String, Object> known = run.inputs(node, ready);
+    SortedMap<String, Object> known = run.templates.inputs(node, ready);
     shown.putAll(known);
     return new GateMemory.Part(
         node.path,
@@ -103,7 +103,7 @@ final class Approvals {
     return facts;
   }
 
-  ApprovalRequest question(Node node, GateMemory gate) {
+  ApprovalRequest approvalRequest(Node node, GateMemory gate) {
     return new ApprovalRequest(
         run.start.body().definitionDigest(),
         run.reference.firstRunId(),
@@ -187,7 +187,7 @@ final class Approvals {
     GateMemory gate = run.gate(node);
     Duration valid = gate.policy.orElseThrow().validFor();
     if (node.step instanceof Step.Composite group && group.timeout().isPresent()) {
-      Duration timeout = run.duration(node, group.timeout().get());
+      Duration timeout = run.templates.duration(node, group.timeout().get());
       valid = timeout.compareTo(valid) > 0 ? timeout : valid;
     }
     Instant until = gate.passed.orElseThrow().plus(valid);

@@ -122,7 +122,7 @@ final class GateReviews {
         ServiceCall.REVIEW,
         "",
         gate,
-        "has the passage of " + run.label(node) + " reviewed");
+        "has the passage of " + run.templates.label(node) + " reviewed");
   }
 
   void reviewAsked() {

@@ -44,7 +44,10 @@ final class GateTimers {
     run.gate(node).timer =
         Optional.of(
             run.timer(
-                node.path, purpose, time, "the approval request of " + run.label(node) + what));
+                node.path,
+                purpose,
+                time,
+                "the approval request of " + run.templates.label(node) + what));
   }
 
   /** The policy's, or the gate's own if that is shorter. */

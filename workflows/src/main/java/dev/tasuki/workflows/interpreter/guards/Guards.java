@@ -130,9 +130,9 @@ public final class Guards {
       return false;
     }
     step.premise = 0;
-    Optional<PremiseMemory.Failure> trouble = premise.trouble();
-    trouble.ifPresent(no -> run.ends.hold(node, Hold.Kind.STEP, no.code(), no.whyText(), false));
-    return trouble.isEmpty();
+    Optional<PremiseMemory.Failure> problem = premise.problem();
+    problem.ifPresent(no -> run.ends.hold(node, Hold.Kind.STEP, no.code(), no.whyText(), false));
+    return problem.isEmpty();
   }
 
   /** Reads the guards around a step, one after the other. */
@@ -210,7 +210,7 @@ public final class Guards {
 
   /** Why nobody knows whether the premise holds. */
   public Optional<PremiseMemory.Failure> premiseProblem() {
-    return premise.trouble();
+    return premise.problem();
   }
 
   public void dropPremise(Walk walk) {

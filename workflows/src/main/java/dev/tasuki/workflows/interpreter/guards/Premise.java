@@ -128,11 +128,11 @@ final class Premise {
   }
 
   /** Completes the current check. A request made after it started still needs another check. */
-  private void over(Optional<PremiseMemory.Failure> trouble) {
+  private void over(Optional<PremiseMemory.Failure> problem) {
     PremiseMemory memory = run.memory.premise;
     memory.read = memory.reading;
     memory.reading = 0;
-    memory.trouble = trouble;
+    memory.trouble = problem;
   }
 
   private void forget() {
@@ -149,7 +149,7 @@ final class Premise {
   }
 
   /** Why nobody knows whether it holds; empty where it does, or counts no more. */
-  Optional<PremiseMemory.Failure> trouble() {
+  Optional<PremiseMemory.Failure> problem() {
     return run.memory.premise.trouble.filter(_ -> counts());
   }
 

@@ -78,14 +78,14 @@ final class DoneByHand {
   Text carryOut(Node node, CommandRecord command) {
     StepMemory step = run.step(node);
     Hold hold = step.hold.orElseThrow();
-    boolean debt = hold.kind() == Hold.Kind.DEBT;
+    boolean rollbackFailed = hold.kind() == Hold.Kind.DEBT;
     step.unknown = false;
     step.began = true;
     step.changed = true;
     step.code = Optional.empty();
     String proof = command.proof().isBlank() ? "" : " (" + command.proof() + ")";
     String said = command.person().name() + ": " + command.reason() + proof;
-    if (debt) {
+    if (rollbackFailed) {
       run.over(node, StepState.DONE, Text.of("by-hand.done", said));
       unwinder.doneByHand(node);
       return Text.of("answer.hand");

@@ -93,10 +93,11 @@ public final class Locks {
     SortedMap<String, String> keys = new TreeMap<>();
     for (Node cover : node.outwards().reversed()) {
       for (Template name : cover.step.cover().locks()) {
-        keys.putIfAbsent(run.target(cover).name() + "/" + run.text(cover, name), cover.path);
+        keys.putIfAbsent(
+            run.target(cover).name() + "/" + run.templates.text(cover, name), cover.path);
       }
       for (Template name : cover.step.cover().everywhere()) {
-        keys.putIfAbsent(EVERYWHERE + run.text(cover, name), cover.path);
+        keys.putIfAbsent(EVERYWHERE + run.templates.text(cover, name), cover.path);
       }
     }
     return keys;

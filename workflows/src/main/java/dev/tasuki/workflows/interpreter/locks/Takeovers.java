@@ -52,7 +52,7 @@ final class Takeovers {
             .filter(pending -> pending.purpose().works())
             .flatMap(pending -> run.tree.find(pending.path()).stream())
             .filter(node -> node.aside() || users.stream().anyMatch(node::inside))
-            .map(run::label)
+            .map(run.templates::label)
             .findFirst();
     if (busy.isPresent()) {
       throw kept(Text.of("takeover.at-work", busy.get()));

@@ -122,7 +122,10 @@ public final class Unwinder {
           undo,
           Hold.Kind.UNDO_ASKED,
           RunbookError.UNDO_ASKED,
-          Text.of("undo.may-harm", run.label(undo.origin.orElseThrow()), run.label(undo)),
+          Text.of(
+              "undo.may-harm",
+              run.templates.label(undo.origin.orElseThrow()),
+              run.templates.label(undo)),
           false);
     }
     return asked;
@@ -179,7 +182,10 @@ public final class Unwinder {
       }
       Text why =
           undo.kind == RunMemory.Undoable.Kind.FINALLY
-              ? Text.of("undo.finally-failed", run.label(run.tree.node(undo.path)), step.detail())
+              ? Text.of(
+                  "undo.finally-failed",
+                  run.templates.label(run.tree.node(undo.path)),
+                  step.detail())
               : Text.of("run.undo-failed", undo.path, step.detail());
       run.ends.hold(
           node, Hold.Kind.DEBT, step.code.orElse(RunbookError.OUTCOME_UNKNOWN), why, false);

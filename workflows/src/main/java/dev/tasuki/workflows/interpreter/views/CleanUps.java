@@ -31,7 +31,7 @@ final class CleanUps {
         .flatMap(group -> actions(group.lastly))
         .filter(last -> ends(last, change) && state(last) != StepState.SKIPPED)
         .findFirst()
-        .map(last -> new CleanUp(run.label(last), state(last) == StepState.DONE));
+        .map(last -> new CleanUp(run.templates.label(last), state(last) == StepState.DONE));
   }
 
   private boolean isFirstOfItsKind(Node change, Node group) {

@@ -117,13 +117,14 @@ public final class RunViews {
   }
 
   /** What users are asked, found once for each look at the run. */
-  private record Open(List<HeldStep> holds, List<OpenApproval> questions, List<OpenForm> forms) {
+  private record Open(
+      List<HeldStep> holds, List<OpenApproval> approvalRequests, List<OpenForm> forms) {
     /** Where users look first. */
     Optional<String> first() {
       return holds.stream()
           .map(HeldStep::path)
           .findFirst()
-          .or(() -> questions.stream().map(OpenApproval::gate).findFirst())
+          .or(() -> approvalRequests.stream().map(OpenApproval::gate).findFirst())
           .or(() -> forms.stream().map(OpenForm::path).findFirst());
     }
   }
@@ -161,7 +162,7 @@ public final class RunViews {
         start.target(),
         details(start),
         new RunProgress(state, run.memory.ended, wrong, now, notes),
-        new OpenItems(open.questions(), open.holds(), open.forms(), locks()),
+        new OpenItems(open.approvalRequests(), open.holds(), open.forms(), locks()),
         changes,
         shown,
         List.of(),
@@ -217,8 +218,8 @@ public final class RunViews {
     if (state == RunState.PAUSED) {
       return paused();
     }
-    if (!open.questions().isEmpty()) {
-      OpenApproval first = open.questions().getFirst();
+    if (!open.approvalRequests().isEmpty()) {
+      OpenApproval first = open.approvalRequests().getFirst();
       Text who = ValueText.approvers(first.missing());
       return first.approved().isEmpty()
           ? Text.of("now.awaits-approval", who, first.ask(), first.expires())
@@ -249,7 +250,7 @@ public final class RunViews {
 
   private Text doing(Node node) {
     StepMemory step = run.step(node);
-    String label = run.label(node);
+    String label = run.templates.label(node);
     Text doing =
         step.attempts > 1 ? Text.of("attempt.numbered", label, step.attempts) : Text.literal(label);
     return step.detail().isEmpty() ? doing : Text.join(" · ", doing, step.detail());
@@ -274,7 +275,7 @@ public final class RunViews {
   }
 
   private String changeLabel(Node node) {
-    String label = run.label(node);
+    String label = run.templates.label(node);
     return node.step instanceof Step.Action action && action.head().title().isEmpty()
         ? action.awsOperation().map(operation -> operation + ": " + label).orElse(label)
         : label;

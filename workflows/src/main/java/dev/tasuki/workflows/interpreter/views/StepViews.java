@@ -82,7 +82,7 @@ final class StepViews {
 
   /** One call of AWS is told from another by its operation. */
   private String label(Node node) {
-    String label = run.label(node);
+    String label = run.templates.label(node);
     if (!(node.step instanceof Step.Action action) || !(label + " ").startsWith(node.path + " ")) {
       return label;
     }

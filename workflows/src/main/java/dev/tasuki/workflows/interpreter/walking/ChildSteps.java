@@ -46,7 +46,7 @@ final class ChildSteps {
   void enter(Node node, Step.Run step) {
     StepMemory memory = run.step(node);
     try {
-      String id = run.text(node, step.runbook());
+      String id = run.templates.text(node, step.runbook());
       // A runbook chosen at run time was not validated with this run, so it is only proposed to
       // users.
       boolean unchecked =
@@ -106,7 +106,9 @@ final class ChildSteps {
     if (mode(step) == Mode.EXECUTE && !node.aside()) {
       run.memory.push(RunMemory.Undoable.Kind.CHILD, node.path, UndoState.REGISTERED);
     }
-    memory.act(run.child(node.path, start, child, step.await(), run.label(node) + " · run " + id));
+    memory.act(
+        run.child(
+            node.path, start, child, step.await(), run.templates.label(node) + " · run " + id));
   }
 
   private Mode mode(Step.Run step) {

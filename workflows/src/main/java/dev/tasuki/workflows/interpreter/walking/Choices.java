@@ -54,7 +54,7 @@ final class Choices {
     }
     Step.Case one = choose.cases().get(chosen);
     return one.title()
-        .map(title -> Text.literal(run.text(node, title)))
+        .map(title -> Text.literal(run.templates.text(node, title)))
         .orElseGet(() -> Text.of("choice.because", Run.cut(one.when().text(), 200)));
   }
 

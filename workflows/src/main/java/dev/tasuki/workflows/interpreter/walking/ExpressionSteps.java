@@ -85,7 +85,7 @@ final class ExpressionSteps {
                 .filter(title -> !title.isBlank());
       }
       if (finish.next().isPresent()) {
-        run.propose(node, run.text(node, finish.next().get()), finish.with());
+        run.propose(node, run.templates.text(node, finish.next().get()), finish.with());
       }
       run.over(node, StepState.DONE, message);
       switch (finish.outcome()) {

@@ -35,9 +35,9 @@ final class GroupTimeouts {
       return;
     }
     try {
-      Duration timeout = run.duration(node, group.timeout().get());
+      Duration timeout = run.templates.duration(node, group.timeout().get());
       step.deadline = Optional.of(run.now.plus(timeout));
-      String summary = "time for " + run.label(node) + " is up";
+      String summary = "time for " + run.templates.label(node) + " is up";
       step.lateTimer = Optional.of(run.timer(node.path, Purpose.GROUP_LATE, timeout, summary));
     } catch (RunbookException e) {
       run.ends.fail(node, e);
@@ -74,7 +74,7 @@ final class GroupTimeouts {
       case UNDO -> {
         run.leaveInside(node);
         run.over(node, StepState.TIMED_OUT, why);
-        run.end(RunState.FAILED, Text.join(" ", run.label(node), why), true);
+        run.end(RunState.FAILED, Text.join(" ", run.templates.label(node), why), true);
       }
     }
   }

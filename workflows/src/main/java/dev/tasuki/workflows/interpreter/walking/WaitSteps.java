@@ -55,7 +55,8 @@ final class WaitSteps {
       }
       step.showWaiting();
       step.say(Text.of("run.waits", until));
-      run.ends.rest(node, Purpose.WAIT, left, run.label(node) + " · waits until " + until);
+      run.ends.rest(
+          node, Purpose.WAIT, left, run.templates.label(node) + " · waits until " + until);
     } catch (RunbookException e) {
       run.ends.fail(node, e);
     }

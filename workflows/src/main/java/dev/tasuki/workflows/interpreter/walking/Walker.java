@@ -151,7 +151,7 @@ public final class Walker implements Walk {
       return;
     }
     if (stopsDiagnosis(node)) {
-      run.end(RunState.DONE, Text.of("ending.diagnosed", run.label(node)), false);
+      run.end(RunState.DONE, Text.of("ending.diagnosed", run.templates.label(node)), false);
       return;
     }
     if (run.targetUnknown(node)) {

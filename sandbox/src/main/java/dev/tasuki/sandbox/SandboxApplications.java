@@ -1,0 +1,88 @@
+package dev.tasuki.sandbox;
+
+import dev.tasuki.configuration.installation.Installation;
+import dev.tasuki.sandbox.process.Application;
+import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.sandbox.process.ChildProcess;
+import dev.tasuki.values.message.Messages;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The processes of a sandbox's worker and starter. */
+final class SandboxApplications {
+  /** Writing an archive of classes takes over a minute on two very busy cores. */
+  private static final Duration FIRST_END = Duration.ofMinutes(3);
+
+  private final SandboxOptions options;
+  private final StateFolder folder;
+  private boolean reloads;
+  private final Map<Application, ChildProcess> applications = new EnumMap<>(Application.class);
+
+  SandboxApplications(SandboxOptions options, StateFolder folder) {
+    this.options = options;
+    this.folder = folder;
+  }
+
+  void reloadRunbooks() {
+    reloads = true;
+  }
+
+  void launch(Application... these) {
+    List.of(these).forEach(one -> applications.put(one, one.launch(place(one), reloads)));
+    List.of(these).forEach(one -> one.awaitReady(running(one), place(one)));
+  }
+
+  void kill(Application application) {
+    running(application).kill();
+  }
+
+  Stream<ChildProcess> processes() {
+    return applications.values().stream();
+  }
+
+  void endAll() {
+    applications.keySet().stream()
+        .map(one -> Await.beside(() -> end(one)))
+        .toList()
+        .forEach(Await::result);
+  }
+
+  private ChildProcess end(Application application) {
+    ChildProcess running = running(application);
+    if (running.alive() && !application.archived(place(application))) {
+      options
+          .progress()
+          .accept(
+              Messages.of(Sandbox.class, options.language())
+                  .text("progress.classes", application.module()));
+      running.stop(FIRST_END);
+    }
+    running.kill();
+    return running;
+  }
+
+  private Application.Place place(Application application) {
+    int port =
+        switch (application) {
+          case WORKER -> options.ports().workerManagement();
+          case STARTER -> options.ports().starterManagement();
+        };
+    return new Application.Place(
+        Installation.at(options.home()),
+        folder.configuration(),
+        port,
+        options.environment(),
+        folder.log(application.module()));
+  }
+
+  private ChildProcess running(Application application) {
+    ChildProcess process = applications.get(application);
+    if (process == null) {
+      throw new IllegalStateException("the " + application.module() + " has not been started");
+    }
+    return process;
+  }
+}

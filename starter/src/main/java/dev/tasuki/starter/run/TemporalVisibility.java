@@ -1,0 +1,72 @@
+package dev.tasuki.starter.run;
+
+import dev.tasuki.starter.run.listing.ListedRun;
+import io.temporal.client.WorkflowClient;
+import io.temporal.client.WorkflowExecutionMetadata;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Lists and counts workflows in Temporal's visibility store, which may lag behind them. */
+public final class TemporalVisibility {
+  /** The most runs that a list skips because its reader may not view them. */
+  private static final long HIDDEN = 20_000;
+
+  private final WorkflowClient client;
+
+  TemporalVisibility(WorkflowClient client) {
+    this.client = client;
+  }
+
+  /** At most {@code limit} workflows, in the order of the store. */
+  public List<WorkflowExecutionMetadata> list(String query, int limit) {
+    return found(query, all -> all.limit(limit).toList());
+  }
+
+  /**
+   * The wanted runs, in the order of the store.
+   *
+   * @param searched the most runs to examine
+   * @param limit the most runs to return
+   */
+  public List<ListedRun> list(String query, int searched, Predicate<ListedRun> wanted, int limit) {
+    return found(
+        query, all -> all.limit(searched).map(ListedRun::new).filter(wanted).limit(limit).toList());
+  }
+
+  /** The same among the runs that a user may view. Hidden runs do not count as examined. */
+  public List<ListedRun> list(
+      String query,
+      Predicate<ListedRun> visible,
+      int searched,
+      Predicate<ListedRun> wanted,
+      int limit) {
+    return found(
+        query,
+        all ->
+            all.limit(searched + HIDDEN)
+                .map(ListedRun::new)
+                .filter(visible)
+                .limit(searched)
+                .filter(wanted)
+                .limit(limit)
+                .toList());
+  }
+
+  private <T> T found(String query, Function<Stream<WorkflowExecutionMetadata>, T> read) {
+    try (Stream<WorkflowExecutionMetadata> found = client.listExecutions(query)) {
+      return read.apply(found);
+    } catch (RuntimeException e) {
+      throw TemporalFailures.ofServer(e, "");
+    }
+  }
+
+  public long count(String query) {
+    try {
+      return client.countWorkflows(query).getCount();
+    } catch (RuntimeException e) {
+      throw TemporalFailures.ofServer(e, "");
+    }
+  }
+}

@@ -1,0 +1,77 @@
+package dev.tasuki.workflows.interpreter.context;
+
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.definition.Template;
+import dev.tasuki.runbook.expression.Expressions;
+import dev.tasuki.values.type.Values;
+import dev.tasuki.workflows.interpreter.state.StepMemory;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Renders the inputs, durations and texts of steps with the values that the run has so far. */
+public final class StepTemplates {
+  private final Run run;
+
+  StepTemplates(Run run) {
+    this.run = run;
+  }
+
+  /** Inputs rendered, with those that responders changed; absent optionals left out. */
+  public SortedMap<String, Object> inputs(Node node, SortedMap<String, Object> with) {
+    if (node.role == Node.Role.INVERSE) {
+      return run.tree.inverse(node).inputs(run.step(node.origin.orElseThrow()).input);
+    }
+    SortedMap<String, Object> changed = run.step(node).changed();
+    SortedMap<String, Object> written = new TreeMap<>(with);
+    written.keySet().removeAll(changed.keySet());
+    SortedMap<String, Object> input = run.scope.render(node, written);
+    input.putAll(changed);
+    return input;
+  }
+
+  public Duration duration(Node node, Template template) {
+    return Values.duration(Expressions.renderNeeded(template, run.scope.of(node)));
+  }
+
+  public String text(Node node, Template template) {
+    // Every title is written whenever the run is shown, and most are plain text.
+    return template.text().contains("${")
+        ? Expressions.text(template, run.scope.forTemplates(node, template.text()))
+        : template.text();
+  }
+
+  /** The step in a few words: its title, or its name and what it works on. */
+  public String label(Node node) {
+    Optional<Template> title = node.step.head().title();
+    if (title.isPresent()) {
+      try {
+        return Run.cut(text(node, title.get()), Run.SUMMARY_CHARACTERS);
+      } catch (RunbookException e) {
+        // The title uses a value that is not known yet.
+        return node.path;
+      }
+    }
+    String name = node.path.isEmpty() ? run.runbook.definition().title() : node.path;
+    if (node.item()) {
+      List<Object> items = node.parent.flatMap(loop -> run.step(loop).items).orElse(List.of());
+      return Run.cut(
+          (name + " " + ValueText.nameOf(items.get(node.part))).strip(), Run.SUMMARY_CHARACTERS);
+    }
+    if (!(node.step instanceof Step.Action)) {
+      return name;
+    }
+    StepMemory step = run.step(node);
+    String targets =
+        String.join(
+            " ",
+            run.facts(node).targetFields().stream()
+                .filter(f -> step.input.containsKey(f))
+                .map(f -> String.valueOf(step.input.get(f)))
+                .toList());
+    return Run.cut(targets.isEmpty() ? name : name + " " + targets, Run.SUMMARY_CHARACTERS);
+  }
+}
