@@ -28,7 +28,9 @@ final class AlertToApprovalRequest {
 
   private static final String OWN_WAIT = "recovers";
 
-  /** The shortest that ends as the usual five minutes do: with a try five seconds after another. */
+  /**
+   * The shortest wait that ends like the usual five-minute wait: with two tries five seconds apart.
+   */
   private static final String PATIENCE_OF_RUN = "10s";
 
   private static final String PERSON = "hanako";
@@ -103,7 +105,10 @@ final class AlertToApprovalRequest {
     return parts;
   }
 
-  /** When its approval request came into the channel; the run itself is not disturbed by looks. */
+  /**
+   * Returns when the run's approval request reached the channel. Does not query the run, to avoid
+   * disturbing it.
+   */
   private Instant asked(String run) throws InterruptedException {
     FakeSlack slack = sandbox.slack().fake();
     Instant latest = Instant.now().plus(PATIENCE);

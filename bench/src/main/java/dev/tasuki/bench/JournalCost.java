@@ -121,7 +121,7 @@ final class JournalCost {
         .formatted(half, half, row("latency, p50, ms", Segment.Cost::whole, without, with));
   }
 
-  /** Those of a real worker: who waits for the journal holds one of these places. */
+  /** The limits of a real worker. A task that waits for the journal occupies one of these slots. */
   private static WorkerOptions.Builder limits() {
     return WorkerOptions.newBuilder()
         .setMaxConcurrentActivityExecutionSize(50)

@@ -28,7 +28,10 @@ final class ParkedMemory {
     return text.toString();
   }
 
-  /** The servers are in this heap too, so what counts is what goes when the caches are emptied. */
+  /**
+   * The servers share this heap, so this measures the memory that is freed when the caches are
+   * emptied.
+   */
   private static long bytes(ComparedWorkflow variant, int runs) {
     List<Stage> stages = new ArrayList<>();
     try {

@@ -79,7 +79,7 @@ public final class ChildJvm {
     }
   }
 
-  /** Its own shutdown takes as long as it needs. */
+  /** Stops the child process, and waits for its shutdown without a time limit. */
   private static void end(Process process) {
     process.destroy();
     try {

@@ -24,7 +24,7 @@ final class CauseContext {
   private final Situation situation;
   private final Cluster cluster;
 
-  /** Of the first related cause that Argo CD or Flux deploys. */
+  /** The origin of the first related cause that Argo CD or Flux deploys. */
   private final IdentityHashMap<Suspect, FaultOrigin> origins = new IdentityHashMap<>();
 
   CauseContext(Situation situation) {

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 
 /** Applies the rules along the path, and folds symptoms under their causes. */
 final class CauseSearch {
-  /** What a failing dependency causes too. */
+  /** Kinds of cause that can also be symptoms of a failing dependency. */
   private static final Set<CauseKind> SYMPTOMS =
       EnumSet.of(
           CauseKind.CRASH,
@@ -178,7 +178,10 @@ final class CauseSearch {
         && (nothingServes || deeper.stream().anyMatch(cause -> !cause.suspect.error().isEmpty()));
   }
 
-  /** The way is open: the fault is in the backend, in what it answers, or in a change of it. */
+  /**
+   * The network path works, so the fault is in the backend, in its response, or in a change to the
+   * backend.
+   */
   private List<FoundCause> explainAnswer(Workload caller, Call call, List<FoundCause> deeper) {
     int depth = situation.depth(caller);
     Optional<Suspect> known = TableErrors.ofCall(situation, caller, call);
@@ -276,7 +279,10 @@ final class CauseSearch {
         || situation.errors(workload).stream().anyMatch(error -> failing.contains(error.pod()));
   }
 
-  /** What a program says that crashes on a call, or that reports itself as unhealthy. */
+  /**
+   * Finds causes in the logged errors of a program that crashes on a call or reports itself as
+   * unhealthy.
+   */
   private List<FoundCause> explainLastWords(
       Workload workload, Suspect own, List<Call> unexplained) {
     boolean crashesOnACall =

@@ -240,7 +240,7 @@ final class Leads {
                             event.resource().text("/reason") + ": " + event.message()))));
   }
 
-  /** What it warns of has neither passed nor been explained. */
+  /** Whether the problem that the event reports is neither over nor explained. */
   private boolean isOpen(ApiEvent event) {
     Optional<ApiObject> object = cluster.find(situation.namespace(), event.object());
     return switch (event.resource().text("/involvedObject/kind")) {
@@ -258,10 +258,7 @@ final class Leads {
     };
   }
 
-  /**
-   * A pod that is starting fails its probes, so only what it has met again and again since it is
-   * Ready counts.
-   */
+  /** A starting pod fails its probes, so only repeated events after the pod became Ready count. */
   private boolean isOpenOf(Pod pod, ApiEvent event) {
     boolean unexplained =
         situation.path().stream()
@@ -278,8 +275,8 @@ final class Leads {
   }
 
   /**
-   * An address may be of a feature that is switched off, so it is named only while something fails
-   * that has no cause.
+   * An address may belong to a disabled feature, so it is reported only if it looks mistyped or a
+   * failure has no known cause.
    */
   private Stream<Seen> danglingAddresses() {
     boolean wanted =

@@ -105,7 +105,7 @@ public final class Reads {
     EVERYWHERE.forEach(kind -> all(kind, namespace));
   }
 
-  /** Of pods that fail first, then along the path. */
+  /** Reads the logs of failing pods first, then those along the request path. */
   private Stream<Read> logs() {
     List<Workload> wanted =
         situation.examined().stream()
@@ -302,7 +302,7 @@ public final class Reads {
         .forEach(reads::add);
   }
 
-  /** An event is about an object of that kind, or one owns a workload. */
+  /** Whether an object of this kind is the subject of an event or owns a workload. */
   private boolean isMentioned(String kind) {
     return Stream.concat(
             situation.cluster().events(situation.namespace()).map(ApiEvent::object),

@@ -114,7 +114,7 @@ final class Rules {
 
   private static final List<WorkloadRule> JOBS = List.of(new SidecarKeepsJobOpen(), new JobFails());
 
-  /** Something around the container fails it. */
+  /** Rules for failures that the container's environment causes. */
   private static final List<WorkloadRule> SURROUNDINGS =
       List.of(new FailsSinceEdit(), new ConnectionsUsedUp(), new OnlyOneNode());
 

@@ -114,7 +114,7 @@ final class ClaimedFolder implements AutoCloseable {
     }
   }
 
-  /** The mark that it is ours stays: who is interrupted here can begin again. */
+  /** Deletes everything except the marker file, so that an interrupted start can be retried. */
   private void empty() throws IOException {
     List<Path> deepestFirst;
     try (Stream<Path> files = Files.walk(path)) {

@@ -21,7 +21,10 @@ import java.util.regex.Pattern;
 
 /** The starter of one configuration, listening. */
 public final class StarterServer implements AutoCloseable {
-  /** Of a post of alerts; what users and Slack send is bounded by {@link BodyLimit}. */
+  /**
+   * The maximum body size of an alert request. {@link BodyLimit} limits requests from users and
+   * Slack.
+   */
   private static final int BODY_BYTES = 8 * 1024 * 1024;
 
   /** Slack's routes are Slack's own contract, and the management port's no part of the API. */

@@ -35,7 +35,7 @@ import java.time.Duration;
 /** What polls Temporal; {@link Polling} starts and stops it. */
 @Factory
 final class TemporalWorkers {
-  /** A cached run holds one thread, and another for each thing that is said to it at a time. */
+  /** A cached run holds one thread, plus one for each message that it is handling. */
   private static final int SPARE_THREADS = 600;
 
   private static final int CONCURRENT_ACTIVITIES = 50;

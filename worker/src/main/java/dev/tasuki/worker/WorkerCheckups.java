@@ -134,7 +134,7 @@ final class WorkerCheckups {
     return Stream.concat(wrong(Condition.DEGRADED), watched().stream());
   }
 
-  /** What is followed all the time, and needs no round of checks. */
+  /** The problems that are monitored continuously and need no periodic check. */
   private List<Diagnosis> watched() {
     return Stream.of(
             file.problems(),

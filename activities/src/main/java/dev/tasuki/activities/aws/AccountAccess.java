@@ -32,7 +32,10 @@ import software.amazon.awssdk.services.sts.model.GetCallerIdentityResponse;
  * Resolves the account, region and credentials of an AWS request, and checks that it is allowed.
  */
 public final class AccountAccess implements AwsAccess {
-  /** Through a system of {@code tasuki.yml} these only tell users, which no count may hinder. */
+  /**
+   * When called through a system in {@code tasuki.yml}, these services only notify users, so change
+   * limits must not block them.
+   */
   private static final Set<String> MESSAGES = Set.of("sesv2", "connect");
 
   private final ConfiguredAccounts accounts;

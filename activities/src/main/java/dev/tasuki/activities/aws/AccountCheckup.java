@@ -79,7 +79,7 @@ public final class AccountCheckup implements Checkup {
     return new SessionPolicies("ec2", "DescribeInstances").ofRead(narrowing);
   }
 
-  /** The narrowest alone, which runs ask for first. */
+  /** Returns only the narrowest session policy, which is the one that runs request first. */
   private List<String> policiesOfChange(Narrowing narrowing) {
     Map<String, Object> request = Map.of("instanceIds", List.of("i-00000000000000000"));
     return new SessionPolicies("ec2", "TerminateInstances")

@@ -64,7 +64,7 @@ public final class ConfiguredAccounts implements AutoCloseable {
   private final Supplier<AwsCredentialsProvider> worker;
   private final Map<String, StsClient> sts = new ConcurrentHashMap<>();
 
-  /** By account and access key id: whose a key is never changes. */
+  /** Caller identities by account and access key id. The owner of a key never changes. */
   private final Cache<String, GetCallerIdentityResponse> callers =
       CacheBuilder.newBuilder().maximumSize(KEPT).build();
 

@@ -114,7 +114,9 @@ final class PolicySimulation implements AutoCloseable {
     iam.close();
   }
 
-  /** A read asks nothing of its attempt but to wait when it is throttled. */
+  /**
+   * An attempt for reads outside a run. A read uses its attempt only to wait when it is throttled.
+   */
   private static final class OutsideRuns implements Attempt {
     @Override
     public ActionCall call() {

@@ -38,13 +38,15 @@ public final class PresignedTokens implements EksTokens, AutoCloseable {
   private static final String PREFIX = "k8s-aws-v1.";
   private static final String CLUSTER_HEADER = "x-k8s-aws-id";
 
-  /** EKS takes the signature for 15 minutes from its date, whatever it says itself. */
+  /**
+   * EKS accepts a signature for 15 minutes from its date, regardless of the expiry that it states.
+   */
   private static final Duration TAKEN = Duration.ofMinutes(15);
 
   /** For clocks that differ, and for a request on its way. */
   private static final Duration SPARE = Duration.ofMinutes(2);
 
-  /** What the signature says of itself, as AWS's own clients do. */
+  /** The expiry that the signature states, the same as in AWS's own clients. */
   private static final Duration SAYS = Duration.ofSeconds(60);
 
   private record Who(String account, String region, Optional<String> role) {}

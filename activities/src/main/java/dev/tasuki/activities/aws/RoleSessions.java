@@ -33,7 +33,7 @@ import software.amazon.awssdk.services.sts.model.PackedPolicyTooLargeException;
 final class RoleSessions {
   private static final Logger LOG = LoggerFactory.getLogger(RoleSessions.class);
 
-  /** Of the packed limit, as STS says in its refusal. */
+  /** The percentage of the packed size limit, which STS reports when it refuses a request. */
   private static final Pattern PERCENT = Pattern.compile("\\d{1,5}%");
 
   /** The most that AWS gives a role that another role assumes. */

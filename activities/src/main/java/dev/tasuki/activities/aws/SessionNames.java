@@ -40,7 +40,9 @@ record SessionNames(String session, String source) {
     }
   }
 
-  /** What is cut ends with a digest of the whole, so that two names stay two. */
+  /**
+   * A truncated name ends with a digest of the full name, so that different names stay distinct.
+   */
   private static String fitted(String text, int length) {
     String plain = text.replaceAll("[^\\w+=,.@-]", ".");
     return plain.length() <= length

@@ -51,7 +51,7 @@ public final class Gatherer {
   /** Leaves time to judge within one attempt of a read. */
   private static final Duration ALL_ROUNDS = Duration.ofSeconds(14);
 
-  /** As {@code RequestTimes} allows a list. */
+  /** The same time that {@code RequestTimes} allows for a list request. */
   private static final Duration RETRY = Duration.ofSeconds(15);
 
   private final KubernetesClient client;

@@ -37,7 +37,7 @@ record SnapshotReads(
   private static final Duration LOG_AGE = Duration.ofHours(1);
   private static final String RUNNING = "status.phase!=Succeeded,status.phase!=Failed";
 
-  /** Of the pods that have ended, so many are kept where there are too many in all. */
+  /** How many finished pods are kept if there are too many pods in total. */
   private static final int ENDED = 300;
 
   /**

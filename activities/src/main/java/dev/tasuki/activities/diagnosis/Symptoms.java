@@ -89,7 +89,7 @@ final class Symptoms {
     return symptom(Kind.IMAGE_PULL, pods, "Pod ImagePullBackOff " + countAndFirst(pods));
   }
 
-  /** One symptom for all: that of DNS before that of the plugin, and that before kube-proxy's. */
+  /** Reports one symptom for all the pods, preferring DNS, then the CNI plugin, then kube-proxy. */
   private static Symptom networkDown(List<FlatPod> pods) {
     FlatPod first =
         Stream.of("coredns", "aws-node")

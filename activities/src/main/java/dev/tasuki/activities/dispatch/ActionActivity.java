@@ -135,7 +135,7 @@ public final class ActionActivity implements DynamicActivity {
     }
   }
 
-  /** Checked like a call of its own. Nothing but a read is ever done this way. */
+  /** Runs a follow-up read with the same checks as a separate call. Changes never run this way. */
   private Optional<ActionAnswer> read(
       String action, ActionCall call, ActivityExecutionContext context) {
     return handlers
@@ -230,7 +230,7 @@ public final class ActionActivity implements DynamicActivity {
     }
   }
 
-  /** A failure is proven only for a call that was read. */
+  /** Decodes the argument first, because a failure carries a proof only if its call was decoded. */
   private RuntimeException missing(String action, EncodedValues arguments) {
     try {
       var _ = arguments.get(0, RawValue.class);
@@ -264,7 +264,7 @@ public final class ActionActivity implements DynamicActivity {
     }
   }
 
-  /** Nothing is sent, and no heartbeat is given, for a call that is not believed. */
+  /** Verifies the call. No request or heartbeat is sent for a call that fails verification. */
   private Proven check(
       ActionHandler<?, ?> handler,
       ActionCall call,

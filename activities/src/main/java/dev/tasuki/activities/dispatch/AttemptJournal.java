@@ -61,7 +61,7 @@ final class AttemptJournal {
     return failure;
   }
 
-  /** Waits as long as the attempt counts. After that the entry still waits in the spool. */
+  /** Waits until the attempt's deadline. After that, the entry remains in the spool. */
   private boolean stored(JournalEntry entry) {
     outcomeDue = false;
     CompletableFuture<Void> stored = journal.report(entry);

@@ -22,7 +22,10 @@ public final class AuditIds {
 
   private static final ThreadLocal<@Nullable AuditIds> ANNOUNCED = new ThreadLocal<>();
 
-  /** Whose a request is, by its id, until its attempt is over: answers come by other threads. */
+  /**
+   * The owner of each request id, kept until the attempt ends, because responses arrive on other
+   * threads.
+   */
   private static final ConcurrentMap<String, AuditIds> OWNERS = new ConcurrentHashMap<>();
 
   private final List<String> sent = new ArrayList<>();

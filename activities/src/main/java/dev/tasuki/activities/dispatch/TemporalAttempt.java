@@ -27,8 +27,8 @@ import java.util.function.LongSupplier;
  */
 final class TemporalAttempt implements Attempt, AutoCloseable {
   /**
-   * A confirmation that took longer may be out of date when the request goes out: settling counts
-   * on it by its margin.
+   * A slower confirmation may be out of date when the request is sent. Settling an unknown outcome
+   * relies on this margin.
    */
   private static final long FRESH_NANOS = Timing.MARGIN.toNanos();
 
@@ -198,7 +198,10 @@ final class TemporalAttempt implements Attempt, AutoCloseable {
     over.countDown();
   }
 
-  /** An answer, and how long it took: it says how things stood when it was asked for. */
+  /**
+   * A heartbeat's response and how long it took. The response describes the state when the
+   * heartbeat was sent.
+   */
   private record Beat(Standing standing, long nanos) {}
 
   private Beat beat() {

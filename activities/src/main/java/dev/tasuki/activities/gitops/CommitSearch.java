@@ -27,9 +27,7 @@ final class CommitSearch {
   private final GitSource source;
   private final List<ChangedValues> commits = new ArrayList<>();
 
-  /**
-   * Those of them that the sync brought during which the object changed; none if that is not known.
-   */
+  /** The commits deployed by the sync during which the object changed; empty if that is unknown. */
   private final List<ChangedValues> synced = new ArrayList<>();
 
   /**

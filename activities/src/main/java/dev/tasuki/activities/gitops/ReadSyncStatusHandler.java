@@ -59,7 +59,7 @@ public record ReadSyncStatusHandler(KubernetesClients clients, GitRepositories r
         });
   }
 
-  /** Empty if the controller has no commit in the cluster as a whole. */
+  /** The commit that the controller has fully deployed; empty if there is none. */
   private static String deployed(GitSource source) {
     JsonNode status = source.deployer().object().path("status");
     if (source.deployer().tool() == Controller.Tool.ARGOCD) {

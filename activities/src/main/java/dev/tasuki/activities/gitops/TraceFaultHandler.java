@@ -15,7 +15,10 @@ import java.time.InstantSource;
 public record TraceFaultHandler(
     KubernetesClients clients, GitRepositories repositories, InstantSource clock)
     implements ReadingHandler<TraceFault.Input, TraceFault.Output> {
-  /** After so many attempts, a Git server that fails no longer keeps a run from the other ways. */
+  /**
+   * After this many attempts, the trace continues without Git, so that a failing Git server does
+   * not block other fixes.
+   */
   private static final int ATTEMPTS_WITH_GIT = 2;
 
   @Override

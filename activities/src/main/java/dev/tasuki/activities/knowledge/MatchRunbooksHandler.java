@@ -71,7 +71,10 @@ public final class MatchRunbooksHandler implements ReadingHandler<Input, Output>
     return ranked.alerts() > 0 || StatedSymptoms.areIn(text, ranked.runbook());
   }
 
-  /** Its words fit any incident, and it fixes none. It is known by its search for cleanup items. */
+  /**
+   * A runbook that closes incidents matches the words of any incident, but fixes none. It is
+   * recognized by its search for cleanup items.
+   */
   private static boolean closesIncidents(CheckedRunbook runbook) {
     return runbook.calls().stream()
         .anyMatch(call -> call.action().equals(ReportCleanupItems.CONTRACT.name()));

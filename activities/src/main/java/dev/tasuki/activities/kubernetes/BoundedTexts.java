@@ -9,10 +9,10 @@ import java.util.List;
  * list starts with its count so that truncation cannot hide it.
  */
 record BoundedTexts(List<String> items) {
-  /** What Slack shows of a fact. */
+  /** How many characters of a fact Slack shows. */
   private static final int SHORT = 90;
 
-  /** What Slack shows of an effect. */
+  /** How many characters of an effect Slack shows. */
   private static final int LINE = 140;
 
   BoundedTexts {

@@ -94,7 +94,7 @@ public record DecideCsrHandler(KubernetesClients clients, InstantSource clock)
     }
   }
 
-  /** It may be denied whatever it is. */
+  /** Refuses to approve a flawed request. Any request may be denied. */
   private static void refuseUnfit(Input input, RequestedCertificate certificate) {
     if (type(input).equals(DENIED)) {
       return;
@@ -109,7 +109,10 @@ public record DecideCsrHandler(KubernetesClients clients, InstantSource clock)
             });
   }
 
-  /** The decision, if it is the one that is wanted; the other one cannot be taken back. */
+  /**
+   * Returns the existing decision if it matches the requested one. An opposite decision cannot be
+   * reversed.
+   */
   private static Optional<SortedMap<String, Object>> decided(
       Input input, GenericKubernetesResource read) {
     String wanted = type(input);
@@ -149,7 +152,7 @@ public record DecideCsrHandler(KubernetesClients clients, InstantSource clock)
     return Map.of("status", Map.of("conditions", conditions));
   }
 
-  /** By which a repeated attempt knows its own word. */
+  /** The text by which a retry recognizes its own decision. */
   private static String mark(Attempt attempt) {
     return "%s, step %s (%s)"
         .formatted(

@@ -98,7 +98,7 @@ public record EventsHandler(KubernetesClients clients, InstantSource clock)
         .orElseGet(() -> FlatFields.moment(event.getMetadata().getCreationTimestamp()));
   }
 
-  /** The same report of one object, by several reporters or at several times, is one. */
+  /** Merges identical reports about one object that come from different reporters or times. */
   private static List<Report> merged(Stream<Report> reports) {
     SortedMap<String, Report> merged = new TreeMap<>();
     reports.forEach(

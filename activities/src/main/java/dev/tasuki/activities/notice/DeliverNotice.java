@@ -97,7 +97,7 @@ public final class DeliverNotice implements EngineActivity<IncidentDelivery, Inc
         .orElseGet(Target::none);
   }
 
-  /** Said at the first round of a call, and not at each. */
+  /** Reports the missing system only in the first round of a page. */
   private static IncidentTold lacking(IncidentDelivery delivery) {
     return new IncidentTold(
         List.of(),

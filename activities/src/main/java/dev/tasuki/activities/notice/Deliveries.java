@@ -113,7 +113,7 @@ final class Deliveries {
     return Optional.of(end);
   }
 
-  /** Whether it is certain that nothing was sent. */
+  /** Records the failure, and returns whether it is certain that nothing was sent. */
   private synchronized boolean failed(String whom, RuntimeException e, boolean sent) {
     ApplicationFailure failure =
         FAILURES.map(e, new FailureMapper.Progress(ActivityNames.INCIDENT_NOTICE, false, sent));

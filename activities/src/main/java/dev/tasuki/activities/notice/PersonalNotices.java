@@ -20,7 +20,10 @@ import java.util.function.Function;
 
 /** Mails and phones users, each in their language. */
 record PersonalNotices(Addressees people, HandlerList handlers, NoticeTexts texts) {
-  /** Then it is given up and logged: a call that nobody answers is made again in any case. */
+  /**
+   * After this many attempts, the delivery is abandoned and logged. An unanswered page is repeated
+   * anyway.
+   */
   private static final int ATTEMPTS = 5;
 
   private static final int MOST_CALLS = 10;

@@ -44,7 +44,10 @@ public record ReadPageAnswers(
   /** Each round is a page of its own, and costs a request. */
   private static final int LAST_ROUNDS = 6;
 
-  /** An older page of the same key is from a namespace that has been made anew since. */
+  /**
+   * A page with the same key that is older than this margin comes from a namespace that has since
+   * been recreated.
+   */
   private static final Duration SKEW = Duration.ofHours(1);
 
   @Override

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 public final class KnownSecrets {
   public static final String REMOVED = "[secret]";
 
-  /** A shorter one may be an ordinary word in data, which must stay as it is. */
+  /** A shorter secret may also be an ordinary word in data, and that word must not be masked. */
   private static final int SHORTEST_IN_DATA = 12;
 
   private final List<String> spellings;

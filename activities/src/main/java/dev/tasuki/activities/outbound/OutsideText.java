@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 
 /** Sanitizes and truncates untrusted text before it is stored or forwarded. */
 public final class OutsideText {
-  /** Control characters, halves of characters, and what turns the direction of writing. */
+  /** Control characters, unpaired surrogates, and characters that change the text direction. */
   private static final Pattern UNSEEN =
       Pattern.compile("[\\p{Cc}\\p{Cs}\\x{202A}-\\x{202E}\\x{2066}-\\x{2069}&&[^\\n\\t]]");
 

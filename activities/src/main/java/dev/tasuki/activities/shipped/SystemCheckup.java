@@ -49,7 +49,10 @@ public record SystemCheckup(NamedSystem system, MonitoringApis apis, Locale lang
     }
   }
 
-  /** Something of each answer that only this kind of system has; empty if nothing can be read. */
+  /**
+   * Reads from each response a value that only this kind of system returns; empty if nothing can be
+   * read.
+   */
   private List<?> read(SystemClient client) {
     return switch (system.kind()) {
       case ALERTMANAGER -> List.of(apis.request(client, "GET", "/api/v2/silences").read().list(""));

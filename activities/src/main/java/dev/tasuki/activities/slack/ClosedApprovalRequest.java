@@ -67,7 +67,7 @@ final class ClosedApprovalRequest {
     return new SlackMessage(text, Json.write(blocks));
   }
 
-  /** The approval request itself, behind what became of it. */
+  /** Builds a header with the outcome, followed by the title of the approval request. */
   private Block header(String outcome, HeaderBlock header) {
     String title = header.getText().getText();
     String id = String.valueOf(header.getBlockId());
@@ -112,7 +112,7 @@ final class ClosedApprovalRequest {
         .toList();
   }
 
-  /** What approvers said decides; what became of the step since is another matter. */
+  /** The outcome depends on the approvers' answers, not on what happened to the step afterwards. */
   private static String outcome(RunView view, ApprovalRequestKey key) {
     List<GivenAnswer> settled = answers(view, key).stream().filter(GivenAnswer::settled).toList();
     if (!settled.isEmpty()) {

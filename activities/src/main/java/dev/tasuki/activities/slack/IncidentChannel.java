@@ -41,7 +41,7 @@ public final class IncidentChannel implements EngineActivity<IncidentCard, Incid
   private static final int MOST_NAMES = 9;
   private static final int LONGEST_TOPIC = 250;
 
-  /** Slack's clock and ours. */
+  /** The allowed difference between Slack's clock and ours. */
   private static final Duration SKEW = Duration.ofMinutes(5);
 
   private final SlackApi slack;
@@ -182,7 +182,10 @@ public final class IncidentChannel implements EngineActivity<IncidentCard, Incid
     return Optional.empty();
   }
 
-  /** Whoever made a channel of this name beforehand would read along. */
+  /**
+   * Checks the creator, because a user who created a channel with this name in advance could read
+   * its messages.
+   */
   private boolean isOurs(Conversation channel, IncidentView view) {
     return channel.isPrivate() == restricted(view) && slack.self().equals(channel.getCreator());
   }

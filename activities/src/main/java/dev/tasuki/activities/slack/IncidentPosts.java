@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * be repeated: a notice is first looked for by its key.
  */
 public final class IncidentPosts {
-  /** Slack's clock and ours. */
+  /** The allowed difference between Slack's clock and ours. */
   private static final Duration SKEW = Duration.ofMinutes(5);
 
   private final SlackApi slack;

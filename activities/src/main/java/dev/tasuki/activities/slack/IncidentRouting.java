@@ -60,7 +60,7 @@ public record IncidentRouting(Optional<IncidentAccess> incidents) {
     }
   }
 
-  /** Without a severity, its id is only a label. */
+  /** If the occasion has no severity, its incident id is only a label. */
   private Optional<String> incident(Optional<Occasion> occasion) {
     return occasion
         .filter(it -> it.severity().isPresent() && incidents.isPresent())

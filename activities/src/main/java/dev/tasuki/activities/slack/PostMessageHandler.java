@@ -28,7 +28,7 @@ import java.util.function.Predicate;
  * Posts one message. Its metadata carries the step's token, by which a lost attempt is found again.
  */
 public final class PostMessageHandler implements PreparingHandler<Input, Output> {
-  /** Slack's clock and ours. */
+  /** The allowed difference between Slack's clock and ours. */
   private static final Duration SKEW = Duration.ofMinutes(5);
 
   private final SlackApi slack;
@@ -99,7 +99,10 @@ public final class PostMessageHandler implements PreparingHandler<Input, Output>
     return channels.stream().map(IncidentChannel::top).toList();
   }
 
-  /** Of a run that was set back, whatever it posted here for this step. */
+  /**
+   * Matches this step's message. If the run was reset, any message that it posted here for this
+   * step matches.
+   */
   private static Predicate<Message> ours(ActionCall call) {
     return message ->
         MessageMetadata.of(message)

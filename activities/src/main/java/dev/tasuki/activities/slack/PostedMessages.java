@@ -33,7 +33,7 @@ final class PostedMessages {
   private static final Set<String> BLOCKS_REFUSED =
       Set.of("invalid_blocks", "invalid_blocks_format", "msg_blocks_too_long", "msg_too_long");
 
-  /** Slack's clock and ours. */
+  /** The allowed difference between Slack's clock and ours. */
   private static final Duration SKEW = Duration.ofMinutes(5);
 
   private final SlackApi slack;

@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  * that, by the error. Thread-safe.
  */
 public final class SlackApi implements AutoCloseable {
-  /** The header in which Slack says what a token may. */
+  /** The header in which Slack lists a token's scopes. */
   private static final String SCOPES = "x-oauth-scopes";
 
   private static final int PAGE = 200;

@@ -17,7 +17,10 @@ public final class SlackChannelCheckup implements Checkup {
   private static final String TOKEN = "slack.bot-token";
   private static final String CHANNEL = "slack.channel";
 
-  /** To read again is tried: which scope that needs depends on the kind of channel. */
+  /**
+   * History scopes are checked by trying a read, because the required scope depends on the kind of
+   * channel.
+   */
   private static final String HISTORY = ":history";
 
   private final SlackApi api;

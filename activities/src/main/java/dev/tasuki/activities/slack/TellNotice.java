@@ -27,7 +27,7 @@ public final class TellNotice implements EngineActivity<NoticeRequest, NoticeTol
   private static final int LONGEST = 800;
   private static final int MOST_LINES = 25;
 
-  /** Slack's clock and ours. */
+  /** The allowed difference between Slack's clock and ours. */
   private static final Duration SKEW = Duration.ofMinutes(5);
 
   private final SlackApi slack;

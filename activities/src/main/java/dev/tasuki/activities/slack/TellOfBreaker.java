@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 public final class TellOfBreaker implements EngineActivity<BreakerNotice, BreakerTold> {
   private static final int LONGEST = 500;
 
-  /** Slack's clock and ours. */
+  /** The allowed difference between Slack's clock and ours. */
   private static final Duration SKEW = Duration.ofMinutes(5);
 
   private final SlackApi slack;

@@ -187,7 +187,10 @@ final class ApprovalCheck {
         .equals(proof.question().covered());
   }
 
-  /** What takes back, or comes finally, was shown with its action, place and inputs, too. */
+  /**
+   * Checks that an undo or finally step was also shown to approvers, with its action, target and
+   * inputs.
+   */
   private static void checkAside(ActionCall call, String action, GateProof proof) {
     boolean shown =
         GateStep.askedAs(call.step()).stream()
@@ -288,10 +291,10 @@ final class ApprovalCheck {
   }
 
   /**
-   * Nobody can be asked again about an undo, and a change must not stay in place because its
-   * approver has left, so approvals count as they were signed. Where calls are proven, only a run
-   * whose gate has passed can make this one, and a rule that has become stricter does not stop it.
-   * Elsewhere whoever writes to Temporal could make it with too few approvals.
+   * Approvers cannot be asked again about an undo, and a change must not stay in place because its
+   * approver has left, so approvals count as they were signed. If calls carry proofs, only a run
+   * that passed its gate can make this call, and a rule that has become stricter does not stop it.
+   * Without proofs, anyone who can write to Temporal could make the call with too few approvals.
    */
   private List<String> takingBack(
       ActionCall call,
@@ -337,7 +340,10 @@ final class ApprovalCheck {
             .isPresent();
   }
 
-  /** The owner is that of the place the gate asks about; the environment that of the step's own. */
+  /**
+   * Takes the owner from the target of the approval request, and the environment from the step's
+   * own target.
+   */
   private Target judged(ActionCall call, ApprovalRequest approvalRequest) {
     Target own = own(call.target());
     Target asked = own(approvalRequest.target());

@@ -27,14 +27,20 @@ final class SignedStarts {
   /** How far the clocks of starter and Temporal may be apart. */
   static final Duration CLOCKS = Duration.ofMinutes(1);
 
-  /** Of runs in runs; a checked library has no circles, but a history may say anything. */
+  /**
+   * The maximum nesting depth of child runs. A checked library has no cycles, but a history cannot
+   * be trusted.
+   */
   private static final int DEEPEST = 20;
 
   private final Verifier verifier;
   private final RunHistories histories;
   private final String taskQueue;
 
-  /** Neither a beginning nor the keys change. An entry goes when its beginning is forgotten. */
+  /**
+   * Safe to cache, because neither an execution's start nor the keys change. An entry is dropped
+   * when its start is no longer referenced.
+   */
   private final Cache<ExecutionStart, StartRecord> proven =
       CacheBuilder.newBuilder().weakKeys().build();
 
@@ -93,7 +99,10 @@ final class SignedStarts {
     return start;
   }
 
-  /** What a run remembers counts only if the run that began remembers nothing. */
+  /**
+   * Returns the run's first execution. Carried-over state is trusted only if the first execution
+   * began without any.
+   */
   private ExecutionStart first(ExecutionStart run) {
     if (!carried(run)) {
       return run;
@@ -147,7 +156,7 @@ final class SignedStarts {
     return prove(parent, depth + 1);
   }
 
-  /** What an execution began with, consistent in itself. */
+  /** Returns the data that an execution started with, after checking that it is consistent. */
   private Origin origin(ExecutionStart run) {
     ExecutionStart.Input input = run.input().orElseThrow(() -> unproven(Text.of("start.missing")));
     StartRecord start = input.start().body();

@@ -66,7 +66,7 @@ final class WrittenInputs {
         && literal(written).map(value -> Json.write(value).equals(Json.write(given))).orElse(true);
   }
 
-  /** The value of what has no template in it. */
+  /** Returns the value of the tree if it contains no template expression. */
   private static Optional<Object> literal(Object tree) {
     return switch (tree) {
       case String text -> TemplateText.parse(text).literal().map(plain -> plain);

@@ -76,7 +76,10 @@ record WrittenStep(Optional<Risk> risk, boolean aside) {
         : Optional.empty();
   }
 
-  /** What the catalogue takes a step back by, where the runbook says nothing of its own. */
+  /**
+   * Returns the steps that this action undoes according to the catalogue, if the runbook gives them
+   * no undo of their own.
+   */
   private static List<Step.Action> origins(
       PinnedRunbook runbook, List<PlacedStep> placedSteps, List<String> path, String action) {
     if (path.size() < 2 || !path.getLast().equals(UNDO)) {

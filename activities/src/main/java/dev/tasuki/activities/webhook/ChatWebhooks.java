@@ -38,7 +38,10 @@ public final class ChatWebhooks {
   private final Systems systems;
   private final Supplier<OutboundHttp> http;
 
-  /** Of this process: an activity that fails elsewhere cannot report what it has posted. */
+  /**
+   * What this process has posted. A retry on another worker cannot know that, since a failed
+   * activity reports no result.
+   */
   private final Cache<List<String>, Boolean> posted =
       CacheBuilder.newBuilder().maximumSize(10_000).build();
 

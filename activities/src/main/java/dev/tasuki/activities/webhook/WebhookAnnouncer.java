@@ -63,7 +63,10 @@ public record WebhookAnnouncer(
             .map(after -> new Announced.Later(after, complete)));
   }
 
-  /** Of the notices that are no longer due, it remembers only that there were some. */
+  /**
+   * Notices that are no longer due are forgotten. The stored entry shows only that some were
+   * posted.
+   */
   private Announced post(NamedSystem chat, Announcement announcement) {
     String entry = KEY + chat.name();
     Optional<String> before = Optional.ofNullable(announcement.messages().get(entry));

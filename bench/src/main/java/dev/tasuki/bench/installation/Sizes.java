@@ -134,7 +134,7 @@ public final class Sizes {
     idle();
   }
 
-  /** Of the oldest runs, which the worker has to replay. */
+  /** Times approvals of the oldest runs, which the worker has to replay. */
   private void approvals(DemoPerson approver) throws IOException, InterruptedException {
     Timed approval =
         () -> {

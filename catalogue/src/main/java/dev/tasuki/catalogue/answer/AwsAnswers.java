@@ -64,8 +64,8 @@ public final class AwsAnswers {
   }
 
   /**
-   * The table cannot say this: only its name tells a visitor's cookie from the user agent, which
-   * responders need.
+   * The table cannot express this rule: only a header's name distinguishes a visitor's cookie from
+   * the user agent, which responders need.
    */
   private static void maskLogins(JsonNode value) {
     if (value instanceof ObjectNode header

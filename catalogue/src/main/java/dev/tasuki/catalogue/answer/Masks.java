@@ -19,7 +19,10 @@ public final class Masks {
   /** The placeholder for a masked secret. */
   public static final String MARK = "***";
 
-  /** A process serves one team, so that no caller can forget its patterns. */
+  /**
+   * The team's patterns are global, so that no caller can forget them. A process serves only one
+   * team.
+   */
   private static volatile List<Pattern> ownPatterns = List.of();
 
   private Masks() {}

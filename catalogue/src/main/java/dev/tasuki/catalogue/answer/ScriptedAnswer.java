@@ -63,7 +63,9 @@ public record ScriptedAnswer(
             : Optional.empty());
   }
 
-  /** Without data, all its numbers are 0. */
+  /**
+   * A metric without data has only zeros, so any point or nonzero number means that data was found.
+   */
   private static void metric(ObjectNode answer) {
     if (!answer.path("points").isEmpty()
         || answer.valueStream().anyMatch(field -> field.isNumber() && field.asDouble() != 0)) {

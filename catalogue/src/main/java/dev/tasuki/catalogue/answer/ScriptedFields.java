@@ -67,7 +67,10 @@ final class ScriptedFields {
     }
   }
 
-  /** AWS answers with words that its models lack, and in other spellings. */
+  /**
+   * AWS actions are not checked, because AWS returns enum values that its models lack or spell
+   * differently.
+   */
   private void words(String path, ContractSchema.Output field, JsonNode value) {
     if (value.isTextual()
         && !value.asText().isEmpty()

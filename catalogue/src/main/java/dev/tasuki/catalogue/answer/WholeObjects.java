@@ -40,7 +40,10 @@ public final class WholeObjects {
     return shown;
   }
 
-  /** The newest write to more than the status; where none is recorded, the creation. */
+  /**
+   * Returns the latest write that changed more than the status, or the creation if no such write is
+   * recorded.
+   */
   private static Optional<ObjectNode> lastEdit(ObjectNode metadata) {
     return metadata
         .path(MANAGED_FIELDS)

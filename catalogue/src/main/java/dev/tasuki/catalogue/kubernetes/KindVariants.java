@@ -97,7 +97,9 @@ final class KindVariants {
         : variant.permissions(rule(group, resource, verbs));
   }
 
-  /** As almost every resource is named after its kind. */
+  /**
+   * Derives the resource name from the kind, by the convention that almost every resource follows.
+   */
   private static String plural(String kind) {
     String lower = kind.toLowerCase(Locale.ROOT);
     if (lower.matches(".*[^aeiou]y")) {

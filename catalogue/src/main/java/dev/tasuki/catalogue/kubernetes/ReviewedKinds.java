@@ -148,7 +148,7 @@ public final class ReviewedKinds {
     return new ReviewedKind(apiVersion, kind, resource, true, change, change, delete);
   }
 
-  /** One that stands in no namespace. */
+  /** Creates a cluster-scoped kind. */
   private static ReviewedKind over(String apiVersion, String kind, String resource, Risk any) {
     return new ReviewedKind(apiVersion, kind, resource, false, any, any, any);
   }

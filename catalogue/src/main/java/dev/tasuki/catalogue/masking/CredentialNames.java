@@ -16,7 +16,7 @@ public final class CredentialNames {
           ".*(?:password|passwd|passphrase|secret|token|credential|apikey|accesskey|secretkey|privatekey)s?"
               + "|(?:db|require|ssh|store|key|smtp|admin)?pass|pwd?|masterauth|authorization|cookie|sessionid|.*(?:パスワード|トークン)");
 
-  /** What makes a credential of the word "key". */
+  /** Words that, combined with "key", name a credential. */
   private static final Set<String> KINDS_OF_KEY =
       Set.of(
           "api",
@@ -38,7 +38,7 @@ public final class CredentialNames {
           "functions",
           "session");
 
-  /** A name that ends so says something about a credential, and does not hold it. */
+  /** A name that ends with one of these words describes a credential, but does not hold it. */
   private static final Set<String> ABOUT_ONE =
       Set.of(
           "name",
@@ -96,7 +96,7 @@ public final class CredentialNames {
           "ts",
           "rb");
 
-  /** Tokens that mark a place in a list, or make a request repeatable, open nothing. */
+  /** Pagination and idempotency tokens grant no access. */
   private static final Pattern HARMLESS_TOKEN =
       Pattern.compile(
           ".*(?:page|paging|pagination|next|prev|previous|continuation|continue|cursor|starting|forward|backward|sync|delta|idempotency|request|change|lock|unexpected)tokens?");

@@ -16,7 +16,7 @@ public final class NamedValues {
           "(?<![\\w.-])(?<name>[\\w.-]{1,100}+|パスワード|トークン)(?<quote>\\\\{0,3}+[\"'])?+]?+"
               + "(?<sign>[ \\t]{0,20}+(?:=>|:=|[:=：＝]))(?<gap>[ \\t]{0,20}+)");
 
-  /** Spares most names the closer look. */
+  /** A quick filter that lets most names skip the full check. */
   private static final List<String> HINTS =
       List.of(
           "pass",
@@ -139,7 +139,10 @@ public final class NamedValues {
                 && after.matches("(?s)[0-9]{2,5}(?:\\W.*)?")));
   }
 
-  /** Adds the value that follows, unless it is none, and gives the position from which to go on. */
+  /**
+   * Adds the value after the name, if it is a real value, and returns the position at which to
+   * continue.
+   */
   private static int addValue(SecretSpans spans, Matcher pair) {
     String text = spans.text();
     String name = pair.group("name").toLowerCase(Locale.ROOT);

@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 
 /** Finds private keys, and the tokens whose issuers gave them a shape of their own. */
 public final class TokenShapes {
-  /** A key whose end was not read is one all the same. */
+  /** Also matches a key whose end is cut off. */
   private static final Pattern PRIVATE_KEY =
       Pattern.compile(
           "(?s)-----BEGIN [A-Z0-9 ]{0,30}PRIVATE KEY(?: BLOCK)?-----(?<secret>.*?(?:-----END [A-Z0-9 ]{0,40}-----|\\z))");

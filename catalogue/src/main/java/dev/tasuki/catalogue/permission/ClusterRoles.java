@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 public record ClusterRoles(List<Permission.Rbac> read, List<Permission.Rbac> change) {
   private static final Set<String> READS = Set.of("get", "list", "watch");
 
-  /** Whoever acts is asked itself what it may do. */
+  /** The identity that makes changes needs this resource to check its own permissions. */
   private static final String REVIEW = "selfsubjectaccessreviews";
 
   /** A session within a container is opened by a GET too. */

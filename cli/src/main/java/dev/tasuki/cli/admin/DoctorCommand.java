@@ -118,7 +118,10 @@ public final class DoctorCommand extends ConfiguredCommand {
     return found;
   }
 
-  /** A program that reads the JSON may have merged both streams, so it gets no such lines. */
+  /**
+   * Progress is not shown with JSON output, because the reading program may have merged stdout and
+   * stderr.
+   */
   private void showProgress(long seconds, Map<Side, Process> processes, Path folder) {
     Set<String> pending = new LinkedHashSet<>();
     processes.forEach(

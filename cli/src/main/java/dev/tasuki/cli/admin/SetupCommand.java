@@ -49,7 +49,7 @@ public final class SetupCommand extends ConfiguredCommand {
 
   @Mixin WriteOption write = new WriteOption();
 
-  /** For their owner's sake. */
+  /** The created paths, kept to warn about their ownership if setup runs as root. */
   private final List<String> created = new ArrayList<>();
 
   @Override
@@ -107,7 +107,10 @@ public final class SetupCommand extends ConfiguredCommand {
     return lines.toString();
   }
 
-  /** Only where the file knows of no key at all: a worker's has none that signs, and needs none. */
+  /**
+   * Creates a key only if the file names no keys at all. A worker's file has no signing key, and
+   * needs none.
+   */
   private void key(Path file, Keys keys) throws IOException {
     if (keys.signing().isPresent() || !keys.verifying().isEmpty()) {
       tell("setup.key.there");

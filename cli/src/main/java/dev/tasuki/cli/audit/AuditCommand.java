@@ -176,7 +176,7 @@ public final class AuditCommand extends JournalCommand {
     }
   }
 
-  /** Past {@link Terminal#print}, which would rewrite commands that users quoted. */
+  /** Bypasses {@link Terminal#print}, which would rewrite commands that users quoted. */
   private int print(List<JournalRow> rows) {
     if (output == Output.json) {
       rows.forEach(row -> terminal().out().println(Json.write(row)));

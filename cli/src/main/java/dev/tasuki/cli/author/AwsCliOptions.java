@@ -18,7 +18,10 @@ import java.util.stream.Collectors;
 
 /** Writes the parameters of an {@code aws.call} for the AWS CLI. */
 final class AwsCliOptions {
-  /** Options that the AWS CLI has for itself, or renames. As JSON it takes all as the API does. */
+  /**
+   * Options that the AWS CLI reserves or renames. In JSON input, it accepts all parameters by their
+   * API names.
+   */
   private static final Pattern RENAMED =
       Pattern.compile(
           "version|query|region|output|profile|endpoint|command|egress|no-.*|(min|max)-count"
@@ -51,7 +54,10 @@ final class AwsCliOptions {
         .collect(Collectors.joining());
   }
 
-  /** A reference to a secret becomes a name to fill in: pasted, it would be the password. */
+  /**
+   * Replaces a secret reference with a placeholder. If pasted, the reference itself would become
+   * the password.
+   */
   private Object withApiNames(AwsShape shape, Object tree, boolean secret) {
     return switch (tree) {
       case Map<?, ?> map when !shape.members().isEmpty() -> entries(shape, map, secret);

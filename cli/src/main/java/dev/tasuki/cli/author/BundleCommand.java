@@ -75,7 +75,7 @@ public final class BundleCommand extends LibraryCommand {
           "Lists the contents of this bundle, and checks its signature against tasuki.yml.")
   @Nullable Path verify;
 
-  /** A bundle for programs. */
+  /** The machine-readable description of a bundle. */
   private record Shown(BundleOrigin bundle, List<String> files) {}
 
   @Override
@@ -150,7 +150,7 @@ public final class BundleCommand extends LibraryCommand {
         id, Secrets.resolve(new SecretReference("file:" + file.toAbsolutePath().normalize())));
   }
 
-  /** Whoever looks at the place sees the old one or the new one, never half of it. */
+  /** Writes atomically, so that readers see the old file or the new file, never a partial one. */
   private static void write(Path target, String text) throws IOException {
     Path whole = target.toAbsolutePath().normalize();
     Path beside = Files.createTempFile(whole.getParent(), ".bundle", ".tmp");
@@ -171,7 +171,7 @@ public final class BundleCommand extends LibraryCommand {
     }
   }
 
-  /** A key that was just made may not stand in tasuki.yml yet: told, not refused. */
+  /** An unknown key is only a warning, because a new key may not be in tasuki.yml yet. */
   private void tellIfUnknown(Signed<Bundle> signed) {
     SortedMap<String, String> known = reviewing();
     if (known.isEmpty()) {

@@ -96,12 +96,15 @@ public final class CheckCommand extends OutputCommand {
     return SingleFiles.check(files, folders, StandardCatalogue.get(), around);
   }
 
-  /** Then the blocks that they name are in the bundle, and in no folder. */
+  /** If true, the blocks that the settings name are in the bundle, not in a folder. */
   private static boolean hasSettingsForBundle(TasukiConfiguration configuration) {
     return configuration.bundle().isPresent() && !configuration.runbookSettings().isEmpty();
   }
 
-  /** Of the files that are asked about; of a configuration alone, those in its folders. */
+  /**
+   * Checks for copies among the given files or, if only a configuration is given, among the files
+   * in its folders.
+   */
   private void copies(List<Path> folders) throws IOException {
     List<Path> runbooks = new ArrayList<>();
     files.forEach(file -> runbooks.add(Path.of(file.file())));
@@ -167,8 +170,8 @@ public final class CheckCommand extends OutputCommand {
   }
 
   /**
-   * Where blocks, guards and children are sought that are not among the files asked about, and
-   * under whose policy approvers must be able to pass the gates; empty if there is none.
+   * Returns the configuration, if any. It locates blocks, guards and child runbooks outside the
+   * given files, and has the policy under which approvers must be able to pass the gates.
    */
   private Optional<TasukiConfiguration> around() {
     Optional<Path> file = terminal().configurationFile(Optional.ofNullable(config));

@@ -63,7 +63,9 @@ public final class FmtCommand extends TerminalCommand {
     return good || !check ? ExitCode.DONE : ExitCode.NO;
   }
 
-  /** Whether the file was as it should be. */
+  /**
+   * Returns false if the file needed formatting. Problems in reading it are collected separately.
+   */
   private boolean format(Path file) throws IOException {
     Problems found = new Problems();
     Optional<SourceText> source = SourceText.read(file, found);

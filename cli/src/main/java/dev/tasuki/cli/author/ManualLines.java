@@ -40,7 +40,10 @@ final class ManualLines {
   private final StringBuilder lines = new StringBuilder();
   private ManualCommands commands;
 
-  /** What takes something back is read, not typed on the way. */
+  /**
+   * Whether undo steps are being printed. Their commands become comments, so that they are not run
+   * with the others.
+   */
   private boolean undoing;
 
   ManualLines(
@@ -349,7 +352,10 @@ final class ManualLines {
     return commands.shown(template);
   }
 
-  /** Comments hold text of others: none of it may end the line and become a command. */
+  /**
+   * Comments contain untrusted text, which must not be able to start a new line and become a
+   * command.
+   */
   private void comment(String text) {
     text.lines().forEach(line -> lines.append("# ").append(line.stripTrailing()).append('\n'));
   }

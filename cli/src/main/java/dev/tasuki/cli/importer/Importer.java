@@ -78,7 +78,10 @@ public final class Importer {
     return drafts;
   }
 
-  /** Text outside them that has no steps goes into each, as it may choose a cluster or a region. */
+  /**
+   * If the text outside the procedures has no steps, it is added to each procedure, because it may
+   * select a cluster or a region.
+   */
   private void addProcedures(
       String id, MarkdownTree tree, Procedures procedures, List<Imported> drafts) {
     boolean apart = !drafts.isEmpty();

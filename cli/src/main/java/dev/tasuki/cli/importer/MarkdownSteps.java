@@ -54,13 +54,16 @@ final class MarkdownSteps {
 
   private String lead = "";
 
-  /** The lead with the commands that stand in it. */
+  /** The same text as {@code lead}, but including its inline commands. */
   private String leadTitle = "";
 
   private int made;
   private int madeBeforeHeading;
 
-  /** "Option 2: …" in the prose, until its steps come; and the same for the items. */
+  /**
+   * A label such as "Option 2: …" in the prose, kept until its steps are read. The next field is
+   * the same for list items.
+   */
   private String label = "";
 
   private String itemsLabel = "";

@@ -75,7 +75,7 @@ final class MarkdownTree {
     children(node).forEach(child -> requireShallow(child, depth + 1));
   }
 
-  /** Full-width marks of headings, lists and fences; every line keeps its number. */
+  /** Converts full-width heading, list and fence markers to ASCII. Line numbers do not change. */
   private static List<String> corrected(String text) {
     List<String> corrected = new ArrayList<>();
     boolean fenced = false;

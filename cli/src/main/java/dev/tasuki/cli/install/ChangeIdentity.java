@@ -95,7 +95,7 @@ record ChangeIdentity(ClusterAccess.Login.Kubeconfig administrator, TerminalComm
     return object;
   }
 
-  /** What it prints. Its complaints go to the terminal. */
+  /** Runs kubectl and returns its standard output. Its errors go to the terminal. */
   private String kubectl(String input, String... arguments)
       throws IOException, InterruptedException {
     Path program =

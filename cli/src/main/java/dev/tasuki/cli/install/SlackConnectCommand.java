@@ -113,7 +113,7 @@ public final class SlackConnectCommand extends ConfiguredCommand {
     return ExitCode.DONE;
   }
 
-  /** Nothing is written before Slack has taken all of it. */
+  /** Writes nothing until Slack has accepted all the settings. */
   private void connect(SlackChecks slack, TasukiConfiguration configuration, Member member)
       throws IOException, InterruptedException {
     if (botFile.isEmpty()) {

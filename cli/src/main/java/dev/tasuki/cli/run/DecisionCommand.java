@@ -93,7 +93,10 @@ abstract class DecisionCommand extends OneRunCommand {
     return matcher.group(1);
   }
 
-  /** Instead of a yes: what cannot be taken back is not approved by habit. */
+  /**
+   * Asks for a confirmation text instead of "yes", so that an irreversible change is not approved
+   * out of habit.
+   */
   private String type(RunPage page, OpenApproval approval) {
     if (!terminal().interactive()) {
       throw unreadable(page, approval);

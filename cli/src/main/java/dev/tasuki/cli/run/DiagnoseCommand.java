@@ -36,7 +36,10 @@ import picocli.CommandLine.Parameters;
       "3:the cluster could not be read, or only in part and no cause was found"
     })
 public final class DiagnoseCommand extends OutputCommand {
-  /** The small archive sets it, and puts the diagnosis on the class path to save a second start. */
+  /**
+   * The small archive sets this property and puts the diagnosis on the class path, to avoid
+   * starting a second JVM.
+   */
   private static final String IN_THIS_JVM = "tasuki.diagnose-here";
 
   private static final Pattern PROMETHEUS =

@@ -63,7 +63,9 @@ final class RunWatch {
     }
   }
 
-  /** A run outlives its worker and its starter, and so does watching it. */
+  /**
+   * Retries while the starter is unreachable, because a run outlives its worker and its starter.
+   */
   private Api.Reply<RunPage> pageOnceItIsBack(String run) {
     for (int tries = 1; ; tries++) {
       try {

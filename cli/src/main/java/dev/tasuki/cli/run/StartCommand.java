@@ -99,7 +99,7 @@ public final class StartCommand extends NewRunCommand {
         drill ? Optional.of(true) : Optional.empty());
   }
 
-  /** Beside JSON the plan is for the person only. */
+  /** With JSON output, the plan is only for the user to read, so it goes to standard error. */
   private void show(PlanAnswer plan) {
     String text = new PlanText(messages(), terminal().color()).of(plan);
     if (output == Output.json) {
@@ -109,7 +109,10 @@ public final class StartCommand extends NewRunCommand {
     }
   }
 
-  /** In production a yes is too quick: the name says that the person knows where. */
+  /**
+   * In production, the user types the target's name instead of "yes", to show that they know where
+   * the run acts.
+   */
   private void confirm(Target where) {
     boolean named = where.isPlace() && where.environment().equals(PRODUCTION);
     String approval =

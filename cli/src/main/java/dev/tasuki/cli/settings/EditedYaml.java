@@ -148,7 +148,7 @@ public record EditedYaml(String text) {
         + text.substring(to);
   }
 
-  /** The mark of a block collection stands behind the comments that follow it. */
+  /** The parser puts the end mark of a block collection after any trailing comments. */
   private int end(Node node) {
     if (node instanceof CollectionNode<?> collection && !isFlow(collection)) {
       return end(last(collection).orElseThrow());

@@ -136,7 +136,10 @@ public final class RunbookSettingsReader {
     return steps;
   }
 
-  /** Only blocks: what a run may do stands in runbook files, which a bundle has had reviewed. */
+  /**
+   * Only blocks are allowed, so that everything a run can do is in runbook files, which are
+   * reviewed as part of a bundle.
+   */
   private static Optional<OwnStep> step(Point point, YamlNode item, Binder in) {
     if (item instanceof Scalar block) {
       Entry run = new Entry(block.rewritten("run", "run"), block);

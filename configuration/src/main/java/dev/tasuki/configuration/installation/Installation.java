@@ -20,7 +20,9 @@ import java.util.regex.Pattern;
  * may be moved, and the latter may be read-only.
  */
 public final class Installation {
-  /** A jar of ours in a list that the build wrote, as it stood in the checkout then. */
+  /**
+   * Matches a Tasuki jar in a list that the build wrote, by its path in the checkout at build time.
+   */
   private static final Pattern BUILT_HERE = Pattern.compile(".*/([^/]+)/target/([^/]+\\.jar)");
 
   private final Path home;

@@ -19,7 +19,9 @@ import java.util.concurrent.ThreadLocalRandom;
  * the UDP port of the same number, which none of our servers uses.
  */
 public final class Ports {
-  /** Below those that systems give to outgoing connections, which would take a free one at once. */
+  /**
+   * Below the ephemeral port range, where an outgoing connection could take a free port at once.
+   */
   private static final int LOWEST = 20_000;
 
   private static final int COUNT = 12_000;

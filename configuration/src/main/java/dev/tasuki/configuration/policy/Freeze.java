@@ -83,7 +83,10 @@ public record Freeze(
       return Optional.of(end).filter(e -> !now.isBefore(begin) && now.isBefore(e));
     }
 
-    /** When clocks there show this time: once, twice, or never and then when they jump over it. */
+    /**
+     * Returns the one or two instants at which the zone has this local time. If clocks skip that
+     * time, returns the instant of the jump.
+     */
     private List<Instant> moments(LocalDateTime shown) {
       List<ZoneOffset> offsets = zone.getRules().getValidOffsets(shown);
       return offsets.isEmpty()

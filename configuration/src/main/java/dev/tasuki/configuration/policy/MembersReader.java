@@ -70,7 +70,7 @@ public final class MembersReader {
         members, groups, in.entries("roles", role -> reader.role(role, groups)), schedules);
   }
 
-  /** The group that members of a role are in here. */
+  /** Reads the Tasuki group that a role's members belong to. */
   private Optional<String> role(Entry entry, SortedMap<String, Group> groups) {
     var _ = GROUP.read(entry.key(), people);
     if (groups.containsKey(entry.name())) {
@@ -127,7 +127,7 @@ public final class MembersReader {
         .map(id -> claim(value, member, Text.of("subject.user", id)));
   }
 
-  /** What is no hash may be the token itself: it is not shown. */
+  /** A value that is not a hash may be the token itself, so the error does not show it. */
   private Optional<String> hash(Scalar value, String member) {
     if (value.text().matches("sha256:[0-9a-f]{64}")) {
       return Optional.of(claim(value, member, Text.of("subject.token.this")));

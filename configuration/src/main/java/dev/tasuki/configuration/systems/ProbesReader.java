@@ -63,7 +63,10 @@ public final class ProbesReader {
         in.value("probe-table", TABLE));
   }
 
-  /** Left out, it means all. Nothing listens on port 0. */
+  /**
+   * An omitted key allows all ports. A key without a value allows only port 0, on which nothing
+   * listens.
+   */
   private static List<Integer> ports(Binder in) {
     List<Integer> ports = in.values("ports", ConfigurationReader.PORT);
     return in.isBlank("ports", "(none)") ? List.of(0) : ports;

@@ -33,7 +33,9 @@ public final class RequestsReader {
   private static final ValueForm<String> HEADER =
       SystemsReader.like("[A-Za-z][-\\w]{0,62}", "X-Request-Reason");
 
-  /** By these a server or a proxy frames a request, or chooses its host, path or method. */
+  /**
+   * Headers that a server or proxy uses to frame a request, or to choose its host, path or method.
+   */
   private static final Pattern ROUTING =
       Pattern.compile(
           "(?i)host|connection|content-length|transfer-encoding|te|trailer|upgrade|expect|forwarded"

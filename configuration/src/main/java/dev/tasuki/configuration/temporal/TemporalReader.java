@@ -212,7 +212,10 @@ public final class TemporalReader {
         : Optional.of(new ValueSource.Written(scalar.text()));
   }
 
-  /** A path. A reference is accepted too, since the key beside it is one. */
+  /**
+   * Reads a path. A secret reference is also accepted, because the TLS key beside it is given as a
+   * reference.
+   */
   private static Optional<ValueSource> file(Scalar value, Binder in) {
     if (value.text().startsWith("file:/")) {
       return Optional.of(new ValueSource.InFile(Path.of(value.text().replaceFirst("file:", ""))));

@@ -193,7 +193,10 @@ public record CapacityRules(ClusterObjects cluster, DiagnoseCapacity.Input asked
         new Shortage(Kind.OVERCOMMIT, fix.name(), seen, Text.of("capacity.overcommit-fixed"), fix));
   }
 
-  /** Of the largest managed node group that takes any pod, or of the one that was named. */
+  /**
+   * Proposes more nodes for the named node group, or else for the largest managed node group
+   * without taints.
+   */
   private Remedy moreNodes(String resource, double missing) {
     return cluster
         .openNodes()

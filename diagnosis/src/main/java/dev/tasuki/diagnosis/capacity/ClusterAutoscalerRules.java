@@ -16,7 +16,7 @@ record ClusterAutoscalerRules(ClusterObjects cluster, DiagnoseCapacity.Input ask
   private static final Pattern ERROR =
       Pattern.compile("(?s)errorMessage: (.*?)(?:\\s+lastProbeTime|$)");
 
-  /** EKS names the Auto Scaling group of a managed node group so. */
+  /** The name that EKS gives to the Auto Scaling group of a managed node group. */
   private static final Pattern MANAGED =
       Pattern.compile("^eks-(.+)-\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}$");
 

@@ -60,7 +60,7 @@ public final class ArgoSyncs {
                         revision(history.get(i)))));
   }
 
-  /** Of each source; a commit as Git abbreviates it. */
+  /** Returns the revision of each source, with commit hashes abbreviated as in Git. */
   private static String revision(JsonNode sync) {
     return (sync.has("revisions")
             ? String.join(", ", ApiFields.texts(sync.path("revisions")))

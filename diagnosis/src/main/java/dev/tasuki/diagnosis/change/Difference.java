@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 public record Difference(String path, String before, String after) {
   private static final int SHOWN = 80;
 
-  /** What the API server fills in, and would only hide what was asked for. */
+  /** Defaults that the API server fills in, which would obscure the requested change. */
   private static final Pattern DEFAULTED =
       Pattern.compile(
           ".*\\.(terminationMessageP\\w+|imagePullPolicy|successThreshold|scheme|protocol|defaultMode)=.*|.*\\.(timeoutSeconds=1|periodSeconds=10|failureThreshold=3)|(spec\\.)?serviceAccount=.*");

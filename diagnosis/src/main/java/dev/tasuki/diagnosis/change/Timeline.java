@@ -50,7 +50,7 @@ public final class Timeline {
             .filter(edit -> !edit.field().equals("spec.template")));
   }
 
-  /** The present revision is one that it had before. */
+  /** Whether the workload has returned to an earlier revision. */
   private static boolean returned(List<Revision> all) {
     return all.size() > 1
         && all.getLast()

@@ -112,7 +112,7 @@ public final class ErrorTable {
         .map(ErrorPhrase::row);
   }
 
-  /** Lost telemetry is harmless whichever error it is lost by. */
+  /** A failure to send telemetry is harmless, whichever error caused it. */
   private static boolean isRoutine(KnownError row) {
     return row.fault() == AtFault.NORMAL && row.id().startsWith("routine:");
   }

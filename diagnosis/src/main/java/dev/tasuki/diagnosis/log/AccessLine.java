@@ -20,7 +20,7 @@ record AccessLine(String route, int status, boolean probe) {
   private static final Pattern METHOD =
       Pattern.compile("(?:GET|POST|PUT|PATCH|DELETE|HEAD|OPTIONS) {1,9}\"?(?:/|http)");
 
-  /** These are matched from the method on. */
+  /** Formats in which the status follows the request. Matching starts at the HTTP method. */
   private static final List<Pattern> STATUS_BEHIND =
       Stream.of(
               // nginx, Apache, gunicorn, uvicorn, Envoy, Traefik, PHP-FPM, morgan
@@ -105,7 +105,7 @@ record AccessLine(String route, int status, boolean probe) {
     return route.toString();
   }
 
-  /** A version such as v2 is none. */
+  /** A version such as v2 is not an id. */
   private static boolean isId(String segment) {
     boolean version = segment.length() == 2 && segment.charAt(0) == 'v';
     return !version

@@ -79,7 +79,10 @@ public final class LogDigest {
     }
   }
 
-  /** Another thread may write such a line into the middle of a trace, so that it ends none. */
+  /**
+   * Another thread may log a request in the middle of a stack trace, so a request line does not end
+   * the trace.
+   */
   private void addRequest(Instant at, ParsedLine parsed, AccessLine request) {
     requests.add(at, request, parsed.message());
     LogEntry entry = begin(at, parsed);
@@ -100,7 +103,7 @@ public final class LogDigest {
     return entry;
   }
 
-  /** Its lines have nothing by which a mask would know them. */
+  /** Tracks a private key across lines, because masking cannot recognize its individual lines. */
   private boolean isOfAPrivateKey(String text) {
     if (text.contains("PRIVATE KEY")) {
       inPrivateKey = text.contains("-----BEGIN") && !text.contains("-----END");

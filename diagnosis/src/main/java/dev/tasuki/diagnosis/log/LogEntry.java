@@ -112,9 +112,9 @@ final class LogEntry {
   }
 
   /**
-   * Notes what a further line says; false if it is no part of this entry.
+   * Reads a further line, and returns false if it is not part of this entry.
    *
-   * @param maybeAnother false for a line that is known to be one
+   * @param maybeAnother false if the line is known to belong to this entry
    */
   private boolean read(String line, boolean maybeAnother) {
     if (line.startsWith(TRACEBACK)) {

@@ -78,8 +78,8 @@ final class Occurrences {
   }
 
   /**
-   * Of so many events of a Poisson process at their own rate, as a logarithm and without what
-   * cancels out.
+   * The log-likelihood of this many events in a Poisson process at their observed rate, without the
+   * terms that cancel out.
    */
   private static double likelihood(long count, double seconds) {
     return count == 0 ? 0 : count * Math.log(count / seconds);

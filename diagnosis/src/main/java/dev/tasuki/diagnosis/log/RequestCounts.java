@@ -21,7 +21,7 @@ final class RequestCounts {
   /** A proxy's limit on size refuses these, or its client has stopped waiting. */
   private static final Set<Integer> NOT_THE_CLIENTS_FAULT = Set.of(413, 414, 431, 494, 499);
 
-  /** The same client gets these again and again, for what it sends. */
+  /** Statuses that one client gets repeatedly because of the input that it sends. */
   private static final Set<Integer> OF_THE_INPUT = Set.of(402, 409, 422);
 
   private record Outcome(String route, int status) {}

@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
  * libraries.
  */
 final class TextLines {
-  /** A level stands within so many characters. */
+  /** The log level must appear within this many characters of the start of the message. */
   private static final int HEAD = 120;
 
   private static final Pattern TIME =

@@ -37,10 +37,10 @@ public record Rise(
 
   private static final long SHORTEST_BEFORE_SECONDS = 30;
 
-  /** A rise may last so many times as long as what it is compared with. */
+  /** A rise may last at most this many times as long as its baseline period. */
   private static final int LONGEST_RATIO = 8;
 
-  /** From so many values on, the time before shows whether such peaks are a habit. */
+  /** How many earlier values are needed to tell whether such peaks are normal. */
   private static final int ENOUGH_FOR_HABITS = 20;
 
   private static final int SPREADS = 6;

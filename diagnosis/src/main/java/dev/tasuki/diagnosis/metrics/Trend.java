@@ -57,8 +57,8 @@ public record Trend(Series series, Instant since, double from, double perSecond)
   }
 
   /**
-   * Noise, a garbage collector or a compaction takes back as much as a third of the time has
-   * brought.
+   * Whether a single step reverses more than the change over a third of the period, as noise,
+   * garbage collection or compaction can.
    */
   private static boolean turnsBack(List<Double> values, double change) {
     return IntStream.range(1, values.size())

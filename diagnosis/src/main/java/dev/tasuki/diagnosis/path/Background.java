@@ -16,7 +16,7 @@ record Background(Cluster cluster, Services services, Traffic traffic) {
   /** An error that has kept its rate for so long is not news. */
   private static final Duration LONG = Duration.ofMinutes(10);
 
-  /** A request that fails is logged by all that it passes within this time. */
+  /** All workloads that a failing request passes through log it within this time. */
   private static final Duration TOGETHER = Duration.ofSeconds(30);
 
   private static final Duration STARTING = Duration.ofMinutes(1);
@@ -85,8 +85,8 @@ record Background(Cluster cluster, Services services, Traffic traffic) {
   }
 
   /**
-   * It began with its pod, nothing was changed to bring it, and it is not about a Service that is
-   * there to be used.
+   * Whether the error began when its pod started, follows no change, and is not about an existing
+   * Service.
    */
   private boolean hasAlwaysBeenThere(Workload workload, ErrorLine error) {
     Instant started = ApiFields.latest(error.pod().containers().stream().map(Container::started));

@@ -69,8 +69,8 @@ record Calls(Cluster cluster, Services services, Workload caller, Map<String, In
   }
 
   /**
-   * An error of a database that names no address is of the one that the caller has, or else of the
-   * only one there is.
+   * A database error without an address is attributed to the database that the caller uses, or else
+   * to the only such database.
    */
   private Optional<Call> toItsSoftware(ErrorLine error, List<Call> known) {
     List<Integer> ports = error.known().map(KnownError::ports).orElse(List.of());
@@ -198,7 +198,10 @@ record Calls(Cluster cluster, Services services, Workload caller, Map<String, In
     return host && (address.port() == 0 || address.port() == call.address().port());
   }
 
-  /** Since the error the Service was edited or got its first Ready pod, or one behind it did. */
+  /**
+   * Whether the Service, or a Service behind it, was edited or got its first Ready pod after the
+   * error.
+   */
   private boolean stale(ErrorLine error, Call call) {
     return error.pod().ready()
         && call.service()

@@ -126,7 +126,7 @@ public record DiagnosisSubject(
         .toList();
   }
 
-  /** A pod that has an owner is that one's to retry or report. */
+  /** Only pods without an owner count, because an owner retries or reports its own failed pods. */
   private static boolean hasJustFailed(Pod pod, Instant now) {
     return pod.resource().owner().isEmpty()
         && pod.resource().text("/status/phase").equals("Failed")

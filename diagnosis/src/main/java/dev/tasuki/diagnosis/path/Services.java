@@ -36,7 +36,10 @@ public final class Services {
     return byClusterIp.or(() -> ofPodAt(address, caller));
   }
 
-  /** A pod is called at its own port, so only a Service that has the same one stands for it. */
+  /**
+   * A call to a pod's IP uses the pod's own port, so only a Service with the same port represents
+   * that pod.
+   */
   private Optional<ApiObject> ofPodAt(Address address, Workload caller) {
     return workloads.stream()
         .filter(

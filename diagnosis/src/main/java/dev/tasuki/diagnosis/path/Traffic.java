@@ -21,7 +21,7 @@ public final class Traffic {
   /** One in so many requests of a route may fail in a healthy system. */
   private static final int TOLERATED = 20;
 
-  /** A surge of failures counts from this share on. */
+  /** A surge of failures counts if at least one in this many requests fails. */
   private static final int TOLERATED_IN_A_SURGE = 100;
 
   private static final Duration ALWAYS = Duration.ofMinutes(30);

@@ -28,7 +28,9 @@ import java.util.stream.Stream;
 /** The worst pod of a workload that fails, and its worst container. */
 public record Failure(Situation situation, Workload workload, Pod pod, Container container) {
 
-  /** What a program logs within this time of its last error belongs to its end. */
+  /**
+   * Lines that a program logs within this time of its last error are treated as part of its exit.
+   */
   private static final Duration DYING = Duration.ofSeconds(5);
 
   public static Optional<Failure> of(Situation situation, Workload workload) {
@@ -193,7 +195,7 @@ public record Failure(Situation situation, Workload workload, Pod pod, Container
             .orElseGet(() -> Text.of("diagnosis.no-release")));
   }
 
-  /** Of a Job, or of pods whose owner is of an unknown kind, nothing says what they ran before. */
+  /** There is no revision history for a Job, or for pods whose owner is of an unknown kind. */
   private boolean releasesWereRead() {
     ApiObject object = workload.resource();
     if (object.is("Deployment") || object.inferred()) {
@@ -226,8 +228,8 @@ public record Failure(Situation situation, Workload workload, Pod pod, Container
   }
 
   /**
-   * A pod of it has run for much longer than this one did, or it had rolled out before this one was
-   * made.
+   * Whether the release has worked: one of its pods has run much longer than the failing container
+   * did, or its rollout finished before the failing pods were created.
    */
   private boolean proved(WorkloadRelease release, List<Pod> failing) {
     Duration enough = container.lastRun().multipliedBy(2).plusSeconds(10);

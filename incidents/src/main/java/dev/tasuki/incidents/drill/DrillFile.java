@@ -156,7 +156,10 @@ public final class DrillFile {
     };
   }
 
-  /** A fault like any other, so that it is hidden, kept to marked targets and put back alike. */
+  /**
+   * Planted logs are an ordinary fault, so they are hidden, limited to marked targets and reverted
+   * in the same way.
+   */
   private Inject logs(Duration at, MappingReader in) {
     in.require("lines");
     List<String> lines = in.texts("lines").stream().map(Scalar::text).toList();

@@ -95,7 +95,7 @@ public record DrillScore(int total, List<Item> items) {
       return timed("recovery", 10, times.mitigate().or(times::resolve), expected.mitigateWithin());
     }
 
-    /** Half of the points within twice the time. */
+    /** Awards full points within the limit, and half the points within twice the limit. */
     private static Optional<Item> timed(
         String name, int possible, Optional<Duration> took, Duration limit) {
       Predicate<Duration> within = most -> took.filter(it -> it.compareTo(most) <= 0).isPresent();
@@ -192,7 +192,9 @@ public record DrillScore(int total, List<Item> items) {
           .filter(_ -> expected.handOver());
     }
 
-    /** By the clock of the incident, which the first alert opened. */
+    /**
+     * Returns the time of the inject on the incident's timeline, which starts at the first alert.
+     */
     private Instant moment(Inject inject) {
       Duration alert =
           played.stream().filter(Inject.Alert.class::isInstance).findFirst().orElseThrow().at();

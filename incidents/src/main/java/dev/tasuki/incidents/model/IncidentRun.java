@@ -283,7 +283,10 @@ public record IncidentRun(
         stepTitles(run, now));
   }
 
-  /** The log still tells of holds that are over, and so of the steps that were given an order. */
+  /**
+   * Includes the steps that a responder gave an order for, because the incident's log still
+   * mentions holds that are over.
+   */
   private static SortedMap<String, Text> stepTitles(RunView run, Text ending) {
     List<Text> texts = new ArrayList<>(List.of(ending));
     last(waits(run)).forEach(it -> texts.add(it.prompt()));

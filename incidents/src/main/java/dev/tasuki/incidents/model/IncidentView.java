@@ -215,7 +215,10 @@ public record IncidentView(
     return signature.map(it -> asAt(it.revision())).orElse(this);
   }
 
-  /** After the signature only action items are done and given tickets. */
+  /**
+   * After the report is signed, the only changes are that action items are completed or get
+   * tickets.
+   */
   private IncidentView asAt(int last) {
     List<Prevention> then =
         prevention.stream()

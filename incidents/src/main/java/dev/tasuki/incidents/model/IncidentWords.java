@@ -17,7 +17,10 @@ import java.util.function.Function;
 
 /** One sentence for users about an entry, a notice or an obstacle. It is data, and not escaped. */
 public final class IncidentWords {
-  /** Without a key, only these are Tasuki's own English; users and authors wrote the others. */
+  /**
+   * For these kinds, a text without a message key is Tasuki's own English. For other kinds, a user
+   * or author wrote it.
+   */
   private static final Set<Kind> SAID_BY_TASUKI =
       Set.of(Kind.RUN_ASKS, Kind.RUN_HELD, Kind.RUN_ENDED, Kind.UNDELIVERED);
 

@@ -50,7 +50,7 @@ record ReportFirstPage(IncidentReport report, Wording words) {
         row("reports", bounded(reports())));
   }
 
-  /** A field is there also where it has nothing to say. */
+  /** A field is shown even if it is empty. */
   private Section row(String name, Stream<String> lines) {
     List<String> all = lines.toList();
     return new Section(
@@ -174,7 +174,10 @@ record ReportFirstPage(IncidentReport report, Wording words) {
     return fate.takenBack() ? "taken-back" : fate.word();
   }
 
-  /** The review prevents nothing by itself. Its item is the one that begins with the incident. */
+  /**
+   * Omits the action item for the review, which prevents nothing by itself. That item begins with
+   * the incident id.
+   */
   private Stream<String> prevention() {
     return report.prevention().stream()
         .filter(it -> !it.what().startsWith(report.id() + ": "))

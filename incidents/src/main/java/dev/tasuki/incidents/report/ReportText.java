@@ -89,7 +89,7 @@ public final class ReportText {
         field("log", course()));
   }
 
-  /** A field is there also where it has nothing to say. */
+  /** A field is shown even if it is empty. */
   private Section field(String name, Stream<String> lines) {
     Section section = words.section("report." + name, lines);
     return section.lines().isEmpty()

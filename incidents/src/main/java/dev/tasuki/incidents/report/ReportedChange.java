@@ -142,7 +142,10 @@ public record ReportedChange(
         settled.map(IncidentEntry::text).or(() -> change.cleanUp().map(CleanUp::what)).orElse(""));
   }
 
-  /** The log names what was settled by its words, which two runs of one runbook share. */
+  /**
+   * The log identifies a settled item by its text, which can be the same for two runs of one
+   * runbook.
+   */
   private static Optional<IncidentEntry> settled(
       IncidentView view, IncidentRun run, RunChange change) {
     boolean loose =

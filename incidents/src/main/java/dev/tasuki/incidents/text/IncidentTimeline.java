@@ -23,7 +23,7 @@ public final class IncidentTimeline {
   private final RepeatedSentences sentences = new RepeatedSentences();
   private final List<Line> lines = new ArrayList<>();
 
-  /** The ways by which the last page went out, by whom they have reached. */
+  /** The deliveries of the last page, grouped by the responders that they reached. */
   private final Map<String, List<IncidentEntry>> reached = new HashMap<>();
 
   /**

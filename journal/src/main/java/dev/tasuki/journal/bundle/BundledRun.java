@@ -21,7 +21,10 @@ import java.util.Set;
  *     reset or a restored database
  */
 public record BundledRun(String firstRunId, Optional<Instant> started, Optional<Instant> ended) {
-  /** What only a run that goes on writes. Requests, reviews and refusals also come after an end. */
+  /**
+   * Entry kinds that only an open run writes. Requests, reviews and refusals can also follow the
+   * end of a run.
+   */
   private static final Set<String> PROGRESS =
       Set.of(
           RunEntries.START,

@@ -28,7 +28,7 @@ public final class JournalIds implements UsedIds {
   private static final JournalSearch WANTED =
       JournalSearch.ofKinds(List.of(RunEntries.START, IncidentEntries.KIND));
 
-  /** Keeps short what a caller has to wait for. */
+  /** Periodic reads keep a caller's wait short. */
   private static final Duration BETWEEN_READS = Duration.ofMinutes(1);
 
   /** A storm of alerts shares one read. No database is lost and replaced within this time. */

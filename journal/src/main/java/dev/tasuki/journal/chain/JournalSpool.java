@@ -30,7 +30,7 @@ final class JournalSpool {
   private static final Duration BETWEEN_ROUNDS = Duration.ofMillis(100);
   private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(5);
 
-  /** A store that has not failed gets this long. */
+  /** Unless the store has failed, an entry waits this long for it before being written to disk. */
   private static final Duration OVERDUE = Duration.ofSeconds(1);
 
   /** Leaves room in memory for the process's own entries. */

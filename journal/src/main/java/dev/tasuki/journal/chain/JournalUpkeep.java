@@ -52,7 +52,9 @@ final class JournalUpkeep {
     unlogged = Optional.empty();
   }
 
-  /** All that are missing at the end, the oldest first, so that a crash leaves no hole. */
+  /**
+   * Writes the missing indexes of the latest volumes, oldest first, so that a crash leaves no gap.
+   */
   private void index(long fullVolumes) {
     try {
       long first = fullVolumes;

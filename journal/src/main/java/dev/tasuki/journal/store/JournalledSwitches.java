@@ -39,10 +39,12 @@ public final class JournalledSwitches implements SwitchboardCopies {
   private static final String COMMAND = "command";
   private static final String BOARD = "board";
 
-  /** Workers may write their copies out of order; the latest is among so many. */
+  /** Workers may write their copies out of order, so this many are searched for the latest. */
   private static final int LAST_COPIES = 10;
 
-  /** An order that was signed this long before a copy may have counted after it. */
+  /**
+   * An order that was signed up to this long before a copy may have taken effect after the copy.
+   */
   private static final Duration ON_ITS_WAY = Duration.ofMinutes(2);
 
   private final JournalSettings settings;

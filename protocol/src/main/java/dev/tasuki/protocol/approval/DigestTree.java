@@ -13,7 +13,7 @@ public final class DigestTree {
   private static final String LEAF = "leaf\n";
   private static final String NODE = "node\n";
 
-  /** From the leaves up to the root alone; no level at all where there is nothing. */
+  /** The levels from the leaves up to the root. An empty tree has no levels. */
   private final List<List<String>> levels = new ArrayList<>();
 
   /**

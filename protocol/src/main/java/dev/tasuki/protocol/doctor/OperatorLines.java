@@ -76,7 +76,7 @@ public final class OperatorLines {
     return "tcld namespace %s --namespace %s".formatted(command, quoted(place.namespace()));
   }
 
-  /** With Tasuki's own credentials, of which it shows only the places. */
+  /** Builds a command that uses Tasuki's own credentials, but shows only where they are stored. */
   private String temporal(String command) {
     TemporalAccess access = place.access();
     List<String> words = new ArrayList<>();
@@ -119,7 +119,7 @@ public final class OperatorLines {
         : value(source).map(text -> flag + "-data " + text);
   }
 
-  /** As a shell gets it; absent for what the command finds by itself. */
+  /** Returns the value in shell syntax; empty if the command finds the value by itself. */
   private static Optional<String> value(ValueSource source) {
     String name = source.where().replaceFirst("^(env|file):", "");
     return switch (source) {

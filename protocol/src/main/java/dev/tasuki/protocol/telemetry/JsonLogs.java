@@ -27,7 +27,7 @@ public final class JsonLogs {
           LogFields.TRACE,
           "incident");
 
-  /** Temporal's SDK logs a refused command with its words, which may be restricted. */
+  /** Temporal's SDK logs the text of a refused command, which may be restricted. */
   private static final Pattern OF_AN_INCIDENT = Pattern.compile("WorkflowType=.tasuki-incident");
 
   private JsonLogs() {}

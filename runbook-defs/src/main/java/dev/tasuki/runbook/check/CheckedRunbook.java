@@ -38,7 +38,7 @@ public final class CheckedRunbook {
   private final SettingScope scope;
   private final List<AppliedSetting> settings;
 
-  /** Id of a runbook → its variants; none for any where tasuki.yml has no settings. */
+  /** Maps a runbook id to its variants. No runbook has variants if tasuki.yml has no settings. */
   private final Function<String, List<CheckedRunbook>> variants;
 
   CheckedRunbook(

@@ -97,7 +97,7 @@ final class DurationsBounded implements Rule {
     }
   }
 
-  /** What must hold for a while has to fit into the time that is given for it. */
+  /** Checks that {@code stable} is shorter than {@code within}. */
   private static void together(Subject subject, Step step) {
     Optional<Duration> stable = literal(subject, step, "stable");
     Optional<Duration> within = literal(subject, step, "within");

@@ -187,7 +187,10 @@ public final class FilesChecker {
         configuration);
   }
 
-  /** Without those of a runbook that one in an earlier layer hides: they say what it does not. */
+  /**
+   * Omits the texts of a runbook that an earlier layer overrides, because they do not describe the
+   * overriding runbook.
+   */
   private static List<ParsedTexts> texts(List<Read> read) {
     SortedMap<String, Integer> layers = new TreeMap<>();
     for (Read file : read) {
@@ -223,7 +226,10 @@ public final class FilesChecker {
     return all;
   }
 
-  /** Names of the shipped files, and of their texts, in whose place others stand. */
+  /**
+   * Returns the names of the shipped files that other files override, and the names of their
+   * translations.
+   */
   private static Set<String> hiddenBy(List<Read> earlier, List<SourceText> layer) {
     SortedMap<String, String> heads = new TreeMap<>();
     for (Read file : earlier) {

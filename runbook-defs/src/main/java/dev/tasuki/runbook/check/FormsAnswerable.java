@@ -14,7 +14,7 @@ import java.util.Optional;
  * Checks that a form has at least one possible respondent; otherwise the run would wait in vain.
  */
 final class FormsAnswerable implements Rule {
-  /** Whoever owns the target; whether it has an owner is looked at where targets are. */
+  /** The owner of the target. The checks of targets verify that it has one. */
   private static final String OWNER = "@owner";
 
   private final TasukiConfiguration configuration;
@@ -50,7 +50,7 @@ final class FormsAnswerable implements Rule {
         .orElse(Text.of("form.nobody.hint"));
   }
 
-  /** A group in which somebody is, or a person. */
+  /** Whether the name is a user or a group with members. */
   private boolean answers(String who) {
     return hasMembers(who) || configuration.people().members().containsKey(who);
   }

@@ -81,7 +81,7 @@ final class NothingUnused implements Rule {
     }
   }
 
-  /** What stands inside a step follows it at once. */
+  /** In the list of steps, nested steps directly follow their parent. */
   private static void item(
       Subject subject, PlacedStep placed, Step.Loop loop, List<PlacedStep> after) {
     boolean used =

@@ -31,7 +31,10 @@ final class OpenBlocks {
     return blocks.contains(block);
   }
 
-  /** Whether the caller, too, gives a template where only a constant says what the action does. */
+  /**
+   * Whether the caller also passes a template for an input that must be constant to determine what
+   * the action does.
+   */
   private static boolean isOpen(TypedDefinition program, Step.Action action) {
     return program.facts(action).isEmpty()
         && program.catalogue().find(action.action()).map(ContractSchema::of).stream()

@@ -120,8 +120,8 @@ public final class Outputs {
   }
 
   /**
-   * Unique among all types that one expression can meet, and no name that an expression could
-   * write; users read it.
+   * The name of a step's output type, which users see. It is unique among the types in an
+   * expression, and no expression can write it.
    */
   private static String path(PlacedStep placed) {
     StringBuilder path = new StringBuilder();

@@ -32,7 +32,10 @@ final class RetryFits implements Rule {
     return until.giveUp().isPresent() && until.retryFrom().isEmpty();
   }
 
-  /** A read whose inputs name what a change answered waits for the end of that change. */
+  /**
+   * Warns if the read's inputs use a change's result, which means that the read waits for that
+   * change to end.
+   */
   private static void given(Subject subject, PlacedStep read) {
     StepReads.of(read.step()).stream()
         .filter(reference -> reference.root().equals("steps"))

@@ -55,7 +55,10 @@ final class RunbookClosure {
     return actions.calls();
   }
 
-  /** None without settings, so that such a runbook has the digest that it always had. */
+  /**
+   * The variants of child runbooks. Empty if there are no settings, so that such a runbook keeps
+   * its digest.
+   */
   private List<ChildVariant> variants() {
     List<CheckedRunbook> children =
         runbooks.keySet().stream().flatMap(id -> root.variantsOf(id).stream()).toList();

@@ -22,7 +22,7 @@ final class TextsMeant implements Rule {
   private static final Set<String> EXPRESSIONS =
       Set.of("when", "until", "give-up", "assert", "in", "happened", "set", "keep", "outputs");
 
-  /** Steps, which are looked at by themselves, and words that are no text. */
+  /** The keys to skip. They hold steps, which are checked separately, or identifiers. */
   private static final Set<String> PASSED =
       Set.of("steps", "undo", "parallel", "choose", "otherwise", "finally", "action", "id", "as");
 

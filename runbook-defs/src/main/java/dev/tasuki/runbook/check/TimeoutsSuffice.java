@@ -91,7 +91,7 @@ final class TimeoutsSuffice implements Rule {
     }
   }
 
-  /** As it is written, or the default of the parameter that gives it. */
+  /** The literal duration, or the default value of the parameter that the text refers to. */
   private static Optional<Duration> duration(Subject subject, PlacedStep node, String text) {
     return subject.parameters(subject.scopes().of(node).frame()).stream()
         .filter(parameter -> text.replace(" ", "").equals("${params." + parameter.name() + "}"))

@@ -59,7 +59,7 @@ final class Uses {
     return use.kind() == FileKind.GUARD && guard.guard().equals(use.id());
   }
 
-  /** What a copied block names is shown where the block is run. */
+  /** Maps a place inside a copied block to the outermost step that runs the block. */
   private static Place outermost(Sources sources, PlacedStep placed, Place place) {
     return placed.outwards().stream()
         .filter(around -> around != placed && around.step() instanceof Step.Block)

@@ -28,7 +28,7 @@ public final class Vocabulary {
   private static final List<String> STATES =
       List.of("done", "skipped", "failed", "timed-out", "denied", "not-run");
 
-  /** Of an item of a loop, which may still be under way where the loop was left. */
+  /** The states of a loop item, which may still be in progress if the loop ended early. */
   private static final List<String> TURN_STATES =
       Stream.concat(STATES.stream(), Stream.of("held", "running")).toList();
 
@@ -40,7 +40,7 @@ public final class Vocabulary {
 
   private final TypedDefinition program;
 
-  /** Record and field → words. */
+  /** The possible values of each output field, keyed by {@code record.field}. */
   private final Map<String, List<String>> ofAnswers = new TreeMap<>();
 
   Vocabulary(TypedDefinition program) {

@@ -72,7 +72,7 @@ public final class CopyCheck {
                 .withHint(Text.of("origin.changed.hint", runbook)));
   }
 
-  /** Without tests, comments and layout. */
+  /** The content of the files, ignoring tests, comments and layout. */
   private static Map<String, Optional<Object>> meaning(Origin origin) {
     Map<String, Optional<Object>> files = new TreeMap<>();
     for (Map.Entry<String, String> file : origin.files().entrySet()) {

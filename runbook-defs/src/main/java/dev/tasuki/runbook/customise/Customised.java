@@ -98,7 +98,7 @@ public record Customised(
     return new Customised(runbooks, found);
   }
 
-  /** Lets each variant find those of its own runbook and of its children. */
+  /** Links each variant to the variants of its own runbook and of its child runbooks. */
   private static SortedMap<String, CheckedRunbook> joined(
       SortedMap<String, List<CheckedRunbook>> variants) {
     Map<String, List<CheckedRunbook>> all = new HashMap<>();
@@ -115,7 +115,9 @@ public record Customised(
     return first;
   }
 
-  /** Else {@code check} would pass settings that it has never looked at. */
+  /**
+   * Warns that the settings were not checked. Otherwise, {@code check} would pass them silently.
+   */
   private static Problem unchecked(Scalar id, String file, List<Problem> plain) {
     Problem problem =
         Problem.warning(

@@ -171,7 +171,7 @@ final class RunbookEdit {
     root = YamlEdits.with(root, "triggers", new Listing(setting.place(), triggers.all()), setting);
   }
 
-  /** In place of what a wider scope has set. */
+  /** Records a setting, replacing any value from a wider scope. */
   private void set(String key, String value, Optional<String> instead, SettingScope scope) {
     applied.removeIf(earlier -> earlier.key().equals(key));
     applied.add(new AppliedSetting(id, key, value, instead, scope));

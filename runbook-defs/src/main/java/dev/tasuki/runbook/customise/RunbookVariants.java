@@ -91,7 +91,7 @@ final class RunbookVariants {
     }
   }
 
-  /** Reports what is wrong only with the settings. */
+  /** Checks the variant, and reports only the problems that the settings introduce. */
   private Optional<CheckedRunbook> check(Mapping root, Adjustment adjustment) {
     FilesChecker.Checked checked = plain.again(files.of(root), adjustment);
     checked.problems().stream()

@@ -38,7 +38,7 @@ final class CelEnvironment {
           .addLibraries(CelExtensions.optional(), CelExtensions.bindings())
           .build();
 
-  /** How an expression is written does not depend on what it sees. */
+  /** Parsed expressions by text. Parsing does not depend on the variables in scope. */
   private static final ExpressionCache<String, ParsedExpression> PARSED =
       new ExpressionCache<>(100_000);
 

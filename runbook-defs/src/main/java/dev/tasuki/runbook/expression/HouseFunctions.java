@@ -160,7 +160,7 @@ final class HouseFunctions {
         : String.join(", ", items.stream().map(String::valueOf).toList());
   }
 
-  /** What is {@code null} in it is left out, as everywhere. */
+  /** Parses JSON. As elsewhere, {@code null} fields are dropped. */
   private static Object json(String text) {
     Object read;
     try {

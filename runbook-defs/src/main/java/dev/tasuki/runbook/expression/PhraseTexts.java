@@ -77,7 +77,7 @@ public final class PhraseTexts {
     return result.toString();
   }
 
-  /** Where the next sign begins; quoted text is one sign. */
+  /** The offset of the next character. A quoted string counts as one character. */
   private static int after(String text, int at) {
     if (text.charAt(at) != '"' && text.charAt(at) != '\'') {
       return at + 1;
@@ -118,7 +118,10 @@ public final class PhraseTexts {
     return result.append(english, done, english.length()).toString();
   }
 
-  /** By their place in the text; none if it cannot be parsed, which the checker reports. */
+  /**
+   * The displayed parts of an expression, by offset. Empty after a syntax error, which the checker
+   * reports.
+   */
   private static SortedMap<Integer, CelExpr> shown(String text) {
     SortedMap<Integer, CelExpr> parts = new TreeMap<>();
     tree(text)

@@ -91,7 +91,10 @@ public final class ResultFields {
     path(expression, names).ifPresent(read::add);
   }
 
-  /** Empty for what is not just a field; the fields in that are collected. */
+  /**
+   * The path of a plain field access. For any other expression, collects the fields inside it and
+   * returns empty.
+   */
   private Optional<Path> path(CelExpr expression, Map<String, Path> names) {
     switch (expression.getKind()) {
       case IDENT -> {

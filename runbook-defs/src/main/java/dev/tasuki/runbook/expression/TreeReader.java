@@ -19,7 +19,10 @@ import java.util.function.Function;
 
 /** Makes a {@link ExpressionTree} of CEL's own. */
 final class TreeReader {
-  /** Deeper ones are machine-made; rules that only warn may leave them out. */
+  /**
+   * The maximum nesting depth. Deeper expressions are generated, and rules that only warn may skip
+   * them.
+   */
   private static final int DEEPEST = 200;
 
   private final String text;

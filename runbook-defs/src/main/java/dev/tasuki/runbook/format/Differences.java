@@ -86,7 +86,7 @@ public final class Differences {
     }
   }
 
-  /** Named things are compared by their names, all else by place. */
+  /** Compares named items by name, and all other items by position. */
   private void lists(String path, List<?> a, List<?> b) {
     Map<String, Object> before = byName(a);
     Map<String, Object> after = byName(b);

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  * never changes what a file means.
  */
 public final class Formatter {
-  /** Only what is space to YAML: another one belongs to the text before it. */
+  /** Trailing spaces and tabs. YAML treats any other space character as part of the text. */
   private static final Pattern SPACES = Pattern.compile("[ \\t]+$");
 
   private Formatter() {}

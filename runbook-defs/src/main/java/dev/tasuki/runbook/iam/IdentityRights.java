@@ -15,7 +15,7 @@ import java.util.TreeSet;
 
 /** Accumulates the IAM permissions that one identity needs. */
 public final class IdentityRights {
-  /** Of a managed policy. */
+  /** The maximum length of an IAM managed policy. */
   private static final int LONGEST = 6_144;
 
   private static final int MOST_ACTIONS = 50;

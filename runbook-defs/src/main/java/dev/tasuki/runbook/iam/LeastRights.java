@@ -294,7 +294,10 @@ public final class LeastRights {
         .orElseGet(() -> new IamAction(action, Optional.empty(), List.of(), List.of()));
   }
 
-  /** The limits once more, so that AWS keeps them for a worker that does not. */
+  /**
+   * Repeats the account's limits as deny statements, so that AWS enforces them even if a worker
+   * does not.
+   */
   private void denyProtected(List<String> ownRoles) {
     if (!change.actions().isEmpty()) {
       IamStatement.denyProtected(ResourceArns.ANY, account.limits()).forEach(change::deny);

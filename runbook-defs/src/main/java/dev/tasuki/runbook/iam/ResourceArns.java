@@ -138,7 +138,10 @@ public record ResourceArns(String partition, String region, String account) {
     return FIELDS.getOrDefault(service + " " + placeholder, usual);
   }
 
-  /** Of a top-level field, with those named after it, such as {@code newDBInstanceIdentifier}. */
+  /**
+   * The values of a top-level field and of fields named after it, such as {@code
+   * newDBInstanceIdentifier}.
+   */
   private static List<String> values(String fields, List<RequestText> texts) {
     List<String> names = List.of(fields.split("\\|", -1));
     if (texts.stream().noneMatch(text -> text.path().size() == 1 && names.contains(text.field()))) {
@@ -155,7 +158,7 @@ public record ResourceArns(String partition, String region, String account) {
         .toList();
   }
 
-  /** As a name stands in an ARN. */
+  /** The forms that a resource name takes in an ARN. */
   private static Stream<String> spelled(String service, String placeholder, String value) {
     if (value.startsWith("arn:")) {
       return Stream.of(value);

@@ -11,7 +11,10 @@ import java.util.stream.Stream;
 
 /** Narrows a session to one request. It never gives more than the role has. */
 public final class SessionPolicies {
-  /** What STS takes. It may also refuse a shorter one, by a packed size that it does not define. */
+  /**
+   * The maximum policy length for STS. STS may also reject a shorter policy because of its packed
+   * size, which is undocumented.
+   */
   private static final int LONGEST = 2_048;
 
   private final String prefix;
@@ -61,7 +64,7 @@ public final class SessionPolicies {
     return anywhere(both(actions(), besides(texts)));
   }
 
-  /** What AWS also checks of such a request. */
+  /** The additional IAM actions that AWS checks for this request. */
   private List<String> besides(List<RequestText> texts) {
     List<String> actions = new ArrayList<>();
     own.forEach(action -> actions.addAll(action.dependent()));

@@ -114,7 +114,7 @@ record SystemRights(
     };
   }
 
-  /** Those that {@code tasuki.yml} allows, and that an input may name. */
+  /** The secrets that {@code tasuki.yml} allows and that the call's inputs may refer to. */
   private Stream<String> secrets(WrittenCall call) {
     boolean probe = call.facts().action().endsWith(".probe");
     Stream<String> allowed =

@@ -61,7 +61,7 @@ public record BundledFiles(SortedMap<String, SourceText> files) {
     }
   }
 
-  /** What a link leads to elsewhere is no part of what was reviewed. */
+  /** Rejects a link that points outside the folder, because its target was not reviewed. */
   private static void stayInside(Path folder, Path file) {
     try {
       if (!file.toRealPath().startsWith(folder.toRealPath())) {

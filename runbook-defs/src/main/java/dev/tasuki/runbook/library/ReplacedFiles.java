@@ -69,7 +69,7 @@ final class ReplacedFiles {
     return warnings;
   }
 
-  /** The runbooks that are this, run it, or have a child that does. */
+  /** The runbooks that are the given file, run it, or have a child that does. */
   private static SortedSet<String> users(Use used, Map<String, CheckedRunbook> runbooks) {
     SortedSet<String> users = new TreeSet<>();
     runbooks.forEach(

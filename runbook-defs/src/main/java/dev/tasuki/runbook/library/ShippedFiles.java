@@ -184,7 +184,7 @@ public final class ShippedFiles {
     return needed;
   }
 
-  /** The parts of a text in which an id could stand, but for those that other texts had. */
+  /** The words of the text that could contain an id, except words already seen in other texts. */
   private static String newWords(String text, Set<String> seen) {
     StringBuilder words = new StringBuilder();
     int begin = 0;

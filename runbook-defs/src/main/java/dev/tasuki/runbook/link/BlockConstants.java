@@ -54,7 +54,7 @@ final class BlockConstants {
         : Optional.empty();
   }
 
-  /** Of the parameter that a template names, and nothing beside it. */
+  /** The parameter's constant value, if the template consists of a single parameter reference. */
   private Optional<Object> named(String text) {
     return TemplateText.parse(text)
         .single()

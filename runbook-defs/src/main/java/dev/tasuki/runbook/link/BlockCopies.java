@@ -67,7 +67,9 @@ final class BlockCopies {
     return new ParsedRunbook(into.kind(), after, sources, broken);
   }
 
-  /** One file's steps, on the way from the file that all is copied into. */
+  /**
+   * Rewrites the steps of one file in the chain of blocks that are copied into the outermost file.
+   */
   private final class Copying extends Rewriting {
     private final ParsedRunbook file;
     private final List<String> chain;

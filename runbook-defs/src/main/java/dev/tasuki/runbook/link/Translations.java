@@ -33,7 +33,7 @@ public final class Translations {
   /** Id, then English phrase. */
   private final SortedMap<String, SortedMap<String, String>> words = new TreeMap<>();
 
-  /** Of the blocks, by id, as their own files have them. */
+  /** The untranslated titles of blocks, by block id. */
   private final SortedMap<String, String> blockTitles = new TreeMap<>();
 
   /**
@@ -67,7 +67,10 @@ public final class Translations {
     return all;
   }
 
-  /** {@code given}: those of its texts that may be used; absent if they are nobody's. */
+  /**
+   * A checked translation file. {@code given} holds its usable texts, and is absent if the file has
+   * no original.
+   */
   private record Judged(
       ParsedTexts file,
       Optional<SortedMap<String, String>> given,
@@ -141,7 +144,10 @@ public final class Translations {
     }
   }
 
-  /** Only what has been checked in the original may be evaluated, in whatever words. */
+  /**
+   * Whether the translation uses only expressions that were checked in the original, apart from
+   * their wording.
+   */
   private static boolean templatesFit(
       Scalar translated, String original, String language, Problems problems) {
     SortedSet<String> checked = codes(original);

@@ -78,7 +78,10 @@ final class VisibilityRules {
     return StepVisibility.SURE;
   }
 
-  /** Some loop, block, undo or finally between the parting and the step keeps it inside. */
+  /**
+   * Whether a loop, block, undo or {@code finally} hides the step, below the point where its path
+   * diverges from the reader's.
+   */
   private static boolean hidden(List<PlacedStep> up, int a) {
     for (int i = 0; i < a - 1; i++) {
       if (up.get(i).slot().kind() != Slot.Kind.BODY || up.get(i + 1).hides()) {

@@ -206,7 +206,7 @@ public sealed interface ParameterReading {
         .orElse(new Bad(Text.of("expected.timestamp.zone", MomentText.EXAMPLE)));
   }
 
-  /** What bound the value passes, if it passes one. */
+  /** Describes the constraint that the value violates, if any. */
   private static Optional<Text> beyond(Parameter parameter, Object json) {
     // As text: a whole number that has been JSON is another Java type than it was.
     List<?> chosen = json instanceof List<?> items ? items : List.of(json);

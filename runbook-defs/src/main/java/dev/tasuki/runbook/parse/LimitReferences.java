@@ -32,7 +32,9 @@ final class LimitReferences {
               + "|\"(?:[^\"\\\\]++|\\\\.)*+\"|'(?:[^'\\\\]++|\\\\.)*+'|//[^\\n]*+"
               + "|(?<![\\w.?])limits\\.(\\w+)");
 
-  /** For a limit that has been reported: it fits any type, so that no second problem follows. */
+  /**
+   * Replaces a limit whose error was already reported. It fits any type, to avoid follow-up errors.
+   */
   private static final String UNKNOWN = "dyn(0)";
 
   private final BiFunction<String, Place, Optional<Limit>> limits;

@@ -30,10 +30,13 @@ public final class Limits {
 
   private final Map<String, Object> set;
 
-  /** Id of a file → its entries. Of two files with one id, the one that hides the other. */
+  /** The limit entries by file id. If two files have the same id, the overriding file is used. */
   private final Map<String, List<Written>> written = new HashMap<>();
 
-  /** Id of a file → name. A hidden file counts too: replacing a guard breaks no {@code from}. */
+  /**
+   * The declared limits by file id and name. Overridden files count too, so that replacing a guard
+   * breaks no {@code from}.
+   */
   private final Map<String, Map<String, Parameter>> declared = new HashMap<>();
 
   /** {@code ID.limits.NAME} → language → description. */

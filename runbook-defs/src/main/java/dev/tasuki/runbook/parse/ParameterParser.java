@@ -173,7 +173,10 @@ public final class ParameterParser {
             });
   }
 
-  /** Bounds of numbers and durations are such values; of all else, whole numbers. */
+  /**
+   * Parses a bound. For a number or duration it has the parameter's type; otherwise it is an
+   * integer.
+   */
   private Optional<Object> bound(String key, ParameterType type, YamlNode node) {
     ParameterType kind =
         switch (type) {

@@ -83,7 +83,7 @@ final class ScheduleParser {
     }
   }
 
-  /** Empty if there is none. */
+  /** The error in the cron expression; empty if it is valid. */
   private static Text flaw(Scalar cron) {
     try {
       var _ = CronFields.of(cron.text());

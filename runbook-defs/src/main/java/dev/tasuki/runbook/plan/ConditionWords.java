@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /** Says a condition in words, such as {@code if there are no causes}. */
 final class ConditionWords {
-  /** Functions that leave a value what its name says. */
+  /** Functions whose result can still be described by the name of their argument. */
   private static final Pattern PLAIN =
       Pattern.compile(
           "size|orValue|value|string|int|double|duration|timestamp|quantity|_\\[\\??_]|_[-+*/%]_");

@@ -62,7 +62,7 @@ public final class PlannedSteps {
     return List.copyOf(planned.lines);
   }
 
-  /** A line without a name for what covers all steps. */
+  /** Adds an unnamed line for the gate, locks and guards that cover the whole runbook. */
   private void whole(Cover cover) {
     if (cover.gate().isPresent() || !cover.allLocks().isEmpty() || !cover.guards().isEmpty()) {
       add(0, Kind.GROUP, "", "", List.of(), Optional.empty(), cover, Called.NOTHING);

@@ -41,7 +41,10 @@ public final class RunbookSearch {
   private static final int NEAREST = 5;
   private static final double ONE_KANJI = 0.3;
 
-  /** A rare word is often shared by chance; a line of the synonyms is about failures. */
+  /**
+   * The weight of a synonym match. Synonyms describe failures, whereas a rare word often matches by
+   * chance.
+   */
   private static final double MEANING = 2;
 
   /** The count at which a word has half of the weight that it can get: k1 of BM25. */
@@ -50,7 +53,10 @@ public final class RunbookSearch {
   /** How far a runbook of few words gains over one of many, from 0 to 1: b of BM25. */
   private static final double BY_LENGTH = 0.5;
 
-  /** What is left of a word's weight below a runbook that has it in its title or symptoms. */
+  /**
+   * The factor applied to a word's weight once a higher-ranked runbook has the word in its title or
+   * symptoms.
+   */
   private static final double ANSWERED = 0.8;
 
   /** A sentence fits no runbook by one word alone. */
@@ -289,7 +295,9 @@ public final class RunbookSearch {
     return stem.length() == 1 ? ONE_KANJI : Synonyms.isMeaning(stem) ? MEANING : 1;
   }
 
-  /** As in BM25: next to nothing for what most runbooks have. */
+  /**
+   * The inverse document frequency of BM25: close to zero for a word that most runbooks contain.
+   */
   private double rarity(long having) {
     return Math.log1p((all.size() - having + 0.5) / (having + 0.5));
   }

@@ -49,7 +49,10 @@ final class SectionMatches {
     return inWords.isEmpty() ? reasons(sections, _ -> true) : inWords;
   }
 
-  /** A word is named once, and a Japanese one not beside a longer one that has it. */
+  /**
+   * Explains the matches. Each word is listed once, and a Japanese word is omitted if a longer
+   * match contains it.
+   */
   private static List<Text> reasons(List<SectionMatches> sections, Predicate<String> wanted) {
     List<Text> reasons = new ArrayList<>();
     List<String> named = new ArrayList<>();

@@ -212,7 +212,10 @@ final class ReplyParser {
     return Optional.of(new Reply.Says(output));
   }
 
-  /** Also where the answer itself has a field "error": nobody writes it alone with such a word. */
+  /**
+   * Whether the mapping scripts an error. This holds even if the result has an "error" field, since
+   * no test sets only that field to an error keyword.
+   */
   private static boolean isError(Mapping map) {
     return map.entries().stream()
             .allMatch(entry -> entry.name().equals("error") || entry.name().equals("message"))

@@ -206,7 +206,7 @@ final class RespondersParser {
     return values;
   }
 
-  /** As a person types them: what a number's letters mean is decided where its type is known. */
+  /** The values as a user would type them. A number keeps its spelling until its type is known. */
   private static SortedMap<String, Object> values(List<Entry> entries) {
     SortedMap<String, Object> values = new TreeMap<>();
     for (Entry entry : entries) {

@@ -30,7 +30,10 @@ public record AlertFailure(
   private static final String NOTHING = "(?!)";
   private static final int LONGEST = 1_000;
 
-  /** Others send names that say nothing of Kubernetes, or no labels that could name an object. */
+  /**
+   * The sources whose alert names are matched. Other sources send names unrelated to Kubernetes, or
+   * no labels that identify an object.
+   */
   private static final Set<String> NAMED_BY_RULES =
       Set.of("alertmanager", "grafana", "datadog", "generic");
 

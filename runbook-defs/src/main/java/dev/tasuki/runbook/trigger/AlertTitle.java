@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 public final class AlertTitle {
   private static final int LONGEST = 200;
 
-  /** Their summary gives measured values without saying of what. */
+  /** The sources whose summary gives measured values but does not say what was measured. */
   private static final Set<String> KNOWN_BY_NAME = Set.of("cloudwatch", "datadog");
 
   private AlertTitle() {}

@@ -17,7 +17,7 @@ record AwsObject(String type, String id) {
   private static final Set<String> OF_AWS =
       Set.of("cloudwatch", "guardduty", "securityhub", "health", "eventbridge");
 
-  /** Also in a label of Prometheus these can only mean AWS. */
+  /** The resource types that can only mean AWS, even in a Prometheus label. */
   private static final Set<String> UNMISTAKABLE =
       Set.of("rds-cluster", "rds-instance", "elasticache");
 

@@ -17,13 +17,16 @@ final class ObjectLabels {
       Pattern.compile(
           "exporter|kube-?state-?metrics|(^|[-/])(ksm|kubelet|cadvisor|apiserver|pushgateway|blackbox|yace)($|[-/])");
 
-  /** They put the namespace of the object over their own. */
+  /** The exporters that report the object's namespace instead of their own. */
   private static final Pattern OF_NAMESPACES =
       Pattern.compile("kube-?state-?metrics|ksm|kubelet|cadvisor");
 
   private static final Pattern OF_NODES = Pattern.compile("node[-_]?exporter|^node$|kubelet");
 
-  /** The namespace of a metric, and the name of a workload without its kind. */
+  /**
+   * The CloudWatch labels to ignore: they hold a metric namespace, and a workload name without its
+   * kind.
+   */
   private static final Set<String> NOT_OF_KUBERNETES = Set.of("namespace", "PodName");
 
   private final Map<String, String> values = new HashMap<>();

@@ -29,7 +29,7 @@ public final class PayloadFolder implements SharedStore {
   private static final Set<StandardOpenOption> NEW =
       Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
 
-  /** A file of its own beside the payloads, which nobody asks for by a digest. */
+  /** The name of the marker file beside the payloads. It is never looked up by digest. */
   private static final String MARK = "mark";
 
   private final Path folder;

@@ -20,7 +20,7 @@ final class WrappedCommand {
   private final StringBuilder text = new StringBuilder();
   private final String indent;
 
-  /** Without the two columns that end a line. */
+  /** The usable line width, which excludes two columns for the line continuation. */
   private final int room;
 
   private int used;

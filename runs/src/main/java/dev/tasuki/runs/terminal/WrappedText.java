@@ -72,7 +72,10 @@ public final class WrappedText {
             });
   }
 
-  /** Below the last column that begins in the left half; else a little deeper than the line. */
+  /**
+   * The indent of continuation lines: that of the last column that starts in the left half, or else
+   * slightly more than the line's own.
+   */
   private static int hanging(String line, int columns) {
     int at = line.startsWith(" ") ? 2 : 0;
     Matcher gap = GAP.matcher(line);

@@ -27,7 +27,10 @@ public final class RunText {
   private static final String INDENT = "  ";
   private static final int LONGEST_PARAMETER = 260;
 
-  /** More than a run's last message may have: its end says what to do. */
+  /**
+   * This limit exceeds that of a run's last message, because the end of the message says what to
+   * do.
+   */
   private static final int LONGEST_NOW = 1500;
 
   private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss");
@@ -161,7 +164,10 @@ public final class RunText {
     return lines;
   }
 
-  /** An execution names its objects in its approval requests and changes. */
+  /**
+   * The line of parameters. Omitted in execute mode, where approval requests and changes already
+   * name the objects.
+   */
   private Optional<String> parameters(RunView view) {
     List<String> given = new ArrayList<>();
     view.start()

@@ -87,7 +87,10 @@ final class WaitText {
     return lines;
   }
 
-  /** An option of a command may say more than its way does. */
+  /**
+   * Describes a command for a held step. An option such as {@code --undo} has a more specific
+   * description.
+   */
   private String meaning(HeldStep held, HeldCard.Way way, String command) {
     if (command.contains(" --input ")) {
       return messages.text("way.retry.input", String.join(", ", held.changeable()));

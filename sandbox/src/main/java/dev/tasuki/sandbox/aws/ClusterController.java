@@ -81,7 +81,7 @@ public final class ClusterController implements AutoCloseable {
         });
   }
 
-  /** Makes the nodes be as these instances are; whether that changed any. */
+  /** Updates the nodes to match these instances. Returns whether any node changed. */
   private boolean adopt(List<GroupInstance> instances) {
     List<String> gone =
         nodesByInstance.keySet().stream()

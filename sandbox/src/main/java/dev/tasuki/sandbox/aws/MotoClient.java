@@ -80,7 +80,8 @@ final class MotoClient implements AutoCloseable {
   }
 
   /**
-   * moto says so with a page of its web framework or a line of text, never as AWS writes errors.
+   * Whether moto lacks the operation. It then returns an HTML page or a line of text, never an AWS
+   * error.
    */
   private static boolean isGap(Response answer) {
     if (answer.status() < 400) {

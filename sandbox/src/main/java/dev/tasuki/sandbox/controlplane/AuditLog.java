@@ -15,7 +15,9 @@ import java.util.List;
 final class AuditLog {
   private static final int NESTING = 100_000;
 
-  /** What the API server takes, its log has, however deep it is nested. */
+  /**
+   * Allows deep nesting, because the audit log can contain any object that the API server accepts.
+   */
   private static final ObjectMapper LINES =
       new ObjectMapper(
           JsonFactory.builder()

@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
  * forgets when it is closed. Thread-safe but for {@code close}.
  */
 public final class ControlPlane implements AutoCloseable {
-  /** Generous: a machine that builds beside is slow. */
+  /** The timeout is generous, because a machine that is also running a build is slow. */
   private static final Duration PATIENCE = Duration.ofSeconds(90);
 
   private static final Pattern CERTIFICATE =

@@ -267,7 +267,7 @@ public final class DemoApplication {
     }
   }
 
-  /** In the sandbox of an {@code up} that runs. */
+  /** Starts the scenario in the sandbox of a running {@code up} command. */
   private int bringAbout(String name, Path state) {
     if (!ScenarioFiles.names().contains(name)) {
       return listFor(name);

@@ -21,7 +21,10 @@ import java.util.Optional;
 
 /** The file passed to {@code up --settings}, which may be a team's complete tasuki.yml. */
 final class OwnSettings {
-  /** The others name the sandbox's own parts, users and targets, which must stay fakes. */
+  /**
+   * The sections taken from the user's file. Other sections define the sandbox's components, users
+   * and targets, which must stay fakes.
+   */
   private static final List<String> TAKEN =
       List.of("masking", "outbound", "probes", "runbook-settings", "systems");
 
@@ -102,7 +105,7 @@ final class OwnSettings {
     return new Sections(all.retain(TAKEN), ignored);
   }
 
-  /** They are relative to this file, and not to the sandbox's. */
+  /** Resolves paths against the user's settings file instead of the sandbox's. */
   private void resolvePaths(JsonNode settings) {
     for (String key : PATHS) {
       if (settings instanceof ObjectNode mapping && mapping.path(key).isTextual()) {

@@ -86,7 +86,7 @@ final class UpSession {
     screen.line(messages.text("keep"));
   }
 
-  /** What goes wrong is told once, and ends nothing that the user is trying. */
+  /** Keeps the sandbox running. An error is printed once and does not end the user's session. */
   private void keepGoing(OpenSandbox open, OwnRunbooks own) {
     String told = "";
     while (!Thread.currentThread().isInterrupted()) {

@@ -45,7 +45,7 @@ public record KubernetesRequest(
         verb(request.method(), name), full, namespace, name, body, rehearses(request, body));
   }
 
-  /** Deletions and evictions may say it in their body. */
+  /** Whether the request is a dry run. Deletions and evictions may specify that in the body. */
   private static boolean rehearses(LoopbackHttp.Request request, String body) {
     return request.query().contains("dryRun=") || DRY_RUN.matcher(body).find();
   }

@@ -116,7 +116,9 @@ final class Patches {
             });
   }
 
-  /** By which field the items of a list are the same item, of the lists that runbooks change. */
+  /**
+   * The field that identifies a list item in a merge. Covers only the lists that runbooks change.
+   */
   private static String mergeKey(String list) {
     return switch (list) {
       case "conditions", "addresses" -> "type";

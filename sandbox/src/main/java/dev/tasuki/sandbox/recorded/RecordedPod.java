@@ -18,7 +18,7 @@ record RecordedPod(JsonNode pod, Instant now) {
   static final String EPHEMERAL = "ephemeralContainerStatuses";
   private static final String INIT = "initContainerStatuses";
 
-  /** What the pod has keeps its value, and what it lacks is not borrowed from the recorded pod. */
+  /** The status fields that come only from the pod itself, never from the recorded pod. */
   private static final List<String> OWN =
       List.of("hostIP", "hostIPs", "podIP", "podIPs", "qosClass");
 

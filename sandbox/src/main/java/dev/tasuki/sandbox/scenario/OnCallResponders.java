@@ -128,7 +128,7 @@ public final class OnCallResponders {
     return taken.contains(click);
   }
 
-  /** False for an answer after which one looks at the run again. */
+  /** Whether the starter accepted the request. If not, the caller should read the run again. */
   private static boolean accepted(StarterApi.Answer answer) {
     if (answer.status() / 100 == 4 && answer.status() != 409) {
       throw new IllegalStateException(answer.body());

@@ -35,7 +35,7 @@ final class BlockRules {
     return blocks.stream().mapToInt(BlockRules::characters).sum() > CHARACTERS_OF_MESSAGE;
   }
 
-  /** Every text, and what stands around it counts a little too. */
+  /** The total length of all strings in the tree, including those that are not displayed. */
   private static int characters(Object tree) {
     return switch (tree) {
       case String text -> text.length();

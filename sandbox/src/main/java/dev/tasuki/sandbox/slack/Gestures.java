@@ -296,7 +296,7 @@ public final class Gestures {
     return send(payload);
   }
 
-  /** Slack shows a user what its own request came to. */
+  /** Delivers the payload and, as Slack does, tells the user if the request failed. */
   private Answer send(Map<String, Object> own) throws InterruptedException {
     Map<String, Object> payload = new TreeMap<>(own);
     slack

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 
 /** Slack's markup as HTML. Escapes first, so that nothing of a message can be a tag. */
 public final class Markup {
-  /** What Slack takes as its own stands in brackets that are not escaped. */
+  /** Matches Slack's control sequences, which are enclosed in unescaped angle brackets. */
   private static final Pattern CONTROL = Pattern.compile("<([^<>]{0,3000})>");
 
   private static final Pattern DATE = Pattern.compile("!date\\^([0-9]{1,11})\\^.*");

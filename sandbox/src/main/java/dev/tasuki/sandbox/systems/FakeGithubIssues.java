@@ -86,7 +86,7 @@ final class FakeGithubIssues {
     return issue;
   }
 
-  /** What is sent as texts is shown as objects. */
+  /** Converts a list of strings in the request to a list of objects in the issue. */
   private static void wrap(
       ObjectNode issue, JsonNode fields, String list, String key, String valid) {
     if (fields.has(list)) {

@@ -19,7 +19,10 @@ import java.util.TreeSet;
 final class OutputsRead {
   private final SortedSet<String> names = new TreeSet<>();
 
-  /** By the list of a loop; of a change there, users want to know whether it was made. */
+  /**
+   * The steps whose results are exposed through a loop's list. For a change among them, users want
+   * to know whether it was made.
+   */
   private final SortedSet<String> shown = new TreeSet<>();
 
   OutputsRead(PinnedRunbook runbook) {

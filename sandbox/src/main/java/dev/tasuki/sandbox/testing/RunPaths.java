@@ -12,7 +12,10 @@ import java.util.regex.Pattern;
 final class RunPaths {
   private final String root;
 
-  /** A child's workflow id behind its parent's → pattern of the path of the step that ran it. */
+  /**
+   * Maps the suffix of a child's workflow id to the path pattern of the step that started the
+   * child.
+   */
   private final Map<Pattern, String> children = new LinkedHashMap<>();
 
   RunPaths(String root, StepPaths paths) {

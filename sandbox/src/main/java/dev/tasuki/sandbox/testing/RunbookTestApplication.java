@@ -219,7 +219,7 @@ public final class RunbookTestApplication {
     }
   }
 
-  /** Drawn over by what follows. */
+  /** Prints a progress line that the next output overwrites. */
   private void progress(String said) {
     if (live) {
       out.print("\r\u001b[K" + said);

@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs one test case on a Temporal test server. */
 final class RunbookTestRun {
-  /** Of real time; a case takes a fraction of a second. */
+  /** The timeout in real time. A test case normally takes a fraction of a second. */
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   private final PinnedRunbook runbook;

@@ -113,8 +113,8 @@ final class RunbookTestServer implements AutoCloseable {
   }
 
   /**
-   * Nothing is killed in a test: who has a lock gives it back. So the lock need not look again,
-   * which it would do 168 times in a wait of a week.
+   * Runs in a test are never killed and always release their locks. So the lock need not check its
+   * holder again, which it would do 168 times in a one-week wait.
    */
   private static ApplicationFailure nobodyIsGone() {
     ApplicationFailure failure = HolderWatch.allThere();

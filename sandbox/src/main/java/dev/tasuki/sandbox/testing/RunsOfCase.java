@@ -12,7 +12,7 @@ import java.util.concurrent.TimeoutException;
 
 /** The runs of a case, as responders speak to them. */
 record RunsOfCase(WorkflowClient client, Signer signer, Executor threads) {
-  /** On an idle machine; a run answers at once. */
+  /** The timeout on an idle machine. A run normally answers immediately. */
   private static final Duration PATIENCE = Duration.ofSeconds(5);
 
   /** The run does not answer: the server has broken it. */

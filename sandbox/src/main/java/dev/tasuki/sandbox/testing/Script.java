@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 
 /** A test's answers: found by path, by id, by action; counted for each step by itself. */
 final class Script {
-  /** Guards stand in paths behind their number. */
+  /** Matches the number that precedes a guard's id in a step path. */
   private static final Pattern GUARD = Pattern.compile("\\d+-(?=[a-z0-9-]+/)");
 
   private final SortedMap<String, List<Reply>> answers;

@@ -131,7 +131,7 @@ final class SimulatedAnswers {
     return choose.way().equals(WayOn.ABORT.word());
   }
 
-  /** Of a run that is not held. */
+  /** Aborts a run that is not held. */
   private Answer abort(RunView view, PersonAct act, Deed.Choose choose) {
     CommandRecord command =
         new CommandRecord(

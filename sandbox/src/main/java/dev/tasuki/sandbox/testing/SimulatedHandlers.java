@@ -116,7 +116,7 @@ final class SimulatedHandlers implements DynamicActivity {
     return new LockAnswer(request.key());
   }
 
-  /** Another place than the run's, as if it were configured. */
+  /** Simulates a configured target other than the run's own. */
   private Target named(String name) {
     if (target.equals(Target.none())) {
       // Without an owner, nobody could pass a gate there.
@@ -233,7 +233,9 @@ final class SimulatedHandlers implements DynamicActivity {
     return answer.output();
   }
 
-  /** As the real handlers reduce what they were answered; the run itself asks for the evidence. */
+  /**
+   * Reduces the result to its kept values, as real handlers do. The run requests evidence itself.
+   */
   private static ActionAnswer kept(ActionAnswer whole, ActionCall call, ActionFacts facts) {
     if (call.keeping().filter(k -> !k.keep().isEmpty() && k.evidence().isEmpty()).isEmpty()) {
       return whole;
@@ -296,7 +298,10 @@ final class SimulatedHandlers implements DynamicActivity {
     };
   }
 
-  /** As {@code FailureMapper} makes them: Temporal itself repeats only reads that may pass. */
+  /**
+   * Builds a failure as {@code FailureMapper} does: Temporal retries only reads whose error may be
+   * transient.
+   */
   private static ApplicationFailure failure(ActionFacts facts, RunbookError code, Text message) {
     boolean again =
         !facts.risk().changes()
@@ -310,7 +315,7 @@ final class SimulatedHandlers implements DynamicActivity {
     return failure;
   }
 
-  /** A test that has an action fail has it refused: nothing was changed. */
+  /** A scripted failure with a definite error counts as a rejection: nothing was changed. */
   private static FailureDetails refusal(RunbookError code, Text message) {
     return new FailureDetails(
             code.id(), message, Optional.empty(), Optional.empty(), Optional.empty())

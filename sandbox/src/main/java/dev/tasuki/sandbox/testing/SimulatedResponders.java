@@ -35,7 +35,10 @@ final class SimulatedResponders {
   private final String run;
   private final SortedSet<String> noticed = new TreeSet<>();
 
-  /** Those who wait for their time or speak, and whoever waits for them. */
+  /**
+   * Tracks the responder threads that are waiting or acting, and the thread that waits for them to
+   * finish.
+   */
   private final Phaser busy = new Phaser(1);
 
   private volatile boolean over;
@@ -223,12 +226,15 @@ final class SimulatedResponders {
     }
   }
 
-  /** The run ended while somebody spoke: Temporal then knows neither the run nor what was said. */
+  /**
+   * Whether the run ended during a responder's request. Temporal then finds neither the run nor the
+   * request.
+   */
   private static boolean hasEnded(Throwable thrown) {
     return Status.fromThrowable(thrown).getCode() == Status.Code.NOT_FOUND;
   }
 
-  /** Worth a word only where nothing else says why. */
+  /** Reports a late response, unless another failure already explains it. */
   private void tooLate(PersonAct act) {
     if (ledger.failures().isEmpty()) {
       ledger.failure(Text.of("test.response-too-late", act.by(), act.at(), act.place().line()));

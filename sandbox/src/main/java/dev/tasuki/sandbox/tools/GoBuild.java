@@ -62,7 +62,7 @@ final class GoBuild {
     return found;
   }
 
-  /** One that the machine has already, in a version like the pinned one. */
+  /** Finds an installed copy of the program whose version is compatible with the pinned version. */
   private Optional<Path> brought(GoProgram program) {
     for (String folders :
         List.of(

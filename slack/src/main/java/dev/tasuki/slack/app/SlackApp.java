@@ -29,7 +29,7 @@ public final class SlackApp {
 
   private static final String NAME = "Tasuki";
 
-  /** Of a slash command; no method needs it. */
+  /** The scope for slash commands. No API method needs it. */
   private static final String COMMANDS_SCOPE = "commands";
 
   private SlackApp() {}

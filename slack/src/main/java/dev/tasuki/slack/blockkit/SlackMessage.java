@@ -17,7 +17,10 @@ public record SlackMessage(String text, String blocks) {
   public static final int LONGEST_TEXT = 4000;
   private static final int MOST_BLOCKS = 50;
 
-  /** Of the text of {@code chat.update}. Slack documents characters, and counts UTF-8 bytes. */
+  /**
+   * The maximum text size for {@code chat.update}. Slack documents it in characters, but counts
+   * UTF-8 bytes.
+   */
   private static final int UPDATE_BYTES = 4000;
 
   /** Slack refuses a message whose blocks have about 13,000 characters together. */

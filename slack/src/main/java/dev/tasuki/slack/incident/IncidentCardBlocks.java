@@ -187,7 +187,7 @@ record IncidentCardBlocks(
     return blocks;
   }
 
-  /** What it asks stands below, since a button leaves little room beside it on a phone. */
+  /** The prompt goes below the row, because a button leaves little room beside it on a phone. */
   private List<Block> row(IncidentRun run, IncidentRun.Asked asked) {
     Block row =
         Block.Row.of(

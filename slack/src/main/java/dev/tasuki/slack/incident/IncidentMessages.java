@@ -30,7 +30,10 @@ public final class IncidentMessages {
   private static final int MOST_APPROVAL_REQUESTS = 5;
   private static final int MOST_MENTIONS = 100;
 
-  /** Of a window that shows a report: Slack takes 100 blocks, and says nothing of their size. */
+  /**
+   * The maximum number of report blocks in a modal. Slack allows 100 blocks, and documents no size
+   * limit.
+   */
   private static final int MOST_REPORT_BLOCKS = 80;
 
   private static final int LONGEST_REPORT = 40_000;

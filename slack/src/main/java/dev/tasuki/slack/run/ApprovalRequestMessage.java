@@ -34,10 +34,13 @@ public final class ApprovalRequestMessage {
   private static final int LONGEST_WINDOW = 40_000;
   private static final int LONGEST = 300;
 
-  /** What stands beside the steps leaves room for them. */
+  /**
+   * The maximum length of the warnings section and of the cleanup section, which leaves room for
+   * the steps.
+   */
   private static final int LONGEST_BESIDE = 1_500;
 
-  /** Such a block, and the line that says what is left out, fit under what is reserved for it. */
+  /** The room that is kept for a last block with the line that says which steps are left out. */
   private static final int RESERVE = 400;
 
   private final Messages messages;
@@ -106,8 +109,8 @@ public final class ApprovalRequestMessage {
   }
 
   /**
-   * The steps in their order, as many as there is room for. The riskiest have room first: who
-   * approves has to see them, and is told where the rest stands.
+   * As many steps as fit, in order. The riskiest get room first, because approvers must see them. A
+   * note says where to find the rest.
    */
   private List<Block> steps(RunView view, ApprovalCard card, int room, boolean whole) {
     IdentityHashMap<AskedChange, List<Block>> shown = new IdentityHashMap<>();

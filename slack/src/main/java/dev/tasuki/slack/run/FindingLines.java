@@ -117,7 +117,7 @@ public record FindingLines(RunView view, FindingCard card, Messages messages) {
     return SlackText.said(text, LONGEST_IN_REQUEST);
   }
 
-  /** Only what a rule has named is called a cause. */
+  /** Labels the text as a cause only if a rule identified it. */
   private Line cause(String text, int longest) {
     return line(card.named() ? "cause" : "found", text, longest);
   }

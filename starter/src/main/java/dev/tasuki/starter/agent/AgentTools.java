@@ -115,7 +115,7 @@ final class AgentTools {
         mode, targets.stream().findFirst().filter(_ -> needsOne && targets.size() == 1));
   }
 
-  /** The plan is the same in each. */
+  /** Picks any mode that the agent may use, since the plan is the same in every mode. */
   private Mode anyMode(Person agent) {
     List<String> modes = client(agent).modes();
     return Stream.of(Mode.values())

@@ -25,10 +25,10 @@ import java.util.function.Function;
  * Where posts of alerts come in: authenticated, bounded, and answered before the sender gives up.
  */
 public final class AlertEndpoint {
-  /** Of all posts that are being worked on. */
+  /** The maximum total size of the requests in progress. */
   private static final int ROOM_BYTES = 24 * 1024 * 1024;
 
-  /** What a post counts beside its body. */
+  /** The overhead counted for each request, in addition to its body. */
   private static final int POST_BYTES = 8 * 1024;
 
   private final AlertSources sources;

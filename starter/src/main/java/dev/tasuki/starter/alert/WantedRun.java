@@ -78,8 +78,8 @@ record WantedRun(
   }
 
   /**
-   * By what it is known that the same thing is unhealthy again: the alert's fingerprint, and what
-   * the run is about, which another alert may name as well.
+   * The keys that identify a recurring failure: the alert's fingerprint, and the run's subject,
+   * which another alert may also name.
    */
   private List<String> things() {
     List<String> things = new ArrayList<>();

@@ -221,7 +221,7 @@ final class WantedRuns {
         limited);
   }
 
-  /** Never a choice of ours: a trigger that names no target starts nothing that needs one. */
+  /** Never guesses a target: a trigger without a target cannot start a runbook that needs one. */
   private Target target(StartableRunbook runbook, TriggerMatch match, Alert alert) {
     return targets.choose(
         runbook.definition(),

@@ -28,7 +28,7 @@ public final class ApiAuthentication {
 
   static final String PERSON = "tasuki.person";
 
-  /** All that another system may ask for. A new route is closed to it. */
+  /** The only routes that API clients may call. New routes are denied by default. */
   private static final Pattern OF_CLIENTS =
       Pattern.compile(
           "POST /api/v1/(runs|plans)|GET (/api/v1/(runbooks|runs(/[^/]+)?)|/openapi\\.yml)");

@@ -118,7 +118,7 @@ final class IncidentReportRoutes {
         from + "/" + until);
   }
 
-  /** With a year of four digits. */
+  /** Parses a date, and accepts only four-digit years. */
   private static LocalDate day(String text) {
     return LocalDate.parse(text.startsWith("+") || text.startsWith("-") ? "" : text);
   }

@@ -50,13 +50,16 @@ import java.util.stream.Collectors;
  * and close them.
  */
 public final class Breakers {
-  /** Starts in one question, which stays below 64 KiB with the longest of names. */
+  /**
+   * The maximum number of starts in one request, which keeps it below 64 KiB even with the longest
+   * names.
+   */
   private static final int AT_ONCE = 20;
 
-  /** Who sends alerts does not wait for long, and sends them again. */
+  /** The timeout is short, because alert senders do not wait long and then retry. */
   private static final Duration PATIENCE = Duration.ofSeconds(8);
 
-  /** So long an open breaker is not asked again: a storm is answered from here. */
+  /** How long an open breaker is cached, so that an alert storm is answered from memory. */
   private static final long FRESH_NANOS = Duration.ofSeconds(2).toNanos();
 
   private final TemporalBreakers temporal;
@@ -175,7 +178,8 @@ public final class Breakers {
   }
 
   /**
-   * A starter may have ended between the ruling on a run and its start: that one is let through.
+   * The cached open breaker. An admitted run still passes, because a starter may have stopped
+   * between admitting and starting it.
    */
   private Optional<Breaker> seen(String target, AlertStart start) {
     StormAsk ask = start.ask(List.of(), storms.of(start.runbook()));
@@ -185,7 +189,10 @@ public final class Breakers {
         .map(Seen::breaker);
   }
 
-  /** What holds one alert back need not hold back another that may use more. */
+  /**
+   * The cache key includes the limits, because a breaker that blocks one alert may admit another
+   * with a higher limit.
+   */
   private static String key(String target, StormAsk ask) {
     return key(target, ask.runbook()) + ask.limits().runsPerHour() + "+" + ask.reserve();
   }

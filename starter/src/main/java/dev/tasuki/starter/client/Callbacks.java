@@ -120,7 +120,10 @@ public final class Callbacks implements CallbackWorkflow.Steps {
         state.ended() || to.isEmpty());
   }
 
-  /** Why it was not taken. The address is not named, since it may hold a secret. */
+  /**
+   * Sends the callback, and returns the reason if it fails. The reason omits the URL, which may
+   * contain a secret.
+   */
   private Optional<String> post(ApiSettings.Callback to, String id, String body) {
     long now = clock.instant().getEpochSecond();
     HttpRequest request =

@@ -102,7 +102,10 @@ public final class ClientStarts {
         .forEach(name -> allowances.checkTarget(caller, name.toString()));
   }
 
-  /** Else a system would take an earlier dry run for the change that it asks for now. */
+  /**
+   * Checks that the request matches the existing run. Otherwise, a client could mistake an earlier
+   * dry run for the change that it now requests.
+   */
   private void checkSame(StartRequest request, String run) {
     StartRecord first = timeline.start(run);
     StartableRunbook runbook = runbooks.get(request.runbook()).on(first.target());

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 final class PageTemplates {
   private static final TemplateEngine ENGINE = TemplateEngine.createPrecompiled(ContentType.Html);
 
-  /** They could make a name in an approval request read as another. */
+  /** Control characters that could make a name in an approval request look like another name. */
   private static final Pattern MISLEADING =
       Pattern.compile("[\\p{Cc}&&[^\\n\\r\\t]]|[\\u202A-\\u202E\\u2066-\\u2069]");
 

@@ -112,7 +112,10 @@ final class SlackMembersCheckup implements Checkup {
     return found;
   }
 
-  /** Slack says in a header what the token may; without that nothing is known. */
+  /**
+   * Checks the token's scopes, which Slack lists in a response header. Without the header, the
+   * result is unknown.
+   */
   private Diagnosis scopes(AuthTestResponse workspace) {
     List<String> scopes =
         workspace.getHttpResponseHeaders().getOrDefault(SCOPES, List.of()).stream()

@@ -102,7 +102,7 @@ public final class DrillControl implements DrillWorkflow.Steps {
     };
   }
 
-  /** Whoever is called learns the abort word with it. */
+  /** Opens the drill's incident. Paged responders get the abort word with the page. */
   private Done open(DrillRecord drill, Inject.Alert alert) {
     IncidentOpening opening =
         new IncidentOpening(
@@ -242,7 +242,10 @@ public final class DrillControl implements DrillWorkflow.Steps {
     return unlessRefused(why -> Done.left(List.of(why)), () -> work.apply(verified(step.drill())));
   }
 
-  /** What a repeat may fix fails the activity; any other refusal is its answer. */
+  /**
+   * A transient error fails the activity so that it is retried. Any other refusal becomes the
+   * activity's result.
+   */
   private Done unlessRefused(Function<Text, Done> refused, Supplier<Done> work) {
     try {
       return work.get();
@@ -263,7 +266,7 @@ public final class DrillControl implements DrillWorkflow.Steps {
     return drill;
   }
 
-  /** Never a real one, whatever the step names. */
+  /** The drill's incident. Rejects a real incident, even if the step names one. */
   private IncidentView incident(DrillRecord drill, Step step) {
     IncidentView view = incidents.view(control(drill), step.incident());
     if (!view.opening().drill() || !view.openedBy().equals(DrillRecord.CONTROL)) {

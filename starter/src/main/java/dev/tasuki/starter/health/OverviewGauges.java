@@ -35,7 +35,7 @@ public final class OverviewGauges implements AutoCloseable {
   private static final Duration BETWEEN = Duration.ofSeconds(30);
   private static final Duration LONGEST_BETWEEN = Duration.ofMinutes(5);
 
-  /** Looking takes no more than this part of the time. */
+  /** The pause between refreshes, as a multiple of the time that the last refresh took. */
   private static final int PART = 20;
 
   private static final String SAME = " Every starter exports the same: use max, not sum.";

@@ -144,7 +144,7 @@ public final class Readiness implements AutoCloseable {
     return Stream.of(store.wrong(), attributes.wrong(), watched()).flatMap(List::stream);
   }
 
-  /** What is followed all the time, and needs no round of checks. */
+  /** The problems that are monitored continuously and need no periodic check. */
   private List<Diagnosis> watched() {
     return Stream.of(
             file.problems().stream(),

@@ -170,7 +170,10 @@ public final class OidcLogins {
         provider.issuer(), provider.verified(token, configuration.api().session()));
   }
 
-  /** What a hosted client holds never stands for its user, whatever other audience it has. */
+  /**
+   * Rejects a token issued for MCP, whatever its other audiences. A hosted client's token never
+   * authenticates as its user.
+   */
   private void checkIsNotForMcp(JWTClaimsSet said) {
     if (mcp.isAudienceOf(said)) {
       throw refused(List.of(Text.of("agent.token.elsewhere", mcp.url())));
@@ -217,7 +220,8 @@ public final class OidcLogins {
   }
 
   /**
-   * Those of the file in force. One whose settings are unchanged keeps the keys that it fetched.
+   * The providers in the current configuration. A provider with unchanged settings keeps the keys
+   * that it fetched.
    */
   private synchronized List<OpenIdProvider> providers() {
     Collection<ApiSettings.Issuer> issuers = configuration.api().issuers().values();

@@ -39,7 +39,7 @@ import java.util.Set;
 final class OpenIdProvider {
   private static final Duration SKEW = Duration.ofMinutes(1);
 
-  /** So long the last keys count while the provider is away. */
+  /** How long the last fetched keys stay valid while the provider is unreachable. */
   private static final Duration OUTAGE = Duration.ofHours(1);
 
   private static final Set<JWSAlgorithm> ALGORITHMS =

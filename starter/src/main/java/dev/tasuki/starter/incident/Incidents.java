@@ -159,7 +159,10 @@ public final class Incidents {
     }
   }
 
-  /** With the whole id of a run that all who see the incident may know of. */
+  /**
+   * Resolves the full run id, and checks that everyone who can see the incident may know about the
+   * run.
+   */
   private IncidentCommand join(Person person, IncidentView view, IncidentCommand.Join join) {
     RunView run = runs.page(person, runs.find(person, join.run())).view();
     if (!List.of("", view.opening().restrictedTo()).contains(temporal.restrictionOfRun(run.id()))) {
@@ -169,7 +172,9 @@ public final class Incidents {
     return new IncidentCommand.Join(run.id());
   }
 
-  /** Does not wait: a journal that is away keeps nobody from answering a call. */
+  /**
+   * Writes asynchronously, so that a journal outage does not stop responders from answering a page.
+   */
   private void record(JournalEntry entry) {
     var _ = journal.report(entry);
   }
@@ -260,7 +265,10 @@ public final class Incidents {
     return known.filter(one -> mayKnow(person, one)).map(ListedIncident::id);
   }
 
-  /** Responders are in a channel before its incident knows it, and the register is later still. */
+  /**
+   * Finds the incident of a new channel. Responders join a channel before the incident records it,
+   * and the register is updated later still.
+   */
   private Optional<String> inNewChannel(Person person, String channel, List<ListedIncident> all) {
     boolean opening = false;
     for (ListedIncident one : all) {

@@ -119,7 +119,7 @@ final class BundleWatch {
     return Optional.of(snapshot);
   }
 
-  /** The same refusal is told once, however often it is looked. */
+  /** Logs the same rejection only once, however often the file is checked. */
   private void refuse(String why) {
     if (!refused.equals(Optional.of(why))) {
       refused = Optional.of(why);

@@ -19,7 +19,7 @@ public final class LeftOutFiles implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LeftOutFiles.class);
   private static final Duration OFTEN = Duration.ofSeconds(30);
 
-  /** Of a folder full of them, these say enough. */
+  /** The maximum number of skipped files to report. */
   private static final int MOST = 10;
 
   private final Runbooks runbooks;

@@ -231,7 +231,7 @@ public final class LibraryRunbooks implements Runbooks, AutoCloseable {
     }
   }
 
-  /** Whatever goes wrong, the next look comes. */
+  /** Checks for a new bundle. Errors are caught so that the next check still runs. */
   private void look(BundleWatch bundle) {
     if (!first.isDone()) {
       return;

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 
 /** Which runs wait for a lock that another one has. */
 public final class LockQueues {
-  /** So many locks are asked, each of which needs a worker. */
+  /** The maximum number of locks to query. Each query needs a worker. */
   private static final int MOST = 50;
 
   private LockQueues() {}

@@ -34,7 +34,10 @@ import java.util.Set;
 public final class OnCallShifts {
   private static final Duration LATEST_BEGINNING = Duration.ofDays(60);
 
-  /** Of one member, so that the board stays small and nobody can fill it for the others. */
+  /**
+   * The maximum number of takeovers per member, so that the board stays small and no member can
+   * fill it.
+   */
   private static final int MOST_ORDERS = 50;
 
   private final TasukiConfiguration configuration;
@@ -159,7 +162,9 @@ public final class OnCallShifts {
     return new Shift(person.name(), from, until);
   }
 
-  /** A member's own; the leader who has none ends those of everybody. */
+  /**
+   * The takeovers to end: the member's own, or everyone's if the member is the leader and has none.
+   */
   private static List<Shift> givenBack(Person person, OnCallSchedule schedule, Instant now) {
     List<Shift> open =
         schedule.outside().takeovers().stream().filter(one -> one.until().isAfter(now)).toList();

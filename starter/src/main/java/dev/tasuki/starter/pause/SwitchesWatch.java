@@ -102,8 +102,8 @@ public final class SwitchesWatch {
   }
 
   /**
-   * Runs that are older than the workflow may wait for word from a lost one. They try their step
-   * again, and ask the new one if they are still stopped.
+   * Wakes runs that are older than the switches workflow, since they may be waiting for a signal
+   * from a lost one. They retry their step, and ask the new workflow if they are still stopped.
    */
   private void wake(RunState state, Instant before) {
     List<ListedRun> runs =

@@ -82,7 +82,10 @@ public final class PlannedGates {
     return requests;
   }
 
-  /** As a run weighs it: the highest of the changes that this gate and no nearer one covers. */
+  /**
+   * The gate's risk, as a run computes it: the highest risk among the changes whose nearest gate it
+   * is.
+   */
   private static Risk risk(PinnedRunbook runbook, List<PlacedStep> placedSteps, PlacedStep gate) {
     return Stream.concat(
             Stream.of(Risk.REVERSIBLE),

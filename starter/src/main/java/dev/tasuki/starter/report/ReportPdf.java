@@ -33,7 +33,7 @@ import org.apache.pdfbox.pdmodel.font.PDType0Font;
 public final class ReportPdf {
   private static final String FONT = "BIZUDPGothic-Regular.ttf";
 
-  /** What Japanese print puts for a character that it has no type for. */
+  /** The conventional Japanese placeholder for a missing glyph. */
   private static final int MISSING = '〓';
 
   private static final PDRectangle PAGE = PDRectangle.A4;
@@ -49,7 +49,10 @@ public final class ReportPdf {
   private static final float PADDING = 5;
   private static final int CAPTION = 1_000;
 
-  /** The first of these with which a table ends on its page, or else the last. */
+  /**
+   * The font sizes for a table. The first size at which the table fits on its page is used, or else
+   * the last.
+   */
   private static final List<Float> TABLE_SIZES = List.of(BODY, 8.25f, 7.5f, 6.75f, 6f);
 
   private static final Pattern NAME_PARTS = Pattern.compile("\\w[-.]\\w");

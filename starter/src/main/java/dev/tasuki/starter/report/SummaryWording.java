@@ -121,7 +121,7 @@ public final class SummaryWording {
     return request.build();
   }
 
-  /** Each line names an entry, and none that the model was not given. */
+  /** Whether every line cites an entry, and cites only entries that the model was given. */
   private static boolean restsOn(IncidentText summary, List<String> lines) {
     Set<String> given =
         summary.sections().stream()

@@ -39,7 +39,8 @@ public final class RingRunbook implements StartableRunbook {
   private static final int MOST_TARGETS = 100;
 
   /**
-   * Of the names in one approval request: Slack shows 600 characters of it, and must show them all.
+   * The maximum total length of the names in an approval request. Slack shows 600 characters, and
+   * every name must be visible.
    */
   private static final int LONGEST_NAMES = 400;
 
@@ -122,7 +123,7 @@ public final class RingRunbook implements StartableRunbook {
             definition, inner.guards(), runbooks, actions, List.of(), childVariants());
   }
 
-  /** Of the runbook for each of the targets, and of its children; none if nothing has settings. */
+  /** The variants of the runbook and its children for each target; empty if none has settings. */
   private List<ChildVariant> childVariants() {
     List<ChildVariant> all =
         Stream.concat(

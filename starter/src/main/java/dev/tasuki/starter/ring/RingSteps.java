@@ -210,7 +210,9 @@ final class RingSteps {
     return children.stream().map(each).collect(Collectors.joining(between));
   }
 
-  /** A denial holds: to unwind would make a failed rollback of every earlier wave. */
+  /**
+   * A denial holds the run, because unwinding would mark every earlier wave as a failed rollback.
+   */
   private static Cover gated(String ask, Target judged) {
     return cover(
         Optional.of(new Gate(new Template(ask), List.of(), Optional.empty(), OnDenied.HOLD)),

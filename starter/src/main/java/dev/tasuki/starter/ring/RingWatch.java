@@ -25,7 +25,10 @@ import java.util.TreeMap;
  * before its wave.
  */
 final class RingWatch {
-  /** However long a soak is, so that the history of a hundred targets stays small. */
+  /**
+   * The maximum number of checks per soak period, however long it is, so that the history stays
+   * small with a hundred targets.
+   */
   private static final int MOST_LOOKS = 20;
 
   private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(5);

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  */
 @Singleton
 public final class LostRuns {
-  /** So many ids in a row are looked for in Temporal while the journal cannot be read. */
+  /** The number of consecutive ids to look up in Temporal while the journal cannot be read. */
   private static final int TRIED = 4;
 
   private final UsedIds journal;

@@ -26,7 +26,7 @@ public final class Memories {
   /** Longer than Alertmanager can wait before it repeats an alert. */
   private static final Duration ANSWERED = Duration.ofDays(7);
 
-  /** So long the same thing is not said to Temporal again. */
+  /** The minimum interval before the same record is sent to Temporal again. */
   private static final long FRESH_NANOS = Duration.ofHours(1).toNanos();
 
   private static final int REMEMBERED = 10_000;

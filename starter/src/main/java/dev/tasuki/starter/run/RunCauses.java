@@ -30,10 +30,13 @@ import org.slf4j.LoggerFactory;
 public final class RunCauses {
   private static final Logger LOG = LoggerFactory.getLogger(RunCauses.class);
 
-  /** The last of them say all: what led to those is remembered with them. */
+  /**
+   * The maximum number of causing runs. The latest are enough, because their own causes are stored
+   * with them.
+   */
   private static final int MOST = 10;
 
-  /** For all of them together, so that time is left to rule on the alert itself. */
+  /** The total timeout for reading all runs, which leaves time to decide on the alert itself. */
   private static final Duration PATIENCE = Duration.ofSeconds(3);
 
   /** How long a run that could not be read is left alone: each try makes a worker replay it. */
@@ -42,7 +45,7 @@ public final class RunCauses {
   private final TemporalRuns temporal;
   private final LongSupplier nanos;
 
-  /** Of runs that are over: these change no more. */
+  /** Caches the changes of ended runs, which are final. */
   private final Cache<String, Changes> over = CacheBuilder.newBuilder().maximumSize(1_000).build();
 
   private final Cache<String, Changes> unread;

@@ -13,7 +13,10 @@ public final class RunIds {
   static final int HASH_LENGTH = 10;
   private static final String BASE32 = "abcdefghijklmnopqrstuvwxyz234567";
 
-  /** Of each name in an id that is too long; it leaves room for the ids of children. */
+  /**
+   * The maximum length of each name when an id must be shortened. It leaves room for the ids of
+   * child runs.
+   */
   private static final int PART = 80;
 
   private RunIds() {}

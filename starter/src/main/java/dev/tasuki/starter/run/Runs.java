@@ -246,7 +246,7 @@ public final class Runs {
     }
   }
 
-  /** Of a run that Temporal has lost, the refusal says what the journal has. */
+  /** If Temporal has lost the run, makes the error report what the journal knows about it. */
   private RunbookException withJournal(Person person, String id, RunbookException unknown) {
     Optional<Text> kept =
         restore

@@ -127,8 +127,8 @@ public final class TemporalFailures {
   }
 
   /**
-   * The client asks a server that has not answered yet what it can do. When the time for the call
-   * runs out meanwhile, it complains of its own negative deadline.
+   * Whether the call timed out while the client was still fetching the server's capabilities. The
+   * client reports that as a negative deadline.
    */
   private static boolean outOfTime(Throwable failure) {
     for (Throwable at = failure; at != null; at = at.getCause()) {

@@ -80,7 +80,9 @@ public final class ScheduleKeeper {
     settledUntil = needed.isEmpty() ? now.plus(RECHECK) : Instant.MIN;
   }
 
-  /** One that Temporal refuses must not keep the others from being made. */
+  /**
+   * Applies one schedule change. If Temporal rejects it, the other changes must still be applied.
+   */
   private void apply(Adjustment one) {
     String what = one.operation().name().toLowerCase(Locale.ROOT);
     try {

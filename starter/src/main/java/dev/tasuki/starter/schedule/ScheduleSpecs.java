@@ -81,7 +81,10 @@ final class ScheduleSpecs {
         .toList();
   }
 
-  /** No cron line: Temporal would want both fields of days to fit. */
+  /**
+   * Uses calendars, because with a cron string Temporal would require both the day of the month and
+   * the day of the week to match.
+   */
   private static ScheduleSpec times(WantedSchedule wanted, Instant now) {
     ScheduleTimes times = wanted.times();
     CronFields cron = times.cron();

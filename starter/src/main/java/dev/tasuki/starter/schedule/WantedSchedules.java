@@ -98,7 +98,10 @@ final class WantedSchedules {
                     .equals(variant.scope()));
   }
 
-  /** Made of what is started and not of when, so that a pause outlives a change of the time. */
+  /**
+   * An unused schedule id. It depends on what is started, not on when, so that a pause survives a
+   * change of the time.
+   */
   private static String freeId(StartableRunbook runbook, Trigger trigger, Set<String> taken) {
     String hash =
         Json.digest(List.of(trigger.start(), trigger.with()))

@@ -113,7 +113,7 @@ record ReplyDelivery(
     }
   }
 
-  /** False if the person still waits for it. */
+  /** Updates the modal. Returns false if the user is still waiting for the reply. */
   private boolean replace(String window, SlackReply reply) {
     try {
       calls.replace(request, window, asModal(reply));

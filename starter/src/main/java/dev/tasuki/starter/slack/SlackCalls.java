@@ -175,7 +175,10 @@ public final class SlackCalls implements AutoCloseable {
             blocks(said)));
   }
 
-  /** Slack takes a longer text than it takes blocks. */
+  /**
+   * Drops the blocks if they are too long. Slack allows more characters in plain text than in
+   * blocks.
+   */
   private static List<Block> blocks(SlackReply.Said said) {
     return SlackMessage.length(said.blocks()) > SlackMessage.LONGEST_BLOCKS
         ? List.of()

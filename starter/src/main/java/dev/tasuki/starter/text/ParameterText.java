@@ -17,7 +17,10 @@ import java.util.stream.Stream;
 
 /** The values of parameters as users type and read them in forms, in Slack and in the console. */
 public final class ParameterText {
-  /** Japanese keyboards make these of a hyphen; after kana, the first one is part of the word. */
+  /**
+   * The characters that Japanese keyboards produce for a hyphen. After kana, the first of them is
+   * part of the word.
+   */
   private static final Pattern HYPHENS =
       Pattern.compile("(?<![^\\x00-\\x7F])[ー−‐]+(?=[A-Za-z0-9])");
 

@@ -28,7 +28,7 @@ final class Bundles {
 
   static final String PROBLEM_FOLDER = "/dev/tasuki/texts/problem/";
 
-  /** What is wrong with a file. */
+  /** The bundles of messages about problems in files. */
   private static final List<String> PROBLEMS =
       List.of(
           "accounts",
@@ -101,7 +101,7 @@ final class Bundles {
 
   private static final String WIDE = "[\\u3000-\\u30FF\\u4E00-\\u9FFF\\uFF00-\\uFF60]";
 
-  /** With the spaces that part it from Japanese text. */
+  /** Matches a placeholder, with the spaces that separate it from Japanese text. */
   private static final Pattern HOLE =
       Pattern.compile("((?<=" + WIDE + ") )?\\{([+#]?)([0-9])}( (?=" + WIDE + "))?");
 

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * is a sentence or a part of one that is looked up itself.
  */
 public final class KnownSentences {
-  /** A hole may hold a sentence, and that one another. */
+  /** The maximum nesting depth of sentences inside placeholders. */
   private static final int DEEPEST = 6;
 
   private static final int LONGEST = 2_000;

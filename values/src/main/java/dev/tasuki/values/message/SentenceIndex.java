@@ -19,7 +19,7 @@ final class SentenceIndex {
       return !parts.getFirst().contains(": ") && !parts.getFirst().contains("; ");
     }
 
-    /** Empty if a hole decides it. */
+    /** The first word of the English sentence; empty if it depends on a placeholder. */
     private String firstWord() {
       String begin = english.fixed().getFirst();
       return english.holes().isEmpty() || begin.contains(" ") ? wordOf(begin) : "";

@@ -31,7 +31,7 @@ public final class Sentences {
     return Japanese.KNOWN.japanese(english).isPresent();
   }
 
-  /** Read when first needed: who reads English waits for no file. */
+  /** Loaded on first use, so that English output does not wait for these files. */
   private static final class Japanese {
     static final KnownSentences KNOWN =
         KnownSentences.of(

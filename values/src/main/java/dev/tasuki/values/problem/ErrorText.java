@@ -53,7 +53,10 @@ public final class ErrorText {
     return message.isBlank() ? meaning : meaning + " (" + message + ")";
   }
 
-  /** Such errors are told in the words of problems. */
+  /**
+   * Whether the error is about a file or a parameter. Such errors use the same messages as problems
+   * in files.
+   */
   private static boolean isAboutWhatIsWritten(RunbookError error) {
     return error.category() == ErrorCategory.AUTHOR || error == RunbookError.PARAMETER_INVALID;
   }

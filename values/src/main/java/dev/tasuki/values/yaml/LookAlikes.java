@@ -36,7 +36,7 @@ public final class LookAlikes {
   private static final Pattern INDENTED_KEY =
       Pattern.compile("^ *(" + SPACES + ")[^A-Za-z0-9]*" + KEY + " *[:：](?: .*)?$");
 
-  /** In names, numbers and words that a machine reads. */
+  /** Patterns for look-alikes in names, numbers and keywords. */
   private static final List<Pattern> WORDS =
       List.of(Pattern.compile("(" + SPACES + ") *$"), Pattern.compile("([０-９Ａ-Ｚａ-ｚ＠－．／\\p{Cf}])"));
 

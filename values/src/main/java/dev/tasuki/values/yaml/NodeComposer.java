@@ -49,7 +49,10 @@ final class NodeComposer {
   private final SortedSet<String> aliases = new TreeSet<>();
   private int nodes;
 
-  /** One character of the file, in code points and in {@code char}s. */
+  /**
+   * The last converted position in the file: {@code index} in code points, and {@code offset} in
+   * {@code char}s.
+   */
   private int index;
 
   private int offset;
@@ -249,7 +252,10 @@ final class NodeComposer {
     return new ScalarLayout(content, offset(from), offset(to));
   }
 
-  /** In {@code char}s; counted on from the last one that was asked for. */
+  /**
+   * Converts a code point index to a {@code char} offset, counting from the last converted
+   * position.
+   */
   private int offset(int wanted) {
     offset = content.offsetByCodePoints(offset, wanted - index);
     index = wanted;

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 public final class SourceTexts implements ProblemRenderer.Lines {
   private final SortedMap<String, SourceText> byName = new TreeMap<>();
 
-  /** Of the file that was asked for last: problems come file by file. */
+  /** Caches the lines of the last requested file, since problems are reported file by file. */
   private volatile Optional<Split> last = Optional.empty();
 
   private record Split(String file, List<String> lines) {}

@@ -37,7 +37,10 @@ final class SyntaxComplaint {
     return lookAlike().or(this::quoteWithinQuotes).orElseGet(this::inWords);
   }
 
-  /** On the line of the error, or where what is wrong with it begins. */
+  /**
+   * Looks for a quote inside a quoted string, on the line of the error or the line where the faulty
+   * construct begins.
+   */
   private Optional<Problem> quoteWithinQuotes() {
     for (int number : List.of(begin.line(), place.line())) {
       String text = source.line(number).orElse("");

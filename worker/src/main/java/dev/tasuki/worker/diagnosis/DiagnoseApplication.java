@@ -54,7 +54,7 @@ public final class DiagnoseApplication {
   private static final int NO_CAUSE = 0;
   private static final int CAUSE_FOUND = 1;
 
-  /** For programs. */
+  /** The machine-readable output. */
   private record Answer(
       String namespace, String of, Instant at, @JsonUnwrapped Diagnose.Output diagnosis) {}
 

@@ -210,7 +210,7 @@ final class WorkerParts implements AutoCloseable {
     return all;
   }
 
-  /** Of one of its targets; one that this worker serves, if there is any. */
+  /** The pool of one of the system's targets, preferring a pool that this worker serves. */
   private Optional<String> poolOf(NamedSystem system) {
     TargetLookup targets = new TargetLookup(configuration);
     return system.targets().stream()
@@ -222,7 +222,7 @@ final class WorkerParts implements AutoCloseable {
     return configuration.slack().map(one -> one.routing().all(one.channel())).orElse(List.of());
   }
 
-  /** Workers of another pool hold the credentials of what is theirs. */
+  /** Skips the check if it belongs to another pool, whose workers hold the credentials. */
   private Checkup served(String part, Optional<String> pool, Checkup checkup) {
     String name = pool.orElse(WorkerSettings.DEFAULT_POOL);
     return configuration.worker().pools().contains(name)

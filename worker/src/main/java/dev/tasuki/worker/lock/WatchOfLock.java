@@ -16,7 +16,7 @@ import java.util.Objects;
  * Checks whether a lock's holder still runs, and a different subset of the waiting runs each time.
  */
 public final class WatchOfLock implements HolderWatch {
-  /** So many describes go into one look. */
+  /** The maximum number of queued runs to describe in one poll. */
   private static final int AT_ONCE = 20;
 
   private final WorkflowClient client;

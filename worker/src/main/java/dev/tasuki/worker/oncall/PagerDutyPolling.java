@@ -87,7 +87,9 @@ final class PagerDutyPolling implements AutoCloseable {
     }
   }
 
-  /** What cannot be read stays as it was, with the first reason. */
+  /**
+   * Reads the schedule. On failure, keeps the previous shifts and the reason for the first failure.
+   */
   private PagerShifts read(InPagerDuty schedule, OnCallBoard board, Instant now) {
     try {
       return pagerDuty.read(schedule, now);

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 public final class FreezeCalendar {
   private static final Logger LOG = LoggerFactory.getLogger(FreezeCalendar.class);
 
-  /** After this no word of an approver counts any more. */
+  /** How long an approver's exemption from a freeze stays valid. */
   private static final Duration OLDEST = Duration.ofDays(1);
 
   private final List<Freeze> configured;

@@ -33,7 +33,7 @@ public final class PauseMemory {
   private final Verifier verifier;
   private final SortedMap<String, Pause> open = new TreeMap<>();
 
-  /** What stays paused against the board, told once. */
+  /** The pauses that stay in force although the board no longer lists them. Each is logged once. */
   private final SortedSet<String> doubted = new TreeSet<>();
 
   public PauseMemory(Verifier verifier) {

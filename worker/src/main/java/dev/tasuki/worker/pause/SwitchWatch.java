@@ -97,7 +97,7 @@ public final class SwitchWatch implements Switches, AutoCloseable {
     }
   }
 
-  /** What is known since the given moment, or is looked at now. */
+  /** Returns the cached board if it was read since the given time; otherwise reads it now. */
   private synchronized Believed look(long since) {
     Optional<Seen> known = seen.filter(s -> s.from() - since >= 0);
     if (known.isPresent()) {

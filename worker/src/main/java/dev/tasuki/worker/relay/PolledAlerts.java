@@ -15,7 +15,10 @@ import java.util.Set;
 
 /** Turns the lists that an Alertmanager gives into the notifications that it would have sent. */
 final class PolledAlerts {
-  /** As the route in the manual repeats them. */
+  /**
+   * The interval at which alerts are resent. It matches the Alertmanager route in the
+   * documentation.
+   */
   private static final Duration REPEAT = Duration.ofHours(1);
 
   private static final Duration HEARTBEAT = Duration.ofMinutes(1);

@@ -90,7 +90,9 @@ final class RunTraces implements AutoCloseable {
     span.end(ended);
   }
 
-  /** If that is the run's alert, it is sent here. */
+  /**
+   * The id of the run's parent span. If the parent is the run's alert, also emits the alert's span.
+   */
   private String parentOf(RunView run) {
     if (TraceIds.isChild(run)) {
       return TraceIds.ofStepThatRuns(run.id());

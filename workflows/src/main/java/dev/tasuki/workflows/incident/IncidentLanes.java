@@ -227,7 +227,7 @@ final class IncidentLanes {
     return !told.again();
   }
 
-  /** What a system refused for good; empty where it may go well later. */
+  /** The message of a permanent rejection; empty if a retry may succeed. */
   private static Optional<String> refusal(ActivityFailure failure) {
     if (failure.getCause() instanceof ApplicationFailure it) {
       return RunbookError.byId(it.getType())

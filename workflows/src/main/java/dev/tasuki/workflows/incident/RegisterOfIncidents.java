@@ -36,7 +36,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Keeps the register for ever; its history is begun anew when it is long. */
 public final class RegisterOfIncidents implements IncidentRegister {
-  /** Beyond it the oldest closed ones are no longer listed; they are still found by their ids. */
+  /**
+   * Above this number, the oldest closed incidents are no longer listed. They can still be found by
+   * id.
+   */
   private static final int LISTED = 2_000;
 
   private static final int JOINABLE_SHOWN = 100;

@@ -233,7 +233,7 @@ public final class Interpreter {
     return List.copyOf(run.orders);
   }
 
-  /** Hands the event to the one who goes on with it. */
+  /** Dispatches the event to its handler. */
   private void take(Event event) {
     switch (event) {
       case Event.Started started -> {

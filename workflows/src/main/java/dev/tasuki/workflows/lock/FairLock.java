@@ -122,7 +122,10 @@ public final class FairLock implements LockWorkflow {
     }
   }
 
-  /** Whether the run was known already; it is told again how it stands. */
+  /**
+   * Renews the run's claim and sends the run its status again. Returns false if the run has no
+   * claim.
+   */
   private boolean renewed(LockRequest request) {
     if (holder.filter(h -> h.is(request.run())).isPresent()) {
       holder = holder.map(h -> later(h, request));
@@ -227,7 +230,7 @@ public final class FairLock implements LockWorkflow {
 
   // What runs are told.
 
-  /** Whether the run is there to hear it. */
+  /** Signals the run. Returns false if the run no longer exists. */
   private boolean tell(LockClaim claim, LockUpdate.Word word, int place) {
     Optional<String> other = holder.filter(h -> !h.is(claim.run())).map(LockClaim::shownId);
     try {
@@ -247,7 +250,7 @@ public final class FairLock implements LockWorkflow {
     waiting.stream().filter(queue::contains).forEach(c -> tellAside(c, LockUpdate.Word.QUEUED));
   }
 
-  /** Without holding up anybody else. */
+  /** Signals the run asynchronously, so that other runs are not delayed. */
   private void tellAside(LockClaim claim, LockUpdate.Word word) {
     int place = queue.indexOf(claim) + 1;
     telling++;
@@ -287,7 +290,10 @@ public final class FairLock implements LockWorkflow {
     Workflow.setCurrentDetails(lines.isEmpty() ? messages.text("free") : String.join("\n", lines));
   }
 
-  /** A lock that nobody waits for, as nearly all, costs no event for it. */
+  /**
+   * Updates the memo. A lock without waiters, which is the usual case, skips this to save a history
+   * event.
+   */
   private void remember() {
     LockMemo now = new LockMemo(holder.map(LockClaim::since), queue.size());
     boolean needless = queue.isEmpty() && memo.isEmpty() && !goesOn;

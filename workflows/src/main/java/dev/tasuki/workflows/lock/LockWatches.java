@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 
 /** Detects a lock's closed or deleted runs, with at most one pending activity and one timer. */
 final class LockWatches {
-  /** Between two polls while somebody waits: first and longest. */
+  /** The initial and the maximum polling interval while a run waits for the lock. */
   private static final Duration LOOK = Duration.ofSeconds(3);
 
   private static final Duration LONGEST_LOOK = Duration.ofSeconds(10);

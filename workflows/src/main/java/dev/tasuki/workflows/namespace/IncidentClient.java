@@ -41,7 +41,7 @@ public final class IncidentClient {
   /** Stands for a group that cannot be read; nobody is in it. */
   private static final String UNREADABLE = "?";
 
-  /** What a triage found is old after this. */
+  /** The timeout for starting a triage's diagnoses, after which its findings are stale. */
   private static final Duration DIAGNOSED_WITHIN = Duration.ofHours(1);
 
   private final WorkflowClient client;

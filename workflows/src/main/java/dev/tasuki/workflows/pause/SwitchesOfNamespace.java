@@ -45,7 +45,7 @@ public final class SwitchesOfNamespace implements SwitchesWorkflow {
   private int liftedAt;
   private final List<Told> told;
 
-  /** Orders about single runs that these are still to be told. */
+  /** Commands for individual runs that have not been delivered yet. */
   private final Deque<Signed<SwitchRecord>> forRuns = new ArrayDeque<>();
 
   private boolean tell;
@@ -98,7 +98,10 @@ public final class SwitchesOfNamespace implements SwitchesWorkflow {
     return Workflow.getInfo().isContinueAsNewSuggested() && Workflow.isEveryHandlerFinished();
   }
 
-  /** It is a hint: whoever is still stopped by another switch asks again. */
+  /**
+   * Signals all waiting runs. The signal is only a hint: a run that another switch still stops asks
+   * again.
+   */
   private void tellAll() {
     List<RunReference> all = List.copyOf(waiting);
     waiting.clear();

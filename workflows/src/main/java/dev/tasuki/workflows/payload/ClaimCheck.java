@@ -39,7 +39,7 @@ final class ClaimCheck implements PayloadCodec {
   private final Optional<PayloadStore> store;
   private final PayloadEncryption encryption;
 
-  /** What is here has been in the store: it is neither read nor written again. */
+  /** Caches payloads that are known to be stored, so that they are not read or written again. */
   private final RecentPayloads recent;
 
   /**

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 
 /** The data converter that every client and worker uses, so that histories replay everywhere. */
 public final class TasukiData {
-  /** Of large values, what is kept in memory: a workflow that is replayed asks for each again. */
+  /** The size of the cache of large payloads. A replayed workflow reads each payload again. */
   private static final long RECENT_BYTES = 32L * 1024 * 1024;
 
   private TasukiData() {}

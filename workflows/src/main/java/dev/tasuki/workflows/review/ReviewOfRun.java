@@ -142,7 +142,7 @@ public final class ReviewOfRun implements ReviewWorkflow {
     }
   }
 
-  /** A page names the run, so that of a restricted one goes to its own group. */
+  /** The group that the run is restricted to. Pages go to this group, because they name the run. */
   private static Optional<String> restrictedTo() {
     return Optional.ofNullable(
         Workflow.<String>getMemo(IncidentWorkflow.RESTRICTED, String.class, String.class));

@@ -37,7 +37,9 @@ import java.util.function.Supplier;
  * the run.
  */
 final class Announcements {
-  /** Histories of earlier builds start no workflow for it. */
+  /**
+   * The change id for the final update workflow, which histories of earlier builds do not start.
+   */
   private static final String LAST_UPDATE = "tasuki-last-news";
 
   /** The initial and the maximum delay before a failed announcement is retried. */
@@ -59,7 +61,7 @@ final class Announcements {
   private Optional<Promise<Void>> loop = Optional.empty();
   private boolean ending;
 
-  /** Since when users have not been told how it stands. */
+  /** The time since which users have been missing status updates. */
   private Optional<Instant> untold = Optional.empty();
 
   private final HeldReminders reminders = new HeldReminders(this::remind);
@@ -67,7 +69,7 @@ final class Announcements {
   private Duration again = AGAIN;
   private boolean comesAgain;
 
-  /** Since when something is unsent, also where it only waits for its turn. */
+  /** The time since which an update has been unsent, even if it is only queued. */
   private Optional<Instant> behind = Optional.empty();
 
   /**
@@ -247,7 +249,7 @@ final class Announcements {
     return true;
   }
 
-  /** The same is told again, since time has passed. */
+  /** Makes the unchanged status be sent again, as a reminder. */
   private void remind() {
     sent = Optional.empty();
     changed = true;

@@ -28,7 +28,10 @@ final class Continuations {
    */
   private static final int LIGHT = 1_000_000;
 
-  /** Events until a record that was too heavy is weighed again. */
+  /**
+   * The number of events to wait before measuring the state again, if it was too large to carry
+   * over.
+   */
   private static final long PATIENCE = 2_000;
 
   private long ripe;

@@ -18,7 +18,7 @@ import java.util.SortedMap;
  * Wakes the run's messages when responders are to be reminded of what is held or asked in a form.
  */
 final class HeldReminders {
-  /** Histories of earlier builds have no timers of this. */
+  /** The change id for reminder timers, which histories of earlier builds do not have. */
   private static final String CHANGE = "tasuki-held-reminders";
 
   private static final TimerOptions REMINDS =

@@ -29,7 +29,7 @@ final class Lineages {
         Optional.empty());
   }
 
-  /** Told only where it is not the first of the chain. */
+  /** The original execution's run id; empty if it is the first in the chain. */
   private static Optional<String> original(WorkflowInfo info) {
     return Optional.of(info.getOriginalExecutionRunId())
         .filter(id -> !id.equals(info.getFirstExecutionRunId()));

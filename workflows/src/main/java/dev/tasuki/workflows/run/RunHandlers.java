@@ -133,7 +133,7 @@ final class RunHandlers implements RunOperations {
     allowed(() -> interpreter.check(signatures.verified(answer), now()));
   }
 
-  /** A click that has been counted is told the same again. */
+  /** Handles a click once. A repeated click gets the same answer. */
   private Answer counted(String clickId, Person person, Signed<?> order, Event event) {
     Interpreter interpreter = run.get();
     Optional<Text> told = interpreter.told(clickId, person);
@@ -204,7 +204,10 @@ final class RunHandlers implements RunOperations {
     return noted.apply(lines.over(run.get().view()));
   }
 
-  /** Why its signature is refused, of which the history keeps only the English; else empty. */
+  /**
+   * Why the command's signature is rejected, or empty if it is valid. The history keeps only the
+   * English text.
+   */
   private <T extends Record> Text unsigned(Signed<T> order) {
     String why = signatures.recorded(order);
     return why.isEmpty()

@@ -32,7 +32,10 @@ public record RunTags(boolean searchable, boolean again, List<String> fixed) {
   /** Characters of one tag: what every database takes. */
   private static final int LONGEST = 255;
 
-  /** Characters of all: Temporal takes 2 KiB, and a character may have three bytes. */
+  /**
+   * The maximum total length of all tags. Temporal allows 2 KiB, and a character may take three
+   * bytes.
+   */
   private static final int ALL = 600;
 
   public RunTags {

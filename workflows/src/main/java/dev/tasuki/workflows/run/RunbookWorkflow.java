@@ -308,7 +308,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
     }
   }
 
-  /** What this run heard of the alert before its child was there to hear it. */
+  /** Tells a new child run if the alert was resolved before the child started. */
   private void begun(RunOrder.StartChild child) {
     interpreter()
         .alertResolved()

@@ -27,7 +27,10 @@ final class ShownState {
     shown = said(input);
   }
 
-  /** Who starts a run says its state already; telling it again would be an event. */
+  /**
+   * The state that was already set when the run was started. Setting it again would add a history
+   * event.
+   */
   private static String said(RunInput input) {
     if (input.tags().isEmpty()) {
       return Objects.requireNonNullElse(

@@ -54,7 +54,8 @@ final class DatabaseRules {
   private static final double MIB = 1024.0 * 1024;
 
   /**
-   * Limits are those of AWS's recommended alarms, where it gives one. Of a kind, the first counts.
+   * Thresholds follow AWS's recommended alarms where these exist. Only the first matching signal of
+   * each kind counts.
    */
   private static final List<Signal> SIGNALS =
       List.of(

@@ -39,7 +39,10 @@ import java.util.stream.Stream;
 
 /** Calls one operation, as its row of the reviewed table says. */
 public final class CallAwsHandler implements PreparingHandler<Input, Object> {
-  /** With the request that is then on its way, this stays within the time of a read. */
+  /**
+   * The time allowed for paging. Together with the last request in flight, it fits within the time
+   * limit of a read.
+   */
   private static final Duration PAGING = Duration.ofSeconds(10);
 
   /** How far AWS's clock may be behind the worker's. */
@@ -92,7 +95,10 @@ public final class CallAwsHandler implements PreparingHandler<Input, Object> {
                         call, reference -> secrets.placeholder(reference, attempt))));
   }
 
-  /** What a lost request itself has removed or set voids no approval. Any other difference does. */
+  /**
+   * A fact that a lost request itself removed or set does not invalidate the approval. Any other
+   * difference does.
+   */
   private static Map<String, Object> afterLoss(
       Map<String, Object> facts, ReviewedRow row, RowReads reads, Attempt attempt) {
     Map<String, Object> judged = new TreeMap<>(facts);
@@ -212,7 +218,10 @@ public final class CallAwsHandler implements PreparingHandler<Input, Object> {
     return AwsCall.of(input.service(), input.operation(), input.params()).inRegion(input.region());
   }
 
-  /** By this worker's own table, whatever the release that checked the runbook allowed. */
+  /**
+   * Looks the operation up in this worker's own table, regardless of what the release that checked
+   * the runbook allowed.
+   */
   private static ReviewedRow row(Input input) {
     return AwsServices.find(input.service())
         .filter(service -> service.findOperation(input.operation()).isPresent())

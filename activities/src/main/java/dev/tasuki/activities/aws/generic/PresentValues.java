@@ -68,7 +68,10 @@ final class PresentValues {
             });
   }
 
-  /** Of the answer, or of the one thing in it. Deeper fields are of other things, or pending. */
+  /**
+   * Finds a field of the response, or of the single resource in it. Deeper fields describe other
+   * resources or pending values.
+   */
   private static Optional<JsonNode> field(ObjectNode answer, String name) {
     List<JsonNode> found =
         Stream.concat(
@@ -82,7 +85,7 @@ final class PresentValues {
     return answer.has(name) || found.size() == 1 ? Optional.of(found.getFirst()) : Optional.empty();
   }
 
-  /** Where AWS's answer names a value otherwise than its request does. */
+  /** Compares the values that have different names in AWS's response and in the request. */
   private void ofFacts(ReviewedRow.FactsRead read, Map<String, Object> facts, RowReads reads) {
     facts.forEach(
         (name, now) -> {

@@ -35,7 +35,7 @@ public final class ChangeLimits {
   private final List<Account> protectedAccounts;
   private final TargetCounts counts;
 
-  /** A count never falls, so what was counted need not be asked again. */
+  /** A count never decreases, so a target that was already counted need not be claimed again. */
   private final Cache<TargetClaim, Boolean> counted =
       CacheBuilder.newBuilder().maximumSize(KEPT).build();
 

@@ -123,14 +123,14 @@ public final class SdkCalls implements AwsCalls, AutoCloseable {
     return send(call, grant, () -> {});
   }
 
-  /** Elsewhere a member of this name means other things, such as a long validation. */
+  /** In other services, a dry-run parameter has other meanings, such as a long validation. */
   private static boolean hasDryRun(AwsCall call) {
     AwsService service = AwsServices.of(call.service());
     return List.of("ec2", "kms").contains(call.service())
         && service.shape(service.operation(call.operation()).input()).member(DRY_RUN).isPresent();
   }
 
-  /** The SDK would make up a new one for each attempt. */
+  /** Sets the idempotency token, because the SDK would generate a new one for each attempt. */
   private static AwsCall withToken(Attempt attempt, AwsCall call) {
     return AwsServices.of(call.service())
         .operation(call.operation())

@@ -52,7 +52,8 @@ final class SdkClients implements AutoCloseable {
   private static final Duration CONNECT = Duration.ofSeconds(3);
 
   /**
-   * Below what AWS keeps open: a change on a connection that it just closed is an unknown outcome.
+   * Shorter than AWS's idle timeout: a change sent on a connection that AWS has just closed has an
+   * unknown outcome.
    */
   private static final Duration IDLE = Duration.ofSeconds(4);
 

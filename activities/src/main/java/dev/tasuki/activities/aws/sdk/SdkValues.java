@@ -154,7 +154,7 @@ final class SdkValues {
     return plain;
   }
 
-  /** A value that is made up is another one each time. */
+  /** Reads the field twice, because a value that the SDK generates differs on each read. */
   private static boolean answerHas(SdkPojo answer, SdkField<?> field) {
     return !(field.getValueOrDefault(answer) instanceof String text)
         || text.equals(field.getValueOrDefault(answer));

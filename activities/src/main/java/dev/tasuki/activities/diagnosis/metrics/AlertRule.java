@@ -197,7 +197,7 @@ public record AlertRule(
         .toList();
   }
 
-  /** A rule is about many objects. */
+  /** Whether the labels match the object being checked. One alert rule covers many objects. */
   private boolean isOwn(Map<String, String> labels) {
     String name = of.substring(of.indexOf('/') + 1);
     return fits(labels, NAMESPACE_LABELS, namespace::equals)
@@ -209,7 +209,7 @@ public record AlertRule(
             .allMatch(label -> fits(labels, List.of(label.getKey()), label.getValue()::equals));
   }
 
-  /** It has none of these labels, or one of them has such a value. */
+  /** Whether none of the named labels is present, or one of them has a matching value. */
   private static boolean fits(
       Map<String, String> labels, List<String> names, Predicate<String> value) {
     List<String> values = names.stream().filter(labels::containsKey).map(labels::get).toList();

@@ -26,7 +26,7 @@ record PrometheusInCluster(KubernetesClient client) {
   private static final Pattern NAME =
       Pattern.compile("[-a-z0-9]*(prometheus|thanos-query)[-a-z0-9]*");
 
-  /** The charts of Prometheus give its name to all that they install. */
+  /** Prometheus charts put "prometheus" in the name of every component that they install. */
   private static final Pattern OTHER_PROGRAM =
       Pattern.compile(
           ".*(operator|exporter|alertmanager|adapter|pushgateway|grafana|agent|kubelet|kube-(state|proxy|etcd|scheduler|controller)|coredns|thanos-(discovery|ruler|sidecar))[-a-z0-9]*");

@@ -164,7 +164,7 @@ public record PrometheusSource(PrometheusApi api) implements MetricSource {
     return present;
   }
 
-  /** By the position of each expression that has a value. */
+  /** Returns the value of each expression that has one, keyed by the expression's index. */
   private Map<Integer, Double> values(List<String> expressions, Instant now) {
     Map<Integer, Double> values = new TreeMap<>();
     if (!expressions.isEmpty()) {

@@ -83,7 +83,10 @@ record Access(Config config, Optional<BearerToken> token) {
     return new Access(builder.build(), own);
   }
 
-  /** The same place without anybody's credentials: a client certificate would come first. */
+  /**
+   * The same server settings without credentials, because a client certificate would take
+   * precedence.
+   */
   private static Config anonymous(Config config) {
     return new ConfigBuilder(Config.empty())
         .withMasterUrl(config.getMasterUrl())

@@ -23,7 +23,10 @@ final class BoundedHttp extends JdkHttpClientFactory {
   /** Of the 200 activities that a worker does at once. */
   static final int AT_ONCE = 32;
 
-  /** Well within what settling allows between a fence and its request. */
+  /**
+   * Well within the delay between a fence and its request that is assumed when an unknown outcome
+   * is settled.
+   */
   private static final Duration WAIT = Duration.ofMillis(500);
 
   private final String cluster;

@@ -20,7 +20,7 @@ public final class KubernetesFailures implements FailureReader {
   private static final int SERVER_ERRORS = 500;
   private static final int DEPTH = 12;
 
-  /** As every authorizer of Kubernetes says it. */
+  /** The denial message that all Kubernetes authorizers use. */
   private static final Pattern DENIED =
       Pattern.compile("cannot (\\S+) resource \"([^\"]+)\" in API group \"([^\"]*)\"");
 

@@ -8,12 +8,15 @@ import java.util.regex.Pattern;
 
 /** Timeouts for API server requests, by type of request. */
 public final class RequestTimes {
-  /** As the contracts of all changes say: settling counts on it. */
+  /**
+   * The request timeout that all change contracts declare. Settling an unknown outcome relies on
+   * it.
+   */
   private static final Duration CHANGE = Duration.ofSeconds(5);
 
   private static final Duration ONE_OBJECT = Duration.ofSeconds(5);
 
-  /** As the contracts of reads say: a page of a list, discovery, logs. */
+  /** The timeout that read contracts declare for a page of a list, for discovery and for logs. */
   private static final Duration MANY = Duration.ofSeconds(15);
 
   /** {@code /api/v1/nodes/n1}, {@code /apis/apps/v1/namespaces/shop/deployments/api}. */

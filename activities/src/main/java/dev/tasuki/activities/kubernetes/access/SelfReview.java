@@ -23,7 +23,7 @@ import java.util.concurrent.Executors;
 final class SelfReview {
   private static final String WHO = "/apis/authentication.k8s.io/v1/selfsubjectreviews";
 
-  /** Well below what a client has under way at most. */
+  /** Well below a client's limit on concurrent requests. */
   private static final int AT_ONCE = 8;
 
   private final KubernetesClient client;

@@ -85,8 +85,8 @@ final class ArgoOperations {
   }
 
   /**
-   * Takes back what a closed sync window holds: Argo CD would keep it and deploy by itself when the
-   * window opens, when nobody expects it any more.
+   * Withdraws an operation that a closed sync window blocks. Otherwise Argo CD would deploy it
+   * unexpectedly when the window opens.
    */
   private void withdrawWhatAWindowHolds() {
     boolean withdrawn =

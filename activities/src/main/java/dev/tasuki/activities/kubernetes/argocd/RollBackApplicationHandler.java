@@ -53,8 +53,8 @@ public record RollBackApplicationHandler(KubernetesClients clients, InstantSourc
   }
 
   /**
-   * What the history has under the id. Once a lost attempt has asked for it, what it asked for: the
-   * history is short, and the rollback itself may have pushed the entry out.
+   * Returns the history entry with the given id, or the sync that a lost attempt already requested.
+   * The history is short, so the rollback itself may have pushed the entry out.
    */
   private static Map<String, Object> before(
       Input input, ArgoApplication application, Attempt attempt) {

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  * that approvers never saw.
  */
 final class PemRequest {
-  /** Of the base64 around the PEM; etcd keeps no larger objects. */
+  /** The maximum length of the base64-encoded PEM. etcd stores no larger objects. */
   private static final int MOST = 1024 * 1024;
 
   private static final Pattern ONE =

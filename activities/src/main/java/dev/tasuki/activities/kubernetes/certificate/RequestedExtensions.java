@@ -18,7 +18,9 @@ import org.bouncycastle.pkcs.PKCS10CertificationRequest;
 
 /** The extensions that a request asks for, and its other attributes. */
 final class RequestedExtensions {
-  /** PKCS #9, and what Microsoft had before. */
+  /**
+   * The attributes that request extensions: the PKCS #9 attribute and Microsoft's older equivalent.
+   */
   private static final List<ASN1ObjectIdentifier> ASKING =
       List.of(
           PKCSObjectIdentifiers.pkcs_9_at_extensionRequest,

@@ -58,11 +58,11 @@ public record RenewCertificateHandler(KubernetesClients clients, InstantSource c
   }
 
   /**
-   * What to wait for.
+   * The renewal to wait for.
    *
-   * @param revision before; the new one is higher
-   * @param failed when issuing had last failed before; empty for never
-   * @param version of the Certificate when this attempt found it
+   * @param revision the revision before the renewal; the new one is higher
+   * @param failed when issuing last failed before the renewal; empty if it never did
+   * @param version the version of the Certificate when this attempt read it
    */
   private record Asked(boolean ours, long revision, String failed, String version) {}
 

@@ -52,8 +52,8 @@ public record DebugHandler(KubernetesClients clients, PodWorks works)
   }
 
   /**
-   * A container cannot be taken out again, so it must not depend on the user of its image. As the
-   * user of its target it may also read that one's files and processes.
+   * A debug container cannot be removed, so it must not depend on its image's user. Running as the
+   * target's user also lets it read the target's files and processes.
    */
   private static SecurityContext security(RunningContainer target) {
     PodSpec spec = target.pod().getSpec();

@@ -152,7 +152,10 @@ public record ExecHandler(KubernetesClients clients, PodWorks works, InstantSour
     }
   }
 
-  /** The API takes no UID with a command. One that is gone was not another one. */
+  /**
+   * Fails if the pod was replaced, because the exec API accepts no UID. A pod that is gone does not
+   * count as replaced.
+   */
   private void refuseAnother(Input input, RunningContainer container, Attempt attempt) {
     boolean another =
         RunningContainer.pod(clients, attempt.call(), input.namespace(), input.pod())

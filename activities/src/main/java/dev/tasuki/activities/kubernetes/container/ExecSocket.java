@@ -30,7 +30,10 @@ final class ExecSocket implements WebSocket.Listener {
   private static final int STATUS = 3;
   private static final int NORMAL_CLOSURE = 1000;
 
-  /** As runc and crun say it, which containerd and CRI-O pass on, with or without an exit code. */
+  /**
+   * The error of runc and crun for a missing program. containerd and CRI-O pass it on, with or
+   * without an exit code.
+   */
   private static final Pattern NOT_FOUND =
       Pattern.compile(
           "exec failed.*(executable file .*not found|no such file or directory)",

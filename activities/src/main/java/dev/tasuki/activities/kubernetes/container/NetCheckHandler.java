@@ -27,7 +27,10 @@ public record NetCheckHandler(KubernetesClients clients, PodWorks works, Instant
   private static final int LOG_BYTES = 4 * 1024;
   private static final int SHOWN_TARGETS = 18;
 
-  /** It did not end, a shell could not run its program, or it never started or was killed. */
+  /**
+   * Exit codes of a check that gave no result: it did not finish, the shell could not run its
+   * program, it never started, or it was killed.
+   */
   private static final Set<Long> NOT_ASKED = Set.of(-1L, 126L, 127L, 128L, 137L);
 
   private static final long CPU_MILLIS = 10;

@@ -43,7 +43,7 @@ final class StepJob {
   private static final String JOB_LABEL = "batch.kubernetes.io/job-name";
   private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(2);
 
-  /** For what Kubernetes needs to end it. */
+  /** Extra time for Kubernetes to terminate the Job. */
   private static final Duration BEYOND = Duration.ofMinutes(3);
 
   private static final Duration POD_ENDS_FIRST = Duration.ofSeconds(45);
@@ -111,7 +111,7 @@ final class StepJob {
     job.getSpec().setActiveDeadlineSeconds(within.plus(POD_ENDS_FIRST).toSeconds());
   }
 
-  /** In place of a Job whose image would run as root, and so has never started. */
+  /** Creates a replacement for a Job that never started because its image would run as root. */
   private StepJob(StepJob refused) {
     this.clients = refused.clients;
     this.attempt = refused.attempt;
@@ -296,7 +296,10 @@ final class StepJob {
     return other.end(begun);
   }
 
-  /** Whoever does not wait any more is told that the Job goes on: nothing ends it but its time. */
+  /**
+   * If the wait is interrupted, the error says that the Job keeps running: only its deadline stops
+   * it.
+   */
   private void waitABit() {
     try {
       attempt.pause(BETWEEN_LOOKS);

@@ -72,7 +72,7 @@ public final class ToolJob {
     return List.of();
   }
 
-  /** Those before the first thing that is no JSON. */
+  /** Returns the JSON documents that precede the first text that is not JSON. */
   private static List<JsonNode> documents(String text) {
     List<JsonNode> documents = new ArrayList<>();
     try (JsonParser parser = Json.mapper().createParser(text)) {

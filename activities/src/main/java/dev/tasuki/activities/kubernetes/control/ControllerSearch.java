@@ -22,7 +22,7 @@ public final class ControllerSearch {
   private static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
   private static final Set<String> SCALABLE = Set.of("Deployment", "StatefulSet", "Rollout");
 
-  /** Their owners make them, and do not set their fields back. */
+  /** Kinds whose owners create them, but do not revert changes to their fields. */
   private static final Set<String> MADE_ONCE =
       Set.of("Pod", "Job", "Node", "PersistentVolumeClaim");
 
@@ -109,7 +109,10 @@ public final class ControllerSearch {
         .or(() -> deployer(object, field));
   }
 
-  /** KEDA comes before the autoscaler that it makes, and which a paused workload lacks. */
+  /**
+   * KEDA takes precedence over the autoscaler that it creates. A paused workload has no such
+   * autoscaler.
+   */
   private Optional<Controller> scaler(JsonNode workload, String field) {
     if (!field.equals("/spec/replicas") || !SCALABLE.contains(workload.path("kind").asText())) {
       return Optional.empty();

@@ -143,7 +143,7 @@ final class GitSources {
             fetcher));
   }
 
-  /** In the order in which they win. */
+  /** Checks the fields of the reference in order of precedence. */
   private static String followed(JsonNode reference) {
     return Stream.of("commit", "name", "semver", "tag", "branch")
         .filter(reference::has)

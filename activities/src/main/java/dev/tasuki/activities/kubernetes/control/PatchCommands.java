@@ -78,8 +78,8 @@ final class PatchCommands {
   }
 
   /**
-   * A key may have any character. Written as escapes of JSON, none of them ends the quotes, moves a
-   * terminal, or changes where a front end joins lines.
+   * A key may contain any character. JSON escapes keep it from closing the quotes, controlling a
+   * terminal, or changing when a front end joins lines.
    */
   private static String quoted(String json) {
     StringBuilder quoted = new StringBuilder("'");

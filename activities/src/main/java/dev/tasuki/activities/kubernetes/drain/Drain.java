@@ -44,7 +44,7 @@ final class Drain {
   private final List<Skipped> skipped = new ArrayList<>();
   private final DrainLedger ledger;
 
-  /** Where the API server asked to slow down, or gave no answer. */
+  /** Evictions pause until this time after the API server asks to slow down or does not respond. */
   private Instant quietUntil = Instant.MIN;
 
   private int failuresInARow;

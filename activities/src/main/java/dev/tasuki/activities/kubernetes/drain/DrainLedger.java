@@ -29,10 +29,13 @@ final class DrainLedger {
   private final Attempt attempt;
   private final List<Evicted> evicted = new ArrayList<>();
 
-  /** {@code namespace/pod/uid} of what a lost attempt named. */
+  /** The {@code namespace/pod/uid} of each pod that a lost attempt recorded. */
   private final Set<String> before = new TreeSet<>();
 
-  /** {@code namespace/pod/uid} of what this attempt asked for, the last perhaps in vain. */
+  /**
+   * The {@code namespace/pod/uid} of each pod that this attempt tried to evict. The last request
+   * may have failed.
+   */
   private final Set<String> asked = new TreeSet<>();
 
   private int meant;

@@ -43,7 +43,7 @@ public record DrainPlanHandler(KubernetesClients clients, InstantSource clock)
         Math.round(evict.stream().mapToDouble(pod -> requested(pod, "memory")).sum()));
   }
 
-  /** A drain that nothing stops, so that every pod is sorted. */
+  /** The input of a drain that no pod blocks, so that every pod is classified. */
   private static DrainNode.Input everything(String node) {
     return new DrainNode.Input(
         node, Optional.empty(), true, true, Duration.ofMinutes(20), Optional.empty());

@@ -12,7 +12,10 @@ import java.util.List;
 
 /** Has helm roll a release back. */
 public record HelmRollbackHandler(ToolJob tool) implements PreparingHandler<Input, Output> {
-  /** By which helm gives up before Kubernetes ends it: then it says why. */
+  /**
+   * Helm times out this long before Kubernetes would terminate it, so that it can report the
+   * reason.
+   */
   private static final Duration EARLIER = Duration.ofSeconds(15);
 
   @Override

@@ -47,9 +47,9 @@ public record UntaintNodeHandler(KubernetesClients clients)
   }
 
   /**
-   * What came of it.
+   * Builds the result.
    *
-   * @param because why it was left; empty if it was not
+   * @param because why the taint was not removed; empty if it was
    */
   private static Output output(
       String because,

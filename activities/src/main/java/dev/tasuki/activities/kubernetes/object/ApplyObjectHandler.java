@@ -117,8 +117,8 @@ public record ApplyObjectHandler(KubernetesClients clients)
   }
 
   /**
-   * It is as wanted, and nothing is sent. What a lost attempt of this step has made so is this
-   * step's, and its undo's to take back.
+   * The object already matches, so nothing is sent. A change made by a lost attempt still belongs
+   * to this step, and its undo must revert it.
    */
   private static Outcome<Output> already(Plan plan, ActionCall call) {
     GenericKubernetesResource now = plan.found().orElseThrow();

@@ -42,10 +42,10 @@ final class ControlNotices {
   }
 
   /**
-   * What is added to a preview. No limit of lines cuts either off.
+   * Text added to a preview. Line limits truncate neither list.
    *
-   * @param warnings what is known to become of the change; they follow the first line
-   * @param remarks they follow the last line
+   * @param warnings what is known to happen to the change later; shown after the first line
+   * @param remarks shown after the last line
    */
   private record Notices(List<Text> warnings, List<Text> remarks) {
     static final Notices NONE = new Notices(List.of(), List.of());
@@ -94,7 +94,10 @@ final class ControlNotices {
     return new Notices(warnings, remarks);
   }
 
-  /** The right to change a subresource, such as the scale, is not enough for that. */
+  /**
+   * Whether Tasuki may return field ownership to Helm. Permission to change a subresource, such as
+   * the scale, is not enough.
+   */
   private boolean mayHandBack(OneObject object, GenericKubernetesResource found) {
     if (attempt.call().mode() == Mode.DIAGNOSE) {
       return true;

@@ -31,9 +31,10 @@ public record DeleteObjectHandler(KubernetesClients clients, InstantSource clock
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
   /**
-   * How far its deletion has come.
+   * The progress of the deletion.
    *
-   * @param version that it had when this step asked for it; empty if it never did
+   * @param version the object's version when this step requested the deletion; empty if it never
+   *     did
    */
   private record Asked(String version) {
     boolean changed() {
@@ -134,7 +135,7 @@ public record DeleteObjectHandler(KubernetesClients clients, InstantSource clock
         contract().name(), input.apiVersion(), input.kind(), input.namespace(), input.name());
   }
 
-  /** The object that was meant; what has its name and another UID is none. */
+  /** Returns the approved object. An object with the same name but another UID does not count. */
   private static Optional<GenericKubernetesResource> approved(
       Optional<GenericKubernetesResource> found, Input input) {
     return found.filter(there -> there.getMetadata().getUid().equals(input.uid()));

@@ -23,7 +23,10 @@ import java.util.stream.Stream;
 final class HelmFields {
   private static final Set<String> MANAGERS = Set.of("helm", "helm-controller");
 
-  /** Helm's field manager is the name of its program, so another name is known by this field. */
+  /**
+   * Helm names its field manager after its executable, so a manager with another name is recognized
+   * by owning this field.
+   */
   private static final ManagedField RELEASE =
       ManagedField.of("f:metadata", "f:annotations", "f:meta.helm.sh/release-name");
 

@@ -49,7 +49,7 @@ public record ListObjectsHandler(KubernetesClients clients)
             object -> FlatObjects.of(client, kind, object, input.labelKeys()::contains));
   }
 
-  /** Of these the whole is kept, so that they may not be large. */
+  /** Custom objects are kept whole, so their total size is limited. */
   private static List<KubernetesObject> custom(
       KubernetesClient client, ObjectReads.Wanted wanted, Input input) {
     AtomicLong kept = new AtomicLong();

@@ -115,7 +115,9 @@ public record SetFieldHandler(KubernetesClients clients)
     }
   }
 
-  /** The merge patch after which the field has this value; empty if it has it. */
+  /**
+   * Returns the merge patch that sets the field to this value; empty if the field already has it.
+   */
   private static Map<String, Object> patch(
       GenericKubernetesResource found, String field, JsonNode value, ObjectPlace place) {
     ObjectNode before = (ObjectNode) value("object", Json.write(found));

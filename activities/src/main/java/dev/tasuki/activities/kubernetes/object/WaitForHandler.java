@@ -92,7 +92,7 @@ public record WaitForHandler(KubernetesClients clients, InstantSource clock)
     return ObjectPlace.of(kind, input.namespace(), input.name());
   }
 
-  /** Of a StatefulSet's pod the name comes back; who has that UID does not. */
+  /** Matches by UID, because a StatefulSet's replacement pod has the same name but a new UID. */
   private Optional<GenericKubernetesResource> ofThatUid(
       Input input, Optional<GenericKubernetesResource> found) {
     Optional<String> uid = found.map(there -> there.getMetadata().getUid());
@@ -109,7 +109,7 @@ public record WaitForHandler(KubernetesClients clients, InstantSource clock)
             .orElseGet(() -> Text.of("wait.never-again", shown, input.uid())));
   }
 
-  /** What is looked at; exactly one thing. */
+  /** Describes what the step waits for. The input must name exactly one thing. */
   private static Text what(Input input) {
     List<Text> asked =
         Stream.of(

@@ -161,7 +161,10 @@ public record PrunePodsHandler(KubernetesClients clients, InstantSource clock)
     return owners != null && owners.stream().anyMatch(owner -> "Job".equals(owner.getKind()));
   }
 
-  /** The end of its last container; of one that no node ran, such as an evicted one, its start. */
+  /**
+   * When the pod's last container ended. For a pod that no node ran, such as an evicted pod, this
+   * is its start time.
+   */
   private static Instant endedAt(Pod pod) {
     Stream<Instant> ends =
         pod.getStatus().getContainerStatuses().stream()

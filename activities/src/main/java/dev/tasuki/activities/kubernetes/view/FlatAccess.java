@@ -57,7 +57,7 @@ final class FlatAccess {
         .toList();
   }
 
-  /** What is the same of a validating and a mutating webhook. */
+  /** The fields that validating and mutating webhooks share. */
   private record Webhook(
       String name, @Nullable WebhookClientConfig client, boolean fails, int seconds) {}
 

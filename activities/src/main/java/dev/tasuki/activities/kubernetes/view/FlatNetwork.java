@@ -55,7 +55,7 @@ final class FlatNetwork {
         slice.getEndpoints().size() - ready);
   }
 
-  /** One that says nothing is ready, as the API defines it. */
+  /** The API defines an endpoint without a ready condition as ready. */
   private static boolean ready(Endpoint endpoint) {
     return endpoint.getConditions() == null
         || endpoint.getConditions().getReady() == null

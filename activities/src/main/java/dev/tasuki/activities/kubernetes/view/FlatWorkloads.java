@@ -39,7 +39,7 @@ final class FlatWorkloads {
 
   private FlatWorkloads() {}
 
-  /** How many replicas there are of each sort; {@code seen}: the latest change is counted in. */
+  /** The replica counts. {@code seen} is true if they reflect the latest change. */
   private record Counts(long wanted, long ready, long updated, long available, boolean seen) {
     boolean settled() {
       return seen && updated >= wanted && available >= wanted;

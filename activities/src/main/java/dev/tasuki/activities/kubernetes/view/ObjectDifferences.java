@@ -27,7 +27,7 @@ public final class ObjectDifferences {
   private static final Pattern SIMPLE = Pattern.compile("[A-Za-z0-9_-]+");
   private static final Pattern HIDDEN = Pattern.compile("\\(hidden(?: #[0-9a-f]{4})?\\)");
 
-  /** What the API server keeps by itself, and what the object is found by. */
+  /** Metadata fields that the API server maintains, or that identify the object. */
   private static final List<String> KEPT =
       List.of(
           "managedFields",
@@ -88,7 +88,7 @@ public final class ObjectDifferences {
     return List.copyOf(some);
   }
 
-  /** Four digits tell that a value changed, and too little to guess it by. */
+  /** A four-digit checksum shows that a value changed, but is too short to reveal the value. */
   private static JsonNode masked(JsonNode object, String salt) {
     return CredentialMasking.in(
         object, (path, value) -> "(hidden #" + checksum(salt + path + "=" + value, 4) + ")");
@@ -132,7 +132,7 @@ public final class ObjectDifferences {
         : path + "[" + quoted(key) + "]";
   }
 
-  /** As it is if it is simple; else so that no two paths are the same. */
+  /** Quotes a key unless it is simple, so that paths are unambiguous. */
   private static String quoted(String key) {
     return SIMPLE.matcher(key).matches() ? key : Json.write(key);
   }

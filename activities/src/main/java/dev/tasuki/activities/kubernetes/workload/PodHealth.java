@@ -31,7 +31,10 @@ final class PodHealth {
   private static final Duration LONGEST_DOUBT = Duration.ofMinutes(10);
   private static final int LOG_BYTES = 4_096;
 
-  /** Why a container waits when nothing is wrong yet, or when its crash says more. */
+  /**
+   * Waiting reasons to ignore: either nothing is wrong yet, or the container's crash is more
+   * informative.
+   */
   private static final Set<String> PASSING =
       Set.of("PodInitializing", "ContainerCreating", "ErrImagePull", "CrashLoopBackOff");
 

@@ -147,7 +147,7 @@ final class PodSymptoms {
     return Optional.ofNullable(status.getState()).map(ContainerState::getWaiting);
   }
 
-  /** An init container that did its work has not ended in this sense. */
+  /** Ignores an init container that completed successfully. */
   private static Optional<ContainerStateTerminated> ended(ContainerStatus status) {
     return ended(status.getState())
         .filter(end -> FlatFields.number(end.getExitCode()) != 0)

@@ -126,9 +126,9 @@ public record SetResourcesHandler(KubernetesClients clients, InstantSource clock
   }
 
   /**
-   * Something that holds resources of the container: the workload's template, or a pod.
+   * An object that sets the container's resources: the workload's template, or a pod.
    *
-   * @param patch that gives it what is wanted
+   * @param patch the patch that applies the requested resources
    */
   private record Holder(
       String name,
@@ -147,10 +147,10 @@ public record SetResourcesHandler(KubernetesClients clients, InstantSource clock
   }
 
   /**
-   * What there is to do.
+   * The planned change.
    *
-   * @param version of the workload
-   * @param before of the template, or of the first pod
+   * @param version the version of the workload
+   * @param before the current resources of the template, or of the first pod
    */
   private record Seen(
       String uid,

@@ -45,7 +45,10 @@ record WorkingRevisions(KubernetesClient client, WorkloadPods pods, Instant now)
             .anyMatch(Pattern.compile(Workloads.generated(revision.name())).asMatchPredicate());
   }
 
-  /** Events outlive their pods by an hour. Roles from before they were read give none. */
+  /**
+   * Events outlive their pods by an hour. Returns no pods if an older role does not allow reading
+   * events.
+   */
   private List<String> backedOff() {
     try {
       return Listing.all(

@@ -93,8 +93,8 @@ public final class HttpRequestHandler implements PreparingHandler<Input, Output>
   }
 
   /**
-   * As whom and by which way it is sent: at one url, the credential often chooses the tenant. It
-   * names secrets by their references, so they can be rotated.
+   * Describes the identity and route of the request, because at one URL the credential often
+   * selects the tenant. Secrets appear as references, so they can be rotated.
    */
   private static String access(NamedSystem system, DeclaredRequest declared) {
     SortedMap<String, String> keys = new TreeMap<>(system.settings());
@@ -111,7 +111,10 @@ public final class HttpRequestHandler implements PreparingHandler<Input, Output>
         KEYED, declared.idempotency().isPresent());
   }
 
-  /** A key that is sent in another way would not prevent a second effect. */
+  /**
+   * An idempotency key would not prevent a duplicate change if the retry were sent in a different
+   * way.
+   */
   private static void note(SystemClient client, DeclaredRequest declared, Attempt attempt) {
     Map<String, Object> now = way(client, declared);
     Map<String, Object> before = attempt.lastProgress();

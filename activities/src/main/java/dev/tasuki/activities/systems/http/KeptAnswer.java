@@ -26,7 +26,10 @@ import java.util.regex.Pattern;
 final class KeptAnswer {
   private static final int READ_KIBIBYTES = 1024;
 
-  /** Well below what a history takes: a change that was made must not fail for its answer. */
+  /**
+   * Well below the size limit of a workflow history: a completed change must not fail because its
+   * response is too large.
+   */
   private static final int CHANGE_KIBIBYTES = 32;
 
   private static final int DEEPEST = 32;
@@ -107,7 +110,7 @@ final class KeptAnswer {
     return fields;
   }
 
-  /** One that expressions cannot hold stays exact as text. */
+  /** A number that expressions cannot represent is kept as text, so that it stays exact. */
   private static Object number(JsonNode json) {
     if (json.isIntegralNumber()) {
       return json.canConvertToLong() ? (Object) json.longValue() : json.asText();

@@ -20,7 +20,10 @@ import java.util.TreeMap;
 
 /** Reads schedules by PagerDuty's REST API. */
 public record PagerDutySchedules(Systems systems) {
-  /** For so long PagerDuty may be away before anybody's shift is unknown. */
+  /**
+   * How far ahead shifts are fetched. PagerDuty can be unavailable for this long before any shift
+   * is unknown.
+   */
   private static final Duration AHEAD = Duration.ofDays(8);
 
   private static final int MOST_ENTRIES = 500;

@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
  * Keys of maps, such as the names of tags, are data and stay.
  */
 public final class AwsSpelling {
-  /** No model is loaded for a call without such a key. */
+  /** Matches keys that may need respelling. No model is loaded for a call without such a key. */
   private static final Pattern NOT_OURS = Pattern.compile("^[A-Z]|[A-Z]{2}|_|\\d[a-z]");
 
   private final AwsService service;

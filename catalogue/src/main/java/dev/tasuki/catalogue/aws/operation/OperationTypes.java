@@ -14,7 +14,9 @@ import java.util.Optional;
 final class OperationTypes {
   private static final int MOST_PARAMS = 3_000;
 
-  /** Fewer, since the type of an answer stands in the history of each run. */
+  /**
+   * The limit for responses is lower, because the response type is stored in each run's history.
+   */
   private static final int MOST_ANSWERED = 600;
 
   /** Longer lists, such as of instance types, grow every month: AWS checks those. */

@@ -93,7 +93,10 @@ public final class Operations implements VariantSource {
                 .formatted(service.metadata().command(), operation.command()));
   }
 
-  /** Of the operation, then of the reads for its facts, its present values and its probe. */
+  /**
+   * Returns the permissions for the operation, followed by those to read its facts, its current
+   * values and its probe.
+   */
   private static Permission[] permissions(AwsService service, String operation) {
     List<String> called = new ArrayList<>(List.of(operation));
     service.row(operation).facts().ifPresent(facts -> called.add(facts.read().operation()));

@@ -44,7 +44,10 @@ public final class PresentRead {
     return !row.risk().changes() && row.refused().isEmpty();
   }
 
-  /** With all texts that both take; at least one of them is required by the change. */
+  /**
+   * Builds the read from the string parameters that it shares with the change. The change must
+   * require at least one of them.
+   */
   private static Optional<RowRead> asked(
       AwsService service, AwsOperation change, AwsOperation read) {
     List<Member> texts =

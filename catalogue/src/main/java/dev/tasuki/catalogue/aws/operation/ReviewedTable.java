@@ -26,7 +26,10 @@ record ReviewedTable(
   private static final String GRANTS_ACCESS = "it answers credentials or a link that grants access";
   private static final String STREAMS = "it sends or answers a stream of bytes";
 
-  /** AWS gives the level Read also to such as ReceiveMessage, so the verb has to agree. */
+  /**
+   * AWS also gives the Read access level to operations such as ReceiveMessage, so the verb must
+   * indicate a read too.
+   */
   private static final Pattern READING_VERB =
       Pattern.compile("(Batch|Admin)?(Describe|Get|Head|List|Lookup|Search)[A-Z].*");
 

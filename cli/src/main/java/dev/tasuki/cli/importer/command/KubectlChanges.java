@@ -26,7 +26,10 @@ final class KubectlChanges {
   private final ShellSettings settings;
   private final KubectlReads reads;
 
-  /** The cordons and taints of earlier steps: the actions take back no others. */
+  /**
+   * The cordons and taints that earlier steps set. The uncordon and untaint actions remove only
+   * these.
+   */
   private final Set<List<Object>> own = new HashSet<>();
 
   KubectlChanges(Draft draft, ShellSettings settings, KubectlReads reads) {

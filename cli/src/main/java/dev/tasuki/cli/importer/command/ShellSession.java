@@ -42,7 +42,7 @@ public final class ShellSession {
 
   private final List<Part> parts = new ArrayList<>();
 
-  /** Those of the part that is being read, and the comment above it. */
+  /** The steps of the part that is being read. {@code label} holds the comment above that part. */
   private final List<DraftStep> steps = new ArrayList<>();
 
   private String label = "";
@@ -307,7 +307,10 @@ public final class ShellSession {
     return first;
   }
 
-  /** {@code NAME=$(command)}: the value is kept of an answer, or else a person fills it in. */
+  /**
+   * Handles {@code NAME=$(command)}: the value comes from an action's output, or else a responder
+   * enters it.
+   */
   private void capture(DraftOrigin origin, String name, String command) {
     endOthers();
     ShellWords words = new ShellWords(command.strip(), variables, true);

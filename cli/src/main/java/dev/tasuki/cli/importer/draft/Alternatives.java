@@ -88,8 +88,9 @@ public final class Alternatives {
   }
 
   /**
-   * A numbered option has all that stands before the next one. The last has the changes that follow
-   * it, so that none of them runs after another option; unless the text says "afterwards".
+   * A numbered option includes everything up to the next option. The last option includes the
+   * changes that follow it, so that they do not run after another option, unless the text says
+   * "afterwards".
    */
   private static int endOfChoice(List<Part> parts, int first) {
     Relation begins = parts.get(first).relation();
@@ -125,7 +126,7 @@ public final class Alternatives {
     return options;
   }
 
-  /** A label that says no more than "or" leaves the responder with the step itself. */
+  /** If the label says no more than "or", the responder sees the step's title instead. */
   private static String labelOf(Part part) {
     return part.label().isEmpty() || ProseWords.BARE_OR.in(part.label())
         ? DraftStep.in(part.steps())

@@ -85,7 +85,7 @@ public final class WrittenDraft {
     return step.facts().filter(facts -> facts.risk().atLeast(Risk.DISRUPTIVE)).isPresent();
   }
 
-  /** The checker takes any later wait for the effect of a change; a person should know better. */
+  /** The checker accepts any later wait as verifying a change, so the author is asked to decide. */
   private void markUnverified() {
     Optional<DraftStep> open = Optional.empty();
     for (DraftStep step : all) {
@@ -115,7 +115,10 @@ public final class WrittenDraft {
             });
   }
 
-  /** Writes those that are read, and gives those that are only read as numbers, and so are ones. */
+  /**
+   * Writes the parameters that are used. Returns those that are used only as numbers, and so get a
+   * numeric type.
+   */
   private Set<String> parameters(String uses) {
     Set<String> read = new HashSet<>();
     PARAMETER.matcher(uses).results().forEach(one -> read.add(one.group(1)));

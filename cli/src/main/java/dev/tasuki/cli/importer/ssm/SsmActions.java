@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 
 /** Converts an SSM Automation step to runbook steps. */
 record SsmActions(Draft draft, SsmValues values) {
-  /** What Automation allows a step that names no time. */
+  /** Automation's default timeout for a step. */
   private static final String WAIT_SECONDS = "3600";
 
   /** The last step of {@code aws:assertAwsResourceProperty} is the read; it keeps this. */

@@ -93,7 +93,7 @@ public final class SsmDocument {
     };
   }
 
-  /** Escapes can write the characters that set off an expression. */
+  /** Replaces the characters that delimit an expression, which YAML escapes could produce. */
   private static String withoutMarks(String text) {
     return text.replace(DraftText.OPEN, '\uFFFD').replace(DraftText.CLOSE, '\uFFFD');
   }

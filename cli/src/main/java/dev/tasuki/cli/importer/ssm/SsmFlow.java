@@ -212,7 +212,7 @@ final class SsmFlow {
         : group;
   }
 
-  /** Whatever later steps read of this one, the person fills in. */
+  /** Turns the step into a manual task. The responder enters any outputs that later steps read. */
   private List<DraftStep> byHand(int at, DraftOrigin origin, NotUnderstoodException why) {
     String name = names.get(at);
     Map<String, String> outputs = new LinkedHashMap<>();

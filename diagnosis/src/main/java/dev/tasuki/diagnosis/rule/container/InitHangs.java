@@ -18,7 +18,10 @@ import java.util.stream.Stream;
 public final class InitHangs implements PodRule {
   private static final Duration USUAL = Duration.ofSeconds(30);
 
-  /** For one that the release has brought or changed, and that has never been seen to end. */
+  /**
+   * The time allowed for an init container that the release added or changed, and that has never
+   * been seen to finish.
+   */
   private static final Duration NEW = Duration.ofSeconds(5);
 
   @Override

@@ -35,7 +35,7 @@ public final class StartBlocked implements PodRule {
       Pattern.compile(
           "(?i)failed to assign an IP|no IP addresses available|no available IP|no IPs available|range is full|failed to request IPv[46] addresses");
 
-  /** A pod of any revision would meet these. */
+  /** Errors that would affect a pod of any revision. */
   private static final Pattern OF_THE_NODE =
       Pattern.compile(
           "(?i)no space left|Multi-Attach|is reserved for|context deadline exceeded|too many open files|AttachmentLimitExceeded");

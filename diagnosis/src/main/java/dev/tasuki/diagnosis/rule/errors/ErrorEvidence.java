@@ -147,7 +147,7 @@ public record ErrorEvidence(
         .anyMatch(error -> !isUsual(error, change) && !beganLongAfter(error, change));
   }
 
-  /** The changed pods had been doing well before it. */
+  /** Whether the changed pods were healthy for a while before the error began. */
   private static boolean beganLongAfter(ErrorLine error, Instant change) {
     return error.event().surged()
         && error.pod().readySince().isAfter(change)
@@ -169,7 +169,10 @@ public record ErrorEvidence(
         .anyMatch(this::isNamed);
   }
 
-  /** A plain word or a small number stands in many lines. */
+  /**
+   * Whether an error mentions the word. Plain words and numbers are ignored, because they appear in
+   * many lines.
+   */
   private boolean isNamed(String word) {
     if (word.length() <= 3 || word.matches("(?i)[a-z]+|[0-9.]+")) {
       return false;

@@ -51,7 +51,8 @@ public final class ErrorsRemain {
   }
 
   /**
-   * Some server that it does not name rejects it, and either that is new or its Secret was edited.
+   * Applies if an unnamed server rejects the workload's login, and either the error is new or the
+   * workload's Secret was edited.
    */
   private static Optional<Suspect> rejectedLogin(ErrorEvidence evidence) {
     Situation situation = evidence.situation();
@@ -130,7 +131,7 @@ public final class ErrorsRemain {
     return Optional.empty();
   }
 
-  /** No workload that was read answers it, or its name leads to none. */
+  /** Whether no workload in the snapshot serves the call, or its host name does not resolve. */
   private static boolean isOutside(Situation situation, Call call) {
     return call.failsWith(ErrorKind.NAME)
         || (situation.backends(call).isEmpty() && !call.address().isLocal());

@@ -23,10 +23,15 @@ final class MemoryLeak {
   private static final Duration SOON = Duration.ofMinutes(15);
   private static final Duration LATER = Duration.ofHours(2);
 
-  /** Beyond so many times what the release before it used, growth is no longer that of a start. */
+  /**
+   * Memory use above this multiple of the previous release's use is no longer treated as startup
+   * growth.
+   */
   private static final double OF_EARLIER_RELEASE = 1.5;
 
-  /** The release before it may have crept at up to this share of the pace. */
+  /**
+   * The previous release's memory use may have grown at up to this fraction of the current rate.
+   */
   private static final double OF_THE_PACE = 0.25;
 
   private MemoryLeak() {}
@@ -92,7 +97,10 @@ final class MemoryLeak {
         .filter(trend -> trend.series().last() > trend.from() * 1.05 && trend.perSecond() > 0);
   }
 
-  /** A garbage collector has taken back as much since its pods started. */
+  /**
+   * Whether garbage collection has already brought memory use down from this level since the pods
+   * started.
+   */
   private static boolean wasFreedBefore(Workload workload, Trend trend) {
     Instant started =
         ApiFields.latest(

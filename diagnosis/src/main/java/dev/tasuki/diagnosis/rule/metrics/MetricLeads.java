@@ -63,7 +63,7 @@ public final class MetricLeads {
     return seen;
   }
 
-  /** It may have begun before the series did, and then no rise shows it. */
+  /** Throttling may have begun before the series starts, in which case no rise shows it. */
   private static Optional<Text> alwaysThrottled(SnapshotMetrics measured, Workload workload) {
     Instant now = measured.situation().now();
     return measured.all(workload, Signal.THROTTLED).stream()

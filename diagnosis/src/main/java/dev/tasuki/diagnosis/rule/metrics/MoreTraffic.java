@@ -67,7 +67,8 @@ final class MoreTraffic {
   }
 
   /**
-   * It had served that much for minutes before it began to suffer, so something else has changed.
+   * Whether the workload handled this much traffic for minutes before it degraded. If so, something
+   * else has changed.
    */
   private static boolean wasServedWell(Rise more, Strain suffering) {
     Instant before = suffering.since().minus(suffering.blur());

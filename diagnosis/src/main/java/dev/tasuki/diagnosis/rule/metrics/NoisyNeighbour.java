@@ -138,7 +138,7 @@ final class NoisyNeighbour {
         - cpu.median(Instant.EPOCH, before).orElse(0);
   }
 
-  /** It serves the same requests, and is then no neighbour. */
+  /** Whether the pod serves the same requests as the victim. If so, it is not a noisy neighbour. */
   private static boolean isOnItsWay(SnapshotMetrics measured, Workload victim, Series cpu) {
     return Stream.concat(
             measured.graph().withAllCallees(victim).stream(),

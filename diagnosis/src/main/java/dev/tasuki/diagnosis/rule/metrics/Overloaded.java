@@ -101,7 +101,7 @@ final class Overloaded {
             Phrases.logs(caller, ErrorLine.mostTelling(late).orElseThrow())));
   }
 
-  /** They count only if the pod has lost its readiness by them. */
+  /** Probe timeouts count only if they made the pod lose its readiness. */
   private static Stream<Timeouts> ofProbes(Situation situation, Pod pod) {
     return situation
         .cluster()
@@ -117,7 +117,7 @@ final class Overloaded {
         .filter(one -> !pod.ready() || pod.readySince().isAfter(one.strain().since()));
   }
 
-  /** A release or a start of pods explains them, or pods were added since. */
+  /** Whether a release or a pod start explains the timeouts, or pods have been added since. */
   private static boolean followsAChange(
       SnapshotMetrics measured, Workload workload, Strain strain) {
     Instant started =

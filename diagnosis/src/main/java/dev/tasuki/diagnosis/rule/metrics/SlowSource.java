@@ -64,8 +64,8 @@ record SlowSource(SnapshotMetrics measured, List<Workload> slower) {
   }
 
   /**
-   * Where nothing shows who calls whom. A callee's time is a part of its caller's, so it has grown
-   * by about as large a factor or a larger one, and it was the faster of the two before.
+   * Guesses the deepest callee if the calls are unknown. A callee's latency is part of its
+   * caller's, so it has grown by a similar or larger factor, and was the lower of the two before.
    */
   private Workload deepest(List<Workload> sources) {
     double most = sources.stream().mapToDouble(this::factor).max().orElseThrow();
@@ -79,7 +79,7 @@ record SlowSource(SnapshotMetrics measured, List<Workload> slower) {
     return latency(workload).level() / Math.max(0.001, latency(workload).usual());
   }
 
-  /** Those whose own time has grown, the most first. */
+  /** Returns the workloads whose own share of the latency has grown, the largest growth first. */
   private List<Workload> sources() {
     List<Workload> slow = slower.stream().filter(one -> measured.slow(one).isPresent()).toList();
     // A fast callee that is called often makes its caller slow by a rise that is small by itself.
@@ -107,7 +107,7 @@ record SlowSource(SnapshotMetrics measured, List<Workload> slower) {
     return latency(caller).growth() - TOLERANCE * ofCallees;
   }
 
-  /** How often a request of its callers calls it; at least once. */
+  /** How many times the callee is called for each request to its callers; at least once. */
   private double callsPerRequest(Workload callee) {
     Rise rise = latency(callee);
     double ofCallers =

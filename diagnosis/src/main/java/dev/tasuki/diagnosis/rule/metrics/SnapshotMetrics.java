@@ -206,8 +206,8 @@ public final class SnapshotMetrics {
   }
 
   /**
-   * It has a Service and no known caller, and a workload whose callees are unknown became slower
-   * just when one of its own series rose.
+   * Applies if the workload has a Service but no known caller, and one of its series rose just when
+   * another workload with unknown callees slowed down.
    */
   private Optional<Rise> harmOfUnknownCallers(Workload workload) {
     if (!graph.callers(workload).isEmpty() || situation.services().of(workload).isEmpty()) {

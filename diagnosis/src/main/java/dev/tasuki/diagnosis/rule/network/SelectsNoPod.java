@@ -76,8 +76,8 @@ public final class SelectsNoPod implements ServiceRule {
   }
 
   /**
-   * Many programs listen on the same port, so that one with a Service of its own is not the missing
-   * one.
+   * Many programs listen on the same port, so a workload that has its own Service is not the
+   * missing backend.
    */
   private static boolean hasAnotherService(
       Situation situation, ApiObject service, Workload workload) {

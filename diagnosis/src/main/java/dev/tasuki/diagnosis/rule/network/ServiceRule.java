@@ -36,7 +36,10 @@ public interface ServiceRule extends CallRule {
         : Optional.empty();
   }
 
-  /** It was asked about, takes requests from outside, or is called while requests fail. */
+  /**
+   * Whether the Service is the subject of the diagnosis, receives external requests, or is called
+   * while requests fail.
+   */
   private static boolean isWanted(Situation situation, Call call, ApiObject service) {
     if (call.caller().isPresent()) {
       return situation.traffic().fails() || !situation.otherErrors(call.caller().get()).isEmpty();

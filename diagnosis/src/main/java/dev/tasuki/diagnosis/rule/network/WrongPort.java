@@ -181,7 +181,10 @@ public final class WrongPort implements CallRule {
             _ -> ports.getFirst()));
   }
 
-  /** Then the caller has only passed that one's error on. */
+  /**
+   * Whether another workload is configured with this address. If so, the caller only passed on that
+   * workload's error.
+   */
   private static boolean isConfiguredInAnother(Situation situation, Call call) {
     return situation.calls().stream()
         .anyMatch(

@@ -63,7 +63,7 @@ public final class NoRoom implements SchedulingRule {
         .collect(Collectors.joining(" + "));
   }
 
-  /** A resource of which the pod asks for more than any node that it may use has. */
+  /** Returns a resource for which the pod's request exceeds the capacity of every eligible node. */
   private static Optional<String> tooLarge(Unplaced pod) {
     List<ApiObject> nodes = pod.candidates();
     return SHORT

@@ -54,7 +54,8 @@ public final class NodesCordoned implements SchedulingRule {
   }
 
   /**
-   * The cluster has done without it for long, so what keeps the pod from the others is what is new.
+   * A node that was cordoned long ago is not the cause. The new problem is whatever keeps the pod
+   * off the other nodes.
    */
   private static boolean isCordonedForLong(Unplaced pod, ApiObject node) {
     return Writes.edit(node, "spec.unschedulable")

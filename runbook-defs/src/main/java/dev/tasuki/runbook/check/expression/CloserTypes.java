@@ -201,7 +201,7 @@ public final class CloserTypes {
       return open ? maybe(found) : found;
     }
 
-    /** What a variable was set to, or a step has kept, given or answered. */
+    /** The type of a variable, a kept value, a block output or a custom action's result. */
     private Optional<ValueType> definition(ExpressionTree.Field field) {
       if (rootOf(field).filter(locals::containsKey).isPresent()) {
         return Optional.empty();
@@ -231,7 +231,9 @@ public final class CloserTypes {
       };
     }
 
-    /** Only what may be absent makes a map worth more than CEL says of it. */
+    /**
+     * Refines the type of a map with constant keys, to record which of its values may be absent.
+     */
     private ValueType map(ExpressionTree.Entries map) {
       List<Field> fields = new ArrayList<>();
       for (ExpressionTree.Entry entry : map.entries()) {
@@ -257,7 +259,10 @@ public final class CloserTypes {
     };
   }
 
-  /** What both are; an empty list is of any type, and one that may be absent makes both so. */
+  /**
+   * The common type of two types. An empty list fits any type, and the result is optional if either
+   * type is.
+   */
   private static ValueType joined(ValueType one, ValueType other) {
     if (one.equals(other) || other.equals(new ValueType.Listing(DYN))) {
       return one;
@@ -312,7 +317,7 @@ public final class CloserTypes {
     }
   }
 
-  /** Of a variable, of what a step keeps, or of an output of a block. */
+  /** Finds the definition of a variable, a kept value or a block output. */
   private Optional<Definition> definitionOf(Scope scope, ExpressionTree tree) {
     if (!(tree instanceof ExpressionTree.Field field)) {
       return Optional.empty();

@@ -87,7 +87,9 @@ public final class ExpressionsFit implements Rule {
       }
     }
 
-    /** Of a block that was not whole without the constants of this file. */
+    /**
+     * Checks the outputs of a block that could not be fully checked without this file's constants.
+     */
     private void outputs(Step.Block block) {
       if (!subject.isOpen(node)) {
         return;
@@ -147,7 +149,7 @@ public final class ExpressionsFit implements Rule {
               });
     }
 
-    /** Of a list that is written out. */
+    /** Checks the templates in a literal list. */
     private void items(Optional<YamlNode> written, Scope scope) {
       if (written.orElse(null) instanceof Listing list) {
         for (YamlNode item : list.items()) {

@@ -11,7 +11,7 @@ import java.util.Set;
  * with mixed value types.
  */
 final class OptionalsOpened implements ExpressionRule {
-  /** What takes optionals, or passes them on. */
+  /** The functions that accept optionals or pass them on. */
   private static final Set<String> TAKE =
       Set.of(
           "orValue",

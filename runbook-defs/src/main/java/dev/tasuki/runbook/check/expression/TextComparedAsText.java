@@ -99,7 +99,7 @@ final class TextComparedAsText implements ExpressionRule {
         path.startsWith("alert.") ? "comparison.of-alert" : "comparison.of-text", path, effect);
   }
 
-  /** The name in it, if it is no name itself. */
+  /** The expression's path or, if it has none, the path of its first operand. */
   private static String path(ExpressionTree text) {
     return text.path()
         .or(() -> text.inside().stream().map(TextComparedAsText::path).findFirst())
@@ -126,7 +126,7 @@ final class TextComparedAsText implements ExpressionRule {
     };
   }
 
-  /** The function that makes such a value of text; empty where text may stand. */
+  /** The function that converts text to this type; absent if text needs no conversion. */
   private static Optional<String> conversion(ValueType type, String function) {
     return switch (type) {
       case ValueType.Int _ ->

@@ -39,7 +39,9 @@ public final class TypedDefinition {
   private final CloserTypes closerTypes;
   private final IdentityHashMap<Step, Optional<ContractFacts>> facts = new IdentityHashMap<>();
 
-  /** Output types of children by id; there while they are worked out, without fields. */
+  /**
+   * The output types of child runbooks, by id. An entry has no fields while it is being computed.
+   */
   private final Map<String, SortedMap<String, ValueType>> children;
 
   private boolean learned;

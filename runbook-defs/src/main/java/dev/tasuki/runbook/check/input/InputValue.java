@@ -217,7 +217,10 @@ final class InputValue {
     }
   }
 
-  /** A time is written as an action reads one; where text must look otherwise, it does not fit. */
+  /**
+   * Whether a timestamp is passed to a text input. Actions can read its format, unless the input
+   * has its own pattern.
+   */
   private boolean isMomentAsText(ValueType given, ValueType type) {
     return given instanceof ValueType.Moment
         && type instanceof ValueType.Text
@@ -270,7 +273,9 @@ final class InputValue {
     }
   }
 
-  /** Where anything is taken, a number is a number: text that looks like one loses its letters. */
+  /**
+   * Warns if an input of any type gets text that is parsed as a number, and so loses its spelling.
+   */
   private void letters(Scalar scalar) {
     if (scalar.value() instanceof Number number && TypedJson.losesLetters(scalar)) {
       subject.warning(

@@ -104,7 +104,7 @@ public final class InputsFit implements Rule {
       }
     }
 
-    /** In a block, of a parameter for which each caller writes a constant. */
+    /** Whether the value refers to a block parameter, for which each caller passes a constant. */
     private boolean isOpen(Scalar written) {
       return subject.kind() == FileKind.BLOCK
           && CallersValue.parameter(written.text())

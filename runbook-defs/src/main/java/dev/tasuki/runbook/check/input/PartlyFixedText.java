@@ -54,7 +54,10 @@ final class PartlyFixedText {
     spread(false);
   }
 
-  /** Adds all states to which free ways lead, or any. */
+  /**
+   * Adds all reachable states. If {@code free} is true, follows only transitions that consume no
+   * character.
+   */
   private void spread(boolean free) {
     Deque<Integer> open = new ArrayDeque<>();
     reached.stream().forEach(open::add);

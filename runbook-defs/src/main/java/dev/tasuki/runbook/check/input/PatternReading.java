@@ -123,7 +123,7 @@ final class PatternReading {
     return all;
   }
 
-  /** What is repeated is read anew for each time that it may be there. */
+  /** Builds a repetition by parsing the repeated part again for each possible occurrence. */
   private Part repeated(Part one, int begin, int least, int most) throws Untold {
     int from = state();
     int end = state();

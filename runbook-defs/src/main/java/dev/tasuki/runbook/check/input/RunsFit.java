@@ -77,7 +77,7 @@ public final class RunsFit implements Rule {
             () -> texts(subject, node, finish.with(), "finish", "with"));
   }
 
-  /** Where it is known which one; what does not exist has been reported. */
+  /** Finds the runbook if its id is a literal. A missing runbook has already been reported. */
   private static Optional<RunbookDefinition> find(Subject subject, Template id) {
     return TemplateText.parse(id.text()).literal().isEmpty()
         ? Optional.empty()

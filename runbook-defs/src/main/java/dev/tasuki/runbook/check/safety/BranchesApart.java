@@ -60,7 +60,9 @@ public final class BranchesApart implements Rule {
     return other;
   }
 
-  /** What a change is about, as it is written: the system, and what names its target there. */
+  /**
+   * The target of a change as it is written: the system, and the inputs that identify the object.
+   */
   private static Optional<String> target(Subject subject, Step.Action action) {
     SortedMap<String, Object> named = targets(subject, action);
     if (named.isEmpty() || !subject.changes(action)) {
@@ -118,7 +120,10 @@ public final class BranchesApart implements Rule {
                     Text.of("branches.same-lock.hint")));
   }
 
-  /** An item of a loop in the one branch may be named as one in the other, and be another thing. */
+  /**
+   * Whether the step is in a loop inside the {@code parallel}. Loop items in two branches can share
+   * a name and still differ.
+   */
   private static boolean turnsInside(PlacedStep parallel, PlacedStep node) {
     return Outline.loops(node).stream().anyMatch(loop -> loop != parallel && loop.within(parallel));
   }

@@ -84,14 +84,20 @@ public final class CleanupItemsSeen implements Rule {
         .toList();
   }
 
-  /** To keep it is not to look at it. */
+  /**
+   * Whether an expression reads one of the kept values. Keeping a value does not count as reading
+   * it.
+   */
   private static boolean keptIsRead(Subject subject, PlacedStep node, List<String> kept) {
     ValueType answer = subject.scopes().outputs().of(node).orElse(new ValueType.Dyn());
     return kept.stream()
         .anyMatch(name -> subject.answersRead().has(answer, name, node.step().name()));
   }
 
-  /** What an action printed tells as much as whether it succeeded. */
+  /**
+   * Whether the runbook uses this output. For a success flag, reading any output or storing
+   * evidence also counts.
+   */
   private static boolean seen(
       Subject subject, Step.Action action, ContractFacts facts, ContractSchema.Output output) {
     ValueType answer = facts.schema().output();

@@ -75,7 +75,7 @@ public final class DrainsCordoned implements Rule {
                     && (action.action().equals(CORDON) || writesNodes(action)));
   }
 
-  /** By its whole object a node can be cordoned too. */
+  /** Whether the action patches or applies a Node, which can also cordon it. */
   private static boolean writesNodes(Step.Action action) {
     return Optional.ofNullable(action.with().get("kind")).filter("Node"::equals).isPresent()
         && (action.action().equals("kubernetes.patch")

@@ -54,7 +54,10 @@ public final class CoverParser {
     return steps.unwinding().steps(reader.list("finally"));
   }
 
-  /** One, or a list; each a name, or {@code { everywhere: NAME }}. */
+  /**
+   * The entries of {@code lock}, which is a single entry or a list. Each is a name or {@code {
+   * everywhere: NAME }}.
+   */
   private List<YamlNode> written(MappingReader reader) {
     Optional<YamlNode> node = reader.find("lock");
     return node.isPresent() && node.get() instanceof Listing list

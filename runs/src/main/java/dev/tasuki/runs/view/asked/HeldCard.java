@@ -17,7 +17,7 @@ import java.util.function.UnaryOperator;
  */
 public record HeldCard(String headline, String why, List<Way> ways, List<CardRow> rows)
     implements AskedCard {
-  /** Of a change whose outcome is unknown, these ways on say what has happened. */
+  /** For a change whose outcome is unknown, these commands also state what happened. */
   private static final List<String> ANSWERS = List.of("retry", "skip", "done");
 
   /**

@@ -72,7 +72,10 @@ public final class StepTitles {
           "ending.unknown-changes",
           0);
 
-  /** Their first argument is a path, and the name of an input or a fact behind it. */
+  /**
+   * The keys of texts whose first argument is a step path followed by the name of an input or a
+   * fact.
+   */
   private static final Set<String> FACTS = Set.of("fact.changed", "fact.new");
 
   /** A run's last message, or what is wrong, may begin with a step and one of these. */

@@ -72,7 +72,10 @@ final class PagedAnswers {
         .reduce(answer, MemberTrees::merge);
   }
 
-  /** Of alternatives such as {@code NextMarker || Contents[-1].Key} the first. */
+  /**
+   * The paginator's paths for this key. For alternatives such as {@code NextMarker ||
+   * Contents[-1].Key}, uses the first.
+   */
   private static List<String> paths(WireOperation operation, String key) {
     JsonNode paths = operation.pager().path(key);
     return (paths.isArray() ? paths.valueStream() : Stream.of(paths))

@@ -49,7 +49,8 @@ public final class AlertHeartbeats {
   private static final Duration BETWEEN_POLLS = Duration.ofSeconds(90);
 
   /**
-   * @param since a sender could not reach a starter that did not expect it yet
+   * @param since when this starter began to expect the heartbeat; the sender could not reach it
+   *     earlier
    */
   private record Expected(
       AlertSettings.Heartbeat heartbeat,

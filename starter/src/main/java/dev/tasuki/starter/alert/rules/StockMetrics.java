@@ -9,7 +9,7 @@ import java.util.TreeMap;
 
 /** The labels that metrics have when kube-prometheus-stack scrapes them with its defaults. */
 final class StockMetrics {
-  /** A metric has these only if it is listed with them. */
+  /** The labels that identify objects. A metric has them only if its entry lists them. */
   private static final Set<String> OF_OBJECTS =
       Set.of(
           "cluster",

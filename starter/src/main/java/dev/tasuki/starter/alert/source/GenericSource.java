@@ -68,7 +68,10 @@ final class GenericSource implements AlertSource {
     return alerts.done(0);
   }
 
-  /** Never one with a secret. Of a signed post only signed ones: a replay could change the rest. */
+  /**
+   * The visible headers, which never include a secret. A signed request exposes only signed
+   * headers, because a replay could change the others.
+   */
   private static SortedMap<String, String> headers(AlertDelivery post) {
     SortedMap<String, String> seen = new TreeMap<>(post.headers());
     seen.keySet()

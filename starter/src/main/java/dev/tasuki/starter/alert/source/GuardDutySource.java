@@ -100,7 +100,10 @@ final class GuardDutySource implements AlertSource {
         .orElse("");
   }
 
-  /** None of several is chosen, and a name of another account could mean somebody else here. */
+  /**
+   * The only user in the sequence. Empty if there are several, or if the user is in another
+   * account, since the name could mean a different user here.
+   */
   private static Optional<PostedJson> onlyUser(PostedJson sequence, String account) {
     List<PostedJson> users =
         sequence.items("/actors").stream()

@@ -118,7 +118,10 @@ final class JournalReads {
         visit, read(store -> EvidenceBundle.ofIncident(incident.id(), store, payloads.payloads())));
   }
 
-  /** A bundle is whole or it proves nothing. The journal records who read it, as of the codec. */
+  /**
+   * Exports the whole bundle or nothing, since a partial bundle proves nothing. The journal records
+   * the reader, as it does for the codec.
+   */
   private byte[] given(Visit visit, EvidenceBundle bundle) {
     List<String> inside = bundle.runs();
     if (!inside.stream().allMatch(run -> runs.mayView(visit.person(), run))) {

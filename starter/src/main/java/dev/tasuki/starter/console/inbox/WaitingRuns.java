@@ -41,7 +41,7 @@ public final class WaitingRuns {
   /** A listing or a row's view that takes longer comes with the page's next update. */
   private static final Duration PATIENCE = Duration.ofMillis(100);
 
-  /** How old a listing may be that is shown until then. */
+  /** The maximum age of a cached listing that is shown while a new one loads. */
   private static final Duration SPARE = Duration.ofSeconds(45);
 
   private final TemporalRuns temporal;

@@ -156,7 +156,10 @@ record RunForms(Visit visit, RunView run, Allowances allowances, Optional<BreakG
     return Input.line(FIELD + name, name).optional().withHint(text("held.input", now));
   }
 
-  /** It asks also where nothing is changed yet: the run may change something meanwhile. */
+  /**
+   * The form asks about rollback even if nothing has changed yet, because the run may make a change
+   * in the meantime.
+   */
   private ActionForm abort(ActionForm form) {
     return form.danger()
         .asking(

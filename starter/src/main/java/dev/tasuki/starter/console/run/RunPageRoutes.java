@@ -163,7 +163,10 @@ final class RunPageRoutes {
         .toList();
   }
 
-  /** Only a run that has broken the glass, or has changed something unapproved, can have one. */
+  /**
+   * The run's review. Only a run that used break-glass or made an unapproved change can have a
+   * review.
+   */
   private Optional<Reading<ReviewView>> review(Visit visit, RunView run) {
     boolean possible =
         run.answers().stream().anyMatch(answer -> answer.what().equals(GivenAnswer.BREAK_GLASS))

@@ -40,7 +40,7 @@ public record FlowNode(
     return !List.of(Kind.SET, Kind.ASSERT).contains(tree.getFirst().kind());
   }
 
-  /** They stand one below the other, since nested ones would not fit side by side. */
+  /** Stacks alternatives vertically, because nested alternatives would not fit side by side. */
   private static List<FlowNode> alternatives(List<List<PlannedStep>> group) {
     List<FlowNode> all = group.stream().flatMap(tree -> gated(tree).stream()).toList();
     List<FlowNode> cases = all.stream().filter(node -> !node.isRead()).toList();

@@ -194,7 +194,7 @@ final class StartRoutes {
     return request.mode().equals(Optional.of(Mode.EXECUTE.word())) && Plans.needsTypedTarget(plan);
   }
 
-  /** With all that was filled in. */
+  /** Copies the submitted values into the form. */
   private static ActionForm carrying(ActionForm form, FormValues filled) {
     ActionForm whole = form;
     for (String name : filled.values().keySet()) {

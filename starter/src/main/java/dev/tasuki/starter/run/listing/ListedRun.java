@@ -161,7 +161,10 @@ public record ListedRun(WorkflowExecutionMetadata run) {
     return waitsFor(state()).filter(RunSummary.WaitsFor.OTHER::equals).isPresent();
   }
 
-  /** Temporal keeps no empty list in a memo: nobody is asked, or an earlier release began it. */
+  /**
+   * Temporal stores no empty list in a memo. A missing list means that no user is being asked, or
+   * that an earlier release started the run.
+   */
   private Optional<RunSummary.WaitsFor> waitsFor(String state) {
     if (state.equals(RunState.HELD.word())) {
       return Optional.of(RunSummary.WaitsFor.PEOPLE);

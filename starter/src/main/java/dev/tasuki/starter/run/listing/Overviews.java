@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * runs there are, and without any worker.
  */
 public final class Overviews {
-  /** What is newer than so many kinds of open matters is shown as one. */
+  /** The maximum number of kinds of open items to show separately. Newer items are merged. */
   private static final int MOST = 100;
 
   private static final String OTHER = "other";

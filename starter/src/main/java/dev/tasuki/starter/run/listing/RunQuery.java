@@ -122,7 +122,10 @@ public record RunQuery(NamespaceAttributes found, String text) {
     return saying;
   }
 
-  /** Those that say so, and those that say nothing. */
+  /**
+   * Restricts the query to runs that have this value, or that have neither tags nor the former
+   * attribute.
+   */
   private RunQuery perhaps(String tag, SearchAttributeKey<String> former, String value) {
     List<String> saying = saying(tag, former, value);
     String silent =

@@ -35,7 +35,7 @@ public final class SearchableNamespace {
 
   private static final NamespaceAttributes NOTHING = new NamespaceAttributes(new TreeMap<>());
 
-  /** What is taken for true of a server that does not say. */
+  /** The search attributes that are assumed if the server does not report them. */
   private static final NamespaceAttributes AS_SET_UP =
       new NamespaceAttributes(
           new TreeMap<>(

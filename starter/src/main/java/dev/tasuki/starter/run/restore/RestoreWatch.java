@@ -80,7 +80,7 @@ public final class RestoreWatch {
           Thread.ofPlatform().name("tasuki-restore").daemon().factory());
   private volatile Map<String, ForgottenRun> forgotten = Map.of();
 
-  /** When each was first recorded, by any starter. */
+  /** When any starter first recorded each forgotten run, by run id. */
   private final Map<String, Instant> recorded = new ConcurrentHashMap<>();
 
   private boolean failing;

@@ -154,7 +154,8 @@ record DecisionDialog(RunService service) {
   }
 
   /**
-   * Many can edit a user group, so it counts only for an approval request that is known to be mild.
+   * Many users can edit a Slack user group, so membership counts only if the approval request is
+   * known to be low-risk.
    */
   private boolean needsListed(PersonRequest visit) {
     ApprovalReference clicked = approvalRequest(visit);

@@ -245,7 +245,7 @@ public final class Dialogs {
     alias(handler, aliases);
   }
 
-  /** The button of a command that cannot be typed, or not only. */
+  /** Registers the button for a command, which may or may not also have a typed form. */
   private void button(
       UserCommand command, String name, Function<PersonRequest, SlackReply> clicked) {
     offered.add(command);

@@ -32,7 +32,7 @@ record IncidentDialog(
   private static final Pattern NUMBER = Pattern.compile("[0-9]{1,6}|[Rr][0-9]{6}");
   private static final int MOST_LISTED = 20;
 
-  /** What it shows has to be read before it is done. */
+  /** This command always opens a modal, because the user must read the report before signing it. */
   private static final String SIGN = "sign";
 
   /** The first word, and the rest if there is any. */

@@ -29,7 +29,10 @@ import java.util.Optional;
  */
 record RunDialog(
     RunService service, TasukiConfiguration configuration, InstantSource clock, HomeDialog home) {
-  /** Of Slack's 100 blocks in a window; what waits further shows once the first is answered. */
+  /**
+   * The number of blocks to use, out of Slack's 100 per modal. Requests that do not fit appear once
+   * the first is answered.
+   */
   private static final int ROOM = 95;
 
   SlackReply status(PersonRequest visit, TypedCommand typed) {

@@ -122,7 +122,7 @@ public final class StatusLines {
     return words.text("until", SlackText.date(end));
   }
 
-  /** The starter's services give these sentences in English. */
+  /** Renders a sentence from the starter's services in the reader's language. */
   private String sentence(Text text) {
     return said(text.in(words.language()));
   }

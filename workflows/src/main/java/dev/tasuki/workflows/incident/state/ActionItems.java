@@ -107,7 +107,10 @@ final class ActionItems {
                                 .stream()));
   }
 
-  /** One that is added in the review has its days from then. */
+  /**
+   * The time of the next reminder. For an action item added during the review, days count from when
+   * it was added.
+   */
   private Optional<Instant> next(Prevention actionItem, Instant closed) {
     Instant from = actionItem.added().isAfter(closed) ? actionItem.added() : closed;
     Instant last = memory.todosReminded.getOrDefault(String.valueOf(actionItem.number()), from);

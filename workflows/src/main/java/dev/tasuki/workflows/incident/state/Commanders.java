@@ -255,7 +255,10 @@ final class Commanders {
                     memory.commandEnds, () -> relieve(Offer.TOO_LONG, Kind.COMMAND_TOO_LONG))));
   }
 
-  /** First whoever was offered it and the deputy, then those on call. */
+  /**
+   * Offers command first to the deputy and the responders who already have an offer, and then to
+   * the on-call responders.
+   */
   private void relieve(String why, Kind kind) {
     List<String> onCall = calls.resolved(incident.rule().call());
     List<String> first =

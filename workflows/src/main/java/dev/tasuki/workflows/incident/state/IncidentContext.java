@@ -29,10 +29,13 @@ final class IncidentContext {
   /** Entries at the beginning of the log that are never left out. */
   private static final int BEGINNING = 20;
 
-  /** Notices other than calls that wait for one way, at most. */
+  /** The maximum number of unsent notices per delivery method, not counting pages. */
   private static final int UNSENT = 30;
 
-  /** How the name of who runs a drill begins; it ends the drill's incident, and never commands. */
+  /**
+   * The name prefix of the drill controller, which ends the drill's incident but is never its
+   * commander.
+   */
   private static final String DRILL_CONTROL = "drill:";
 
   private static final List<Kind> ROUTINE =

@@ -129,7 +129,10 @@ final class IncidentOrders {
     }
   }
 
-  /** After closing the report is completed; after its signature only prevention goes on. */
+  /**
+   * After an incident is closed, its report can still be completed. After the report is signed,
+   * only action items can be updated.
+   */
   private void checkStage(IncidentCommand command) {
     if (command instanceof ActionItemDone || command instanceof ActionItemTicket) {
       return;
@@ -180,7 +183,10 @@ final class IncidentOrders {
         .toList();
   }
 
-  /** Whether something is in the way is asked when it is done, after a new look at the runs. */
+  /**
+   * Obstacles to closing are checked when the returned task runs, after the runs have been read
+   * again.
+   */
   private Runnable close(Person person, Close close) {
     if (memory.phase.active()) {
       if (memory.commander.isPresent()) {

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * remove.
  */
 final class LooseEnds {
-  /** An action that is meant for a time → the one that ends it. */
+  /** Maps each action with a temporary effect to the action that ends the effect. */
   private static final SortedMap<String, String> TEMPORARY =
       new TreeMap<>(
           Map.of(
@@ -60,7 +60,10 @@ final class LooseEnds {
     }
   }
 
-  /** Which of several was removed is known only where the same run put it there. */
+  /**
+   * Clears the cleanup item that this action removed. If several match, only an item from the same
+   * run can be identified.
+   */
   private void released(IncidentRun run, String action) {
     List<Loose> fitting =
         memory.loose.stream()
@@ -124,7 +127,7 @@ final class LooseEnds {
     };
   }
 
-  /** A person has said that it is to stay. */
+  /** Whether a responder has confirmed that the item should stay. */
   private boolean settled(String left) {
     return memory.log.stream()
         .anyMatch(it -> it.kind() == Kind.SETTLED && it.subject().equals(left));

@@ -70,7 +70,7 @@ final class Actions {
     start(node);
   }
 
-  /** Whether it may begin now; if not, approvers are asked or it is previewed. */
+  /** Whether the action may start now. If not, requests approval or starts a preview. */
   private boolean approved(Node node, StepMemory step) {
     if (!gates.confirmInputs(node)) {
       return false;
@@ -95,7 +95,7 @@ final class Actions {
         && !step.unknown;
   }
 
-  /** The first attempt, behind its guards. */
+  /** Starts the first attempt, after checking any guards. */
   private void start(Node node) {
     if (guards.wanted(node)) {
       guards.begin(node);

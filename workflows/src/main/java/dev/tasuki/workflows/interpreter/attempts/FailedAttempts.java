@@ -156,7 +156,10 @@ final class FailedAttempts {
     step.say(Run.cut(failure.withCode(), 300));
   }
 
-  /** The step was to stop, and this attempt did nothing; one before it still may have. */
+  /**
+   * Handles an attempt that changed nothing while the step is stopping. An earlier attempt may
+   * still have made the change.
+   */
   private void atRest(Node node, CallFailure failure) {
     if (run.step(node).unknown && run.facts(node).repeat() != Repeat.SAFE) {
       lost.askWhatHappened(node, Text.of("attempt.lost"));

@@ -86,7 +86,10 @@ final class LostAttempts {
         .orElseGet(() -> Text.of("run.lost"));
   }
 
-  /** The action's way to find out; one that has none says that it cannot tell. */
+  /**
+   * Runs the action's probe to find the outcome of a lost attempt. An action without a probe
+   * reports an unknown outcome.
+   */
   private void probe(Node node, StepMemory step) {
 
     step.probe(
@@ -101,7 +104,7 @@ final class LostAttempts {
             run.templates.label(node) + " · did it happen?"));
   }
 
-  /** The runbook's own way to find out: a read. */
+  /** Runs the runbook's own probe, a read, to find the outcome of a lost attempt. */
   private void probe(Node node, StepMemory step, Probe probe) {
     SortedMap<String, Object> input = run.scope.render(node, probe.with());
 

@@ -28,7 +28,10 @@ final class ReadsTogether {
 
   private static final int MOST = 9;
 
-  /** Of one attempt. An action that may take longer waits for something. */
+  /**
+   * The longest attempt timeout of a quick read. An action that may take longer is waiting for
+   * something.
+   */
   private static final Duration QUICK = Duration.ofMinutes(1);
 
   private static final List<String> OF_STEPS = List.of("steps", "state", "failure");

@@ -62,7 +62,7 @@ final class Standstills {
         "waits for a switch");
   }
 
-  /** Responders may let it pass; otherwise it goes on when the freeze ends. */
+  /** Holds the step until responders exempt it or the freeze ends. */
   private void freeze(Node node, CallFailure failure, Standstill by) {
     StepMemory step = run.step(node);
     step.standstill = Optional.of(by);

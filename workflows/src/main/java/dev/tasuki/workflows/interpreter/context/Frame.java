@@ -33,10 +33,10 @@ public final class Frame {
   /** By position in the file. */
   final SortedMap<Integer, Node> nodes = new TreeMap<>();
 
-  /** Those that have an id, by it. */
+  /** The steps that have an id, keyed by id. */
   private final SortedMap<String, List<Node>> named = new TreeMap<>();
 
-  /** Those that set variables, by each. */
+  /** The steps that set variables, keyed by variable name. */
   private final SortedMap<String, List<Node>> setting = new TreeMap<>();
 
   private Frame(Kind kind, Optional<Frame> outer, Optional<Node> owner) {

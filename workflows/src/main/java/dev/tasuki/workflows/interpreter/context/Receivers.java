@@ -85,7 +85,7 @@ public final class Receivers {
     take(id, (receiver, call) -> receiver.failed().accept(call, failure));
   }
 
-  /** What was dropped meanwhile reaches nobody. */
+  /** Delivers a result to its receiver, unless the pending entry was dropped in the meantime. */
   private void take(String id, BiConsumer<Receiver, Returned> deliver) {
     RunMemory.Pending pending = run.memory.pending.remove(id);
     if (pending != null) {

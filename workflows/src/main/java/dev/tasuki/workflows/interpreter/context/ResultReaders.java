@@ -58,7 +58,9 @@ public final class ResultReaders {
     return read;
   }
 
-  /** What reads it, each as text in which its expressions stand. */
+  /**
+   * The steps and outputs that read this step's result, each as text that contains its expressions.
+   */
   private List<String> texts(Node node) {
     List<Reference> names = new ArrayList<>();
     names.add(new Reference("steps", node.step.name()));

@@ -51,7 +51,7 @@ public final class StepTree {
 
   private final Map<String, Node> byPath = new LinkedHashMap<>();
 
-  /** Until a loop gets items. */
+  /** Caches the steps of the body until a loop gets its items. */
   private Optional<List<Node>> body = Optional.empty();
 
   StepTree(PinnedRunbook runbook, RunMemory memory, StartRecord start) {
@@ -252,7 +252,10 @@ public final class StepTree {
     return node;
   }
 
-  /** What comes finally is approved with the step that has it, as under a written gate. */
+  /**
+   * {@code finally} steps are approved with the step that they belong to, as they are under an
+   * explicit gate.
+   */
   private boolean lacksGate(Node node) {
     return !node.aside()
         && node.placed.gated().isEmpty()

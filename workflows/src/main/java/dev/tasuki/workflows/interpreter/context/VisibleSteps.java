@@ -122,7 +122,10 @@ final class VisibleSteps {
         .reduce((_, later) -> later);
   }
 
-  /** A value that may not be there is an optional of CEL; one that surely is stands as it is. */
+  /**
+   * Wraps a value that may be absent in a CEL optional. A value that is always present is not
+   * wrapped.
+   */
   private Optional<Object> seen(Node node, Function<Node, Optional<Object>> value) {
     StepVisibility seen = visibility.apply(node.placed);
     if (!seen.visible()) {

@@ -81,7 +81,7 @@ final class AskSteps {
         .stream().map(group -> group.equals("@owner") ? run.target(node).owner() : group).toList();
   }
 
-  /** Where the runbook says by templates who may answer. */
+  /** Evaluates the templates that name who may answer. Empty if {@code who} has no templates. */
   private static List<String> named(Step.Ask ask, Bindings bindings) {
     if (ask.who().stream().noneMatch(who -> who.contains("${"))) {
       return List.of();
@@ -131,7 +131,10 @@ final class AskSteps {
     run.over(node, StepState.DONE, Text.of("run.answered", answer.person().name()));
   }
 
-  /** Fields, by whom and when; where the run may go on without an answer, as optionals. */
+  /**
+   * Sets the step's result to the form's fields, {@code by} and {@code at}. They are optionals if
+   * the run may continue without an answer.
+   */
   private void give(Node node, Step.Ask ask, SortedMap<String, Object> json, Optional<String> by) {
     boolean maybe = ask.onTimeout() == OnTimeout.CONTINUE;
     FormMemory form = run.form(node);

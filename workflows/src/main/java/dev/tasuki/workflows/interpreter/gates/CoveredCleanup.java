@@ -88,7 +88,7 @@ final class CoveredCleanup {
     }
   }
 
-  /** What comes finally inside a loop of the body whose items are not known yet. */
+  /** Adds the {@code finally} steps inside a loop of the body whose items are not known yet. */
   private void later(Node gate, Node loop, List<GateMemory.Aside> asides) {
     for (PlacedStep placed : run.tree.outline().placedSteps()) {
       boolean lastly =

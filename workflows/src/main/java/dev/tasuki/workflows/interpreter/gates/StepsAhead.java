@@ -43,7 +43,7 @@ final class StepsAhead {
         .map(node -> node.path);
   }
 
-  /** A block's parameter is known when what it is given is. */
+  /** A block's parameter is known once the value passed to it is known. */
   private Optional<String> parameter(Node gate, Node reader, Reference reference) {
     Frame frame = reader.frame.withParameters();
     if (frame.kind != Frame.Kind.BLOCK) {

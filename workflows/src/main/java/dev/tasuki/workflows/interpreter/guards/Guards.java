@@ -57,7 +57,10 @@ public final class Guards {
     return premise.wanted(node) || guarded(node);
   }
 
-  /** Whether guards are read: where it is disruptive, or asked users. */
+  /**
+   * Whether guards are checked before this step: a disruptive action, a child run, or a group or
+   * block with a gate.
+   */
   private boolean guarded(Node node) {
     if (node.aside()
         || run.start.body().mode() == Mode.DIAGNOSE

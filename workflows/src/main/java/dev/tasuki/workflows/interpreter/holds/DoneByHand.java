@@ -66,7 +66,7 @@ final class DoneByHand {
     return needed.stream().filter(name -> !known.containsKey(name)).toList();
   }
 
-  /** What its last answer gave, such as that of an {@code until} that did not come to hold. */
+  /** The step's last result, for example from an {@code until} that never became true. */
   private SortedMap<String, Object> before(Node node) {
     StepMemory step = run.step(node);
     return StepBindings.byName(

@@ -110,7 +110,7 @@ public final class GateMemory {
   /** Its approvals were given before the run was reset, and count no more. */
   public boolean resetSince;
 
-  /** What else happened since, so that approvals from before count no more. */
+  /** The reason, other than a reset, why earlier approvals are no longer valid. */
   private Optional<String> voided = Optional.empty();
 
   @Beside private Text voidedText = Text.EMPTY;

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 
 /** What users said at gates and in forms and what they ordered, as it is shown. */
 final class AnswerViews {
-  /** Of a run that asks in a loop, the newest are enough to look at. */
+  /** The maximum number of answers to show. If a run asks in a loop, the newest are enough. */
   private static final int MOST = 50;
 
   private AnswerViews() {}

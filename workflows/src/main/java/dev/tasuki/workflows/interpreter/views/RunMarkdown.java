@@ -172,7 +172,7 @@ public final class RunMarkdown {
     text.append('\n');
   }
 
-  /** Whether what is to say of it stands above. */
+  /** Whether the step is already shown above, as a held step, an approval request or a form. */
   private static boolean said(RunView view, StepView step) {
     return view.open().held().stream().anyMatch(held -> held.path().equals(step.path()))
         || view.open().approvals().stream().anyMatch(asked -> asked.gate().equals(step.path()))

@@ -111,7 +111,7 @@ public final class RunViews {
     return Text.of("paused.now", undo ? Text.of("pause.undo-follows", why) : why);
   }
 
-  /** On its way out, and nothing moves until a person says something. */
+  /** Whether a run that is ending has nothing in progress, and so waits for a responder. */
   private boolean settledButHeld() {
     return run.memory.pending.isEmpty();
   }
@@ -256,7 +256,7 @@ public final class RunViews {
     return step.detail().isEmpty() ? doing : Text.join(" · ", doing, step.detail());
   }
 
-  /** The first step that something is under way for; those that unwind before others. */
+  /** The first step with pending work. Steps that are unwinding come first. */
   private Optional<Node> active() {
     return run.memory.pending.values().stream()
         .filter(p -> p.purpose() != Purpose.GROUP_LATE)

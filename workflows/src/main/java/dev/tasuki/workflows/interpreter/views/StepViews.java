@@ -16,7 +16,7 @@ import java.util.function.Function;
 
 /** The step tree of a run, a line each. */
 final class StepViews {
-  /** Shown at a glance, and of these so many before what users look at. */
+  /** The number of steps shown at once. {@code BEFORE} of them precede the step in focus. */
   private static final int WINDOW = 60;
 
   private static final int BEFORE = 20;
@@ -92,7 +92,10 @@ final class StepViews {
         .orElse(label);
   }
 
-  /** What stands aside is shown behind its step. */
+  /**
+   * The step's position. A step outside the body, such as an undo, is shown after the step that it
+   * belongs to.
+   */
   private int position(Node node) {
     Node at = node;
     while (at.aside()) {

@@ -193,7 +193,10 @@ public final class Walker implements Walk {
         && (node.gate().isPresent() || run.tree.lasts(node) || node.step instanceof Step.Ask);
   }
 
-  /** What goes on after an approval; an action has its guards read once it is entered. */
+  /**
+   * Continues the step once its gate is approved. An action's guards are checked after it is
+   * entered.
+   */
   private void atGate(Node node) {
     if (node.gatekeeper().filter(g -> run.gate(g).state == GateMemory.State.PASSED).isEmpty()) {
       return;

@@ -37,7 +37,10 @@ final class PolledReports implements ProcessReports {
   /** A process that has not polled for so long has stopped. Temporal lists it for five minutes. */
   private static final Duration SILENT = Duration.ofSeconds(30);
 
-  /** A sticky queue has one partition. Of another, Temporal lists only the first one's pollers. */
+  /**
+   * A sticky queue has one partition. For a normal queue, Temporal lists only the pollers of the
+   * first partition.
+   */
   private static final TaskQueue QUEUE =
       TaskQueue.newBuilder()
           .setName("tasuki.processes")

@@ -29,7 +29,10 @@ public final class SwitchesFollower {
   /** The workflow may drop a freeze this long before its end by the worker's clock. */
   private static final Duration CLOCKS = Duration.ofMinutes(1);
 
-  /** {@code worker.restored-at} stays in the file for weeks; only so long it is new. */
+  /**
+   * How long {@code worker.restored-at} counts as recent. The setting may stay in the file for
+   * weeks.
+   */
   private static final Duration RECENT = Duration.ofDays(1);
 
   private final SwitchesRecovery recovery;

@@ -22,7 +22,10 @@ import java.util.function.Function;
  * @param since when the oldest was opened
  */
 public record Waiting(What what, List<String> who, int number, Instant since) {
-  /** A run that asks more groups at once than this says it of those that have waited longest. */
+  /**
+   * The maximum number of entries. If a run waits for more groups, only the longest waits are
+   * listed.
+   */
   private static final int MOST = 10;
 
   /** What is waited for. */

@@ -16,7 +16,7 @@ import java.util.Optional;
  * no event for it.
  */
 public final class WaitingMemo {
-  /** Histories of earlier builds have no events of this. */
+  /** The change id for this memo, for which histories of earlier builds have no events. */
   private static final String CHANGE = "tasuki-waiting-memo";
 
   /** Earlier builds went on naming the groups that had approved already. */

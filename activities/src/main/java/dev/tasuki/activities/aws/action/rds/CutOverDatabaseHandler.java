@@ -125,7 +125,8 @@ public final class CutOverDatabaseHandler extends AwsHandler<Input, Output> {
   }
 
   /**
-   * A renamed database reboots, and cannot be renamed again meanwhile. The retired one need not be.
+   * A renamed database reboots, and cannot be renamed again meanwhile. The retired database needs
+   * no further rename, so its reboot is ignored.
    */
   private static boolean settled(Input input, AwsAnswer database) {
     DatabaseKind kind = DatabaseKind.of(input.kind());

@@ -12,7 +12,7 @@ import java.util.TreeSet;
  * What a restored database takes over from its source, as parameters of the requests that make it.
  */
 final class DatabaseSettings {
-  /** Where a description has a parameter under another name. */
+  /** The paths of parameters that have a different name in the description of a database. */
   private static final Map<String, String> PATHS =
       Map.of(
           "vpcSecurityGroupIds", "vpcSecurityGroups.vpcSecurityGroupId",
@@ -25,7 +25,7 @@ final class DatabaseSettings {
   private static final Set<String> LISTS =
       Set.of("vpcSecurityGroupIds", "enableCloudwatchLogsExports");
 
-  /** What a restore may leave behind. */
+  /** Settings that a restore may not carry over. */
   private static final List<String> COMPARED =
       List.of(
           "associatedRoles",
@@ -43,7 +43,9 @@ final class DatabaseSettings {
           "readReplicaIdentifiers",
           "storageThroughput");
 
-  /** What gp3 has below the size from which RDS takes IOPS and throughput as parameters. */
+  /**
+   * The IOPS of a gp3 volume that is too small for RDS to accept IOPS and throughput as parameters.
+   */
   private static final long BASELINE_IOPS = 3_000;
 
   private DatabaseSettings() {}

@@ -30,7 +30,10 @@ public final class ShiftTrafficHandler extends AwsHandler<Input, Output> {
   private static final Duration PATIENCE = Duration.ofHours(12);
   private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(15);
 
-  /** What a change usually takes to reach all name servers, for one whose id was lost. */
+  /**
+   * How long a change usually takes to reach all name servers. Used if the id of the change was
+   * lost.
+   */
   private static final Duration SPREADING = Duration.ofSeconds(60);
 
   public ShiftTrafficHandler(AwsSteps steps) {

@@ -145,7 +145,10 @@ record RecoveryPlan(List<DamagedObject> objects, long newer) {
         });
   }
 
-  /** Goes on behind what an earlier attempt finished, which its owner may have written since. */
+  /**
+   * Resumes after the objects that an earlier attempt finished, because their owner may have
+   * written to them since.
+   */
   private Output carryOut(AwsStep step, String digest, Consumer<DamagedObject> work) {
     Map<String, String> failures = new TreeMap<>();
     int done = (int) step.notes().number(digest);

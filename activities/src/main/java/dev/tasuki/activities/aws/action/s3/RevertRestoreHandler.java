@@ -46,7 +46,7 @@ public final class RevertRestoreHandler extends AwsHandler<Input, Output> {
         RevertRestoreHandler::whole);
   }
 
-  /** Nobody reads the answer of an undo, so what is left has to fail it. */
+  /** Nobody reads the output of an undo, so the undo must fail if any object was not reverted. */
   private static void whole(Output output) {
     if (!output.ok()) {
       throw new RunbookException(

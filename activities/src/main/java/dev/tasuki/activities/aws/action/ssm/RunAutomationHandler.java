@@ -27,7 +27,7 @@ public final class RunAutomationHandler extends AwsHandler<Input, Output> {
   private static final int OUTPUT_LENGTH = 8_000;
   private static final int FAILURE_LENGTH = 1_024;
 
-  /** The ends that AWS has, each as one of the contract's. */
+  /** Maps each final status in AWS to a status of the contract. */
   private static final Map<String, String> ENDS =
       Map.of(
           "Success", "Success",

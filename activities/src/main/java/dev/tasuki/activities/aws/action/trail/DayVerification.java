@@ -89,7 +89,10 @@ final class DayVerification {
     return digests;
   }
 
-  /** Up to now, since CloudTrail signs a digest that it delivers late with the key of that time. */
+  /**
+   * Lists the keys up to the present, because CloudTrail signs a late digest with the key that is
+   * current at delivery.
+   */
   private Map<String, PublicKey> publicKeys() {
     AwsCall call =
         AwsCall.of(
