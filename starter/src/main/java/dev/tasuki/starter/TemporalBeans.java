@@ -28,15 +28,13 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 final class TemporalBeans {
   private static final String DEADLINES = "tasuki-deadlines";
 
-  private static final TemporalTimeouts TIMEOUTS = new TemporalTimeouts(Duration.ofSeconds(5));
-
   private static final Duration DECISION = Duration.ofSeconds(10);
 
   @Singleton
   @Bean(preDestroy = "shutdownNow")
   WorkflowServiceStubs stubs(TasukiConfiguration configuration, Secrets secrets) {
     return WorkflowServiceStubs.newServiceStubs(
-        TIMEOUTS.applyTo(TemporalConnection.options(configuration, secrets)));
+        TemporalTimeouts.STANDARD.applyTo(TemporalConnection.options(configuration, secrets)));
   }
 
   @Singleton
@@ -57,7 +55,7 @@ final class TemporalBeans {
       @Named(DEADLINES) ScheduledExecutorService deadlines) {
     return WorkflowClient.newInstance(
         stubs,
-        TIMEOUTS.applyTo(
+        TemporalTimeouts.STANDARD.applyTo(
             protection
                 .clientOptions()
                 .setNamespace(configuration.temporal().namespace())

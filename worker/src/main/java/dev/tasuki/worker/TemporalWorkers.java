@@ -44,9 +44,6 @@ final class TemporalWorkers {
   /** A cold host compiles expressions slowly; the warm-up at boot takes the worst of it. */
   private static final long DEADLOCK_MILLIS = Duration.ofSeconds(5).toMillis();
 
-  /** A lost worker's runs go to another one after this. */
-  private static final Duration STICKY = Duration.ofSeconds(5);
-
   @Singleton
   WorkerFactory workers(
       TasukiConfiguration configuration,
@@ -104,7 +101,7 @@ final class TemporalWorkers {
         .setMaxConcurrentActivityExecutionSize(CONCURRENT_ACTIVITIES)
         .setMaxConcurrentWorkflowTaskExecutionSize(CONCURRENT_WORKFLOW_TASKS)
         .setDefaultDeadlockDetectionTimeout(DEADLOCK_MILLIS)
-        .setStickyQueueScheduleToStartTimeout(STICKY)
+        .setStickyQueueScheduleToStartTimeout(TaskQueues.STICKY_TIMEOUT)
         .build();
   }
 }

@@ -61,7 +61,7 @@ public final class Commands {
       sandbox.configure(OpenRuns::withoutSlack);
       sandbox.startApplications();
       runs.fill(2 * (rounds + WARM) + 1, _ -> sandbox.clusterName());
-      out.printf("| command | `%.8s`, ms | now, ms | ratio |%n", commit);
+      out.printf("| command | latest release, ms | now, ms | ratio |%n");
       out.println("| --- | --- | --- | --- |");
       commands.measure(home, sandbox, runs);
     }

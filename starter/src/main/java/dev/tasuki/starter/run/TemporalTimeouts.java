@@ -1,5 +1,6 @@
 package dev.tasuki.starter.run;
 
+import dev.tasuki.workflows.run.TaskQueues;
 import io.grpc.Context;
 import io.temporal.client.WorkflowClientOptions;
 import io.temporal.common.interceptors.WorkflowClientCallsInterceptor;
@@ -18,8 +19,16 @@ import java.util.stream.Stream;
  * safe, since the SDK repeats a start or a signal under the same request id.
  *
  * @param call the limit of one try
+ * @param query the limit of a query, which a worker answers
  */
-public record TemporalTimeouts(Duration call) {
+public record TemporalTimeouts(Duration call, Duration query) {
+  /**
+   * A query outlasts the wait for a worker that has just died, so that another has time to replay
+   * the run.
+   */
+  public static final TemporalTimeouts STANDARD =
+      new TemporalTimeouts(Duration.ofSeconds(5), TaskQueues.STICKY_TIMEOUT.plusSeconds(3));
+
   private static final int TRIES_AFTER_TIMEOUTS = 3;
 
   /** A refused connection fails at once. With the SDK's back-off, so many take about 4 s. */
@@ -33,7 +42,7 @@ public record TemporalTimeouts(Duration call) {
             .validateBuildWithDefaults();
     return options
         .setRpcTimeout(call)
-        .setRpcQueryTimeout(call)
+        .setRpcQueryTimeout(query)
         .setRpcRetryOptions(retries)
         .setSystemInfoTimeout(call)
         .build();
@@ -46,7 +55,7 @@ public record TemporalTimeouts(Duration call) {
         .setInterceptors(
             Stream.concat(
                     Stream.of(options.validateAndBuildWithDefaults().getInterceptors()),
-                    Stream.of(new OneTryForQueries(call, timer)))
+                    Stream.of(new OneTryForQueries(query, timer)))
                 .toArray(WorkflowClientInterceptor[]::new))
         .build();
   }

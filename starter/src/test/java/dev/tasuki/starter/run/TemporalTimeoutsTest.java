@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.catchRuntimeException;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.run.TaskQueues;
+import io.grpc.Context;
 import io.grpc.Server;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
@@ -20,6 +22,7 @@ import io.temporal.api.workflowservice.v1.WorkflowServiceGrpc;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowClientOptions;
 import io.temporal.client.WorkflowStub;
+import io.temporal.common.converter.DefaultDataConverter;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import java.io.IOException;
@@ -30,6 +33,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -38,7 +42,9 @@ import org.junit.jupiter.api.Test;
 final class TemporalTimeoutsTest {
   private final List<String> received = new CopyOnWriteArrayList<>();
   private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+  private final String name = InProcessServerBuilder.generateName();
   private volatile int unanswered;
+  private volatile boolean anotherWorkerRuns;
   private Server server;
   private WorkflowServiceStubs stubs;
   private WorkflowStub run;
@@ -66,19 +72,31 @@ final class TemporalTimeoutsTest {
     public void queryWorkflow(
         QueryWorkflowRequest request, StreamObserver<QueryWorkflowResponse> answer) {
       received.add("query");
+      // Temporal asks another worker only if the caller still waits after the sticky timeout.
+      long waits = Context.current().getDeadline().timeRemaining(TimeUnit.MILLISECONDS);
+      if (anotherWorkerRuns && waits > TaskQueues.STICKY_TIMEOUT.toMillis()) {
+        answer.onNext(
+            QueryWorkflowResponse.newBuilder()
+                .setQueryResult(
+                    DefaultDataConverter.STANDARD_INSTANCE.toPayloads("waiting").orElseThrow())
+                .build());
+        answer.onCompleted();
+      }
     }
   }
 
   @BeforeEach
-  void connect() throws IOException {
-    String name = InProcessServerBuilder.generateName();
+  void start() throws IOException {
     server =
         InProcessServerBuilder.forName(name)
             .directExecutor()
             .addService(new Overloaded())
             .build()
             .start();
-    TemporalTimeouts timeouts = new TemporalTimeouts(Duration.ofSeconds(2));
+    connect(new TemporalTimeouts(Duration.ofSeconds(2), Duration.ofSeconds(2)));
+  }
+
+  private void connect(TemporalTimeouts timeouts) {
     stubs =
         WorkflowServiceStubs.newServiceStubs(
             timeouts.applyTo(
@@ -95,10 +113,14 @@ final class TemporalTimeoutsTest {
     received.clear();
   }
 
-  @AfterEach
-  void stop() {
+  private void disconnect() {
     stubs.shutdownNow();
     stubs.getRawChannel().shutdownNow();
+  }
+
+  @AfterEach
+  void stop() {
+    disconnect();
     server.shutdownNow();
     timer.shutdownNow();
   }
@@ -127,5 +149,13 @@ final class TemporalTimeoutsTest {
     assertThat(TemporalFailures.ofWorker(failure, "run", Text.literal("no worker")).error())
         .isEqualTo(RunbookError.NO_WORKER);
     assertThat(received).hasSizeLessThan(2);
+  }
+
+  @Test
+  void aQueryForAWorkerThatHasJustDiedIsAnsweredByAnother() {
+    disconnect();
+    connect(TemporalTimeouts.STANDARD);
+    anotherWorkerRuns = true;
+    assertThat(run.query("view", String.class)).isEqualTo("waiting");
   }
 }

@@ -1,6 +1,7 @@
 package dev.tasuki.workflows.run;
 
 import dev.tasuki.configuration.WorkerSettings;
+import java.time.Duration;
 
 /** The task queues that workers poll. */
 public final class TaskQueues {
@@ -12,6 +13,12 @@ public final class TaskQueues {
    * name.
    */
   public static final String STARTER = "tasuki.starter";
+
+  /**
+   * How long a task or a query waits for the worker that has its run cached, before Temporal gives
+   * it to another.
+   */
+  public static final Duration STICKY_TIMEOUT = Duration.ofSeconds(5);
 
   private TaskQueues() {}
 
