@@ -19,6 +19,8 @@ public final class Masks {
   /** The placeholder for a masked secret. */
   public static final String MARK = "***";
 
+  private static final Pattern ACCESS_KEY_ID = Pattern.compile("A[KS]IA[A-Z0-9]{16}");
+
   /**
    * The team's patterns are global, so that no caller can forget them. A process serves only one
    * team.
@@ -49,6 +51,18 @@ public final class Masks {
   /** The same, with what the mask makes of each credential. */
   public static String over(String text, UnaryOperator<String> mask) {
     return credentials(text).replaced(0, text.length(), mask);
+  }
+
+  /**
+   * For a field of an alert or of a query's row. One that holds only the id of an AWS access key
+   * keeps it: the id is no secret, and runbooks need it to deactivate a leaked key. A team's own
+   * patterns still apply.
+   */
+  public static String overField(String value) {
+    boolean kept =
+        ACCESS_KEY_ID.matches(value)
+            && ownPatterns.stream().noneMatch(own -> own.matcher(value).find());
+    return kept ? value : over(value);
   }
 
   /** For the log of an application, which also loses mail addresses and card numbers. */

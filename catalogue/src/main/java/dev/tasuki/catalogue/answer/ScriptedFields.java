@@ -82,8 +82,12 @@ final class ScriptedFields {
   }
 
   private void masks(String path, JsonNode value) {
-    if (value.isTextual() && !Masks.over(value.asText()).equals(value.asText())) {
-      refusals.rewritten(path, value.asText(), Masks.over(value.asText()));
+    if (value.isTextual()) {
+      String text = value.asText();
+      String masked = action.endsWith(".query") ? Masks.overField(text) : Masks.over(text);
+      if (!masked.equals(text)) {
+        refusals.rewritten(path, text, masked);
+      }
     }
     value.forEachEntry((name, item) -> masks(Refusals.at(path, name), item));
     for (int i = 0; value.isArray() && i < value.size(); i++) {

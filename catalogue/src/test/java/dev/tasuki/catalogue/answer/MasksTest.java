@@ -141,4 +141,13 @@ class MasksTest {
         .doesNotContain("hunter")
         .contains("redis-cli", "host=db", "page-2");
   }
+
+  @Test
+  void aFieldKeepsAnAccessKeyIdOnlyIfItHoldsNothingElse() {
+    String id = "AKIAIOSFODNN7EXAMPLE";
+    assertThat(Masks.overField(id)).isEqualTo(id);
+    assertThat(Masks.overField(id + " password=hunter22")).isEqualTo("*** password=***");
+    Masks.useOwnPatterns(List.of("AKIA.*"));
+    assertThat(Masks.overField(id)).isEqualTo("***");
+  }
 }

@@ -194,7 +194,7 @@ public record PostedJson(JsonNode node, String where) {
 
   /** The same without credentials: senders such as Falco quote whole command lines. */
   public Object masked() {
-    return has("") ? value(node, Masks::over) : Map.of();
+    return has("") ? value(node, Masks::overField) : Map.of();
   }
 
   private static Object value(JsonNode node, UnaryOperator<String> texts) {

@@ -39,7 +39,7 @@ final class AlertBuilder {
   AlertBuilder(String source, String name, String identity, Instant since) {
     this.source = source;
     this.identity =
-        Bounded.line(Masks.over(identity), LONGEST_IDENTITY).equals(identity)
+        Bounded.line(Masks.overField(identity), LONGEST_IDENTITY).equals(identity)
             ? identity
             : Json.digestOfText(identity);
     this.since = since;
@@ -78,25 +78,25 @@ final class AlertBuilder {
   /** The first value of a label counts; an empty one is none. */
   AlertBuilder label(String name, String value) {
     if (!value.isEmpty()) {
-      labels.putIfAbsent(name, Masks.over(value));
+      labels.putIfAbsent(name, Masks.overField(value));
     }
     return this;
   }
 
   AlertBuilder labels(Map<String, String> more) {
-    more.forEach((name, value) -> labels.putIfAbsent(name, Masks.over(value)));
+    more.forEach((name, value) -> labels.putIfAbsent(name, Masks.overField(value)));
     return this;
   }
 
   AlertBuilder annotation(String name, String value) {
     if (!value.isEmpty()) {
-      annotations.putIfAbsent(name, Masks.over(value));
+      annotations.putIfAbsent(name, Masks.overField(value));
     }
     return this;
   }
 
   AlertBuilder annotations(Map<String, String> more) {
-    more.forEach((name, value) -> annotations.put(name, Masks.over(value)));
+    more.forEach((name, value) -> annotations.put(name, Masks.overField(value)));
     return this;
   }
 

@@ -178,4 +178,19 @@ final class AwsEventsTest {
     assertThat(SamplePosts.alert("guardduty", event.toString()).place().cluster())
         .endsWith(":cluster/blue");
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "guardduty, /detail/resource/accessKeyDetails, accessKeyId, accessKeyId, AKIAIOSFODNN7EXAMPLE",
+    "guardduty, /detail/resource/accessKeyDetails, accessKeyId, accessKeyId, ASIAIOSFODNN7EXAMPLE",
+    "health, /detail/affectedEntities/0, entityValue, entity, AKIAIOSFODNN7EXAMPLE"
+  })
+  void theIdOfALeakedKeyReachesTheTriggers(
+      String source, String parent, String field, String label, String id) {
+    ObjectNode event = Json.read(sample(source), ObjectNode.class);
+    event.withObject(parent).put(field, id);
+    Alert alert = alert("eventbridge", event.toString());
+    assertThat(alert.labels()).containsEntry(label, id);
+    assertThat(Json.write(alert.detail())).contains(id);
+  }
 }

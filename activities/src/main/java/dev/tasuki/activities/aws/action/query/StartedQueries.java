@@ -41,6 +41,6 @@ final class StartedQueries {
   }
 
   static String cell(String value) {
-    return ShortText.of(Masks.over(value), CELL_LENGTH);
+    return ShortText.of(Masks.overField(value), CELL_LENGTH);
   }
 }
