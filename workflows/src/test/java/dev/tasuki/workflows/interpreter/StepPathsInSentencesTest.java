@@ -20,7 +20,8 @@ import org.junit.jupiter.api.Test;
 class StepPathsInSentencesTest {
   private static final Pattern SENTENCE = Pattern.compile("Text\\.of\\(\\s*\"([^\"]+)\"");
   private static final Pattern PATH =
-      Pattern.compile("[\\w.()]*(\\.path|\\.path\\(\\))|path|(run\\.)?label\\(.*\\)|label");
+      Pattern.compile(
+          "[\\w.()]*(\\.path|\\.path\\(\\))|path|(run\\.templates\\.)?label\\(.*\\)|label");
   private static final String STEP = "eachPlan.0";
 
   @Test
