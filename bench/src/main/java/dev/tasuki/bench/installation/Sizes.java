@@ -125,6 +125,7 @@ public final class Sizes {
     try (ConsoleVisitor console = new ConsoleVisitor(sandbox, DemoPerson.HANAKO)) {
       time("the inbox", rounds, () -> console.page("/console"), "/console/runs/parked");
     }
+    time("`temporary`", rounds, () -> sandbox.api().get("/api/v1/temporary", reader).body(), "[]");
     approvals(reader);
     memory("after these");
     String tasuki = home.resolve("tasuki").toString();

@@ -35,7 +35,7 @@ final class TemporaryRoutes {
   HttpResponse<List<TemporaryMeasure>> list(
       HttpRequest<?> request, @QueryValue(defaultValue = "1") int page) {
     Person person = ApiAuthentication.personOf(request);
-    TemporaryMeasures.Page found = measures.among(runs.open(person), page);
+    TemporaryMeasures.Page found = measures.of(runs.withTemporaryMeasure(person), page);
     MutableHttpResponse<List<TemporaryMeasure>> answer =
         HttpResponse.ok(viewers.measures(person, found.measures()));
     if (found.more() > 0) {

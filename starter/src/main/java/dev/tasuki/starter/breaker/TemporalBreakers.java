@@ -40,8 +40,8 @@ public final class TemporalBreakers {
 
   /** Targets on which alerts have started something of late, sorted. */
   List<String> targets() {
-    return temporal.visibility().list(OPEN, Integer.MAX_VALUE).stream()
-        .map(found -> BreakerWorkflow.targetOf(found.getExecution().getWorkflowId()))
+    return temporal.visibility().ids(OPEN).stream()
+        .map(BreakerWorkflow::targetOf)
         .distinct()
         .sorted()
         .toList();

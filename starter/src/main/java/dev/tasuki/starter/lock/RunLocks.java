@@ -90,8 +90,8 @@ public final class RunLocks {
   public Page list(int page, int size) {
     long before = (RunFilter.page(page) - 1L) * size;
     List<String> keys =
-        temporal.visibility().list(OPEN, Integer.MAX_VALUE).stream()
-            .map(lock -> LockWorkflow.keyOf(lock.getExecution().getWorkflowId()))
+        temporal.visibility().ids(OPEN).stream()
+            .map(LockWorkflow::keyOf)
             .distinct()
             .sorted()
             .toList();

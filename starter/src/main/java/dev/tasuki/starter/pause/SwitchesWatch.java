@@ -31,7 +31,6 @@ import org.slf4j.LoggerFactory;
 public final class SwitchesWatch {
   private static final Logger LOG = LoggerFactory.getLogger(SwitchesWatch.class);
   private static final Duration OFTEN = Duration.ofSeconds(5);
-  private static final int MOST_RUNS = 20_000;
 
   private final TemporalSwitches switches;
   private final TemporalRuns temporal;
@@ -106,21 +105,20 @@ public final class SwitchesWatch {
    * from a lost one. They retry their step, and ask the new workflow if they are still stopped.
    */
   private void wake(RunState state, Instant before) {
-    List<ListedRun> runs =
+    List<String> runs =
         namespace.ask(
             found ->
                 temporal
                     .visibility()
-                    .list(
+                    .all(
                         RunQuery.of(found).open().in(state).text(),
-                        MOST_RUNS,
                         run ->
                             run.state().equals(state.word())
                                 && run.summary().started().isBefore(before),
-                        MOST_RUNS));
-    for (ListedRun run : runs) {
+                        ListedRun::id));
+    for (String run : runs) {
       try {
-        temporal.signal(run.id(), SwitchesWorkflow.LIFTED);
+        temporal.signal(run, SwitchesWorkflow.LIFTED);
       } catch (RunbookException e) {
         // A run that has ended meanwhile waits for nothing.
         if (e.error() != RunbookError.RUN_UNKNOWN) {

@@ -47,6 +47,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -283,9 +284,15 @@ public final class Runs {
                 Text.of("journal.runs-wait", RunbookError.JOURNAL_UNREACHABLE.id(), why).english());
   }
 
-  /** All open runs that the person may view, the newest first. */
-  public List<ListedRun> open(Person person) {
-    return index.allOpen(visibleTo(person));
+  /** A part of every open run that the person may view, the newest first. */
+  public <T> List<T> open(Person person, Function<ListedRun, T> part) {
+    return index.allOpen(visibleTo(person), part);
+  }
+
+  /** The open runs that the person may view and that have a temporary measure to end. */
+  public List<ListedRun> withTemporaryMeasure(Person person) {
+    Predicate<ListedRun> temporary = run -> run.temporary().isPresent();
+    return index.allOpen(temporary.and(visibleTo(person)), run -> run);
   }
 
   private Predicate<ListedRun> visibleTo(Person person) {

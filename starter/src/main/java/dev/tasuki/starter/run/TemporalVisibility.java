@@ -54,6 +54,19 @@ public final class TemporalVisibility {
                 .toList());
   }
 
+  /** The ids of all workflows that match, in the order of the store. */
+  public List<String> ids(String query) {
+    return all(query, _ -> true, ListedRun::id);
+  }
+
+  /**
+   * A part of every wanted run, in the order of the store. A listed run takes kilobytes, so a list
+   * without a limit should keep only what its caller needs.
+   */
+  public <T> List<T> all(String query, Predicate<ListedRun> wanted, Function<ListedRun, T> part) {
+    return found(query, all -> all.map(ListedRun::new).filter(wanted).map(part).toList());
+  }
+
   private <T> T found(String query, Function<Stream<WorkflowExecutionMetadata>, T> read) {
     try (Stream<WorkflowExecutionMetadata> found = client.listExecutions(query)) {
       return read.apply(found);

@@ -108,8 +108,7 @@ record StarterRunService(
 
   @Override
   public List<OpenRun> open(Person person) {
-    return runs.open(person).stream()
-        .map(StarterRunService::openRun)
+    return runs.open(person, StarterRunService::openRun).stream()
         .filter(run -> !ENDED.contains(run.summary().state()))
         .toList();
   }

@@ -89,7 +89,9 @@ final class OpenProblemReads {
         shared(Duration.ofSeconds(10), () -> viewers.switches(person, switching.shown()).paused()),
         shared(
             Duration.ofSeconds(30),
-            () -> viewers.measures(person, measures.among(runs.open(person), 1).measures())));
+            () ->
+                viewers.measures(
+                    person, measures.of(runs.withTemporaryMeasure(person), 1).measures())));
   }
 
   private static <T> SharedRead<T> shared(Duration fresh, Supplier<T> read) {

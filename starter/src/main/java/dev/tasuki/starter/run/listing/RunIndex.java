@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -109,20 +110,18 @@ public final class RunIndex {
     return new Found(found.stream().filter(filter::takes).toList(), found.size() == SEARCHED);
   }
 
-  /** All open runs, the newest first. Temporal sends a thousand in one answer. */
-  public List<ListedRun> allOpen(Predicate<ListedRun> visible) {
+  /** A part of every wanted open run, the newest first. Temporal sends a thousand in one answer. */
+  public <T> List<T> allOpen(Predicate<ListedRun> wanted, Function<ListedRun, T> part) {
     return namespace
         .ask(
             found ->
                 temporal
                     .visibility()
-                    .list(
+                    .all(
                         RunQuery.of(found).open().text(),
-                        Integer.MAX_VALUE,
-                        visible,
-                        Integer.MAX_VALUE))
+                        wanted,
+                        run -> Map.entry(run.started(), part.apply(run))))
         .stream()
-        .map(run -> Map.entry(run.started(), run))
         .sorted(Map.Entry.comparingByKey(Comparator.reverseOrder()))
         .map(Map.Entry::getValue)
         .toList();

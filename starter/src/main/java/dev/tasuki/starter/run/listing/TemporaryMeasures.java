@@ -35,18 +35,15 @@ public final class TemporaryMeasures {
   }
 
   /**
-   * The measures among these open runs, the oldest first. Workers are asked only about the runs of
-   * the page.
+   * The measures of these runs, the oldest first. Workers are asked only about the runs of the
+   * page.
    *
+   * @param open runs that each have a temporary measure
    * @param page from 1 on, of {@value #LISTED} measures each
    */
-  public Page among(List<ListedRun> open, int page) {
+  public Page of(List<ListedRun> open, int page) {
     long before = (RunFilter.page(page) - 1L) * LISTED;
-    List<ListedRun> all =
-        open.stream()
-            .filter(run -> run.temporary().isPresent())
-            .sorted(Comparator.comparing(ListedRun::started))
-            .toList();
+    List<ListedRun> all = open.stream().sorted(Comparator.comparing(ListedRun::started)).toList();
     List<TemporaryMeasure> measures =
         all.stream()
             .skip(before)

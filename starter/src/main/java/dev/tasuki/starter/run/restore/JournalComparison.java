@@ -1,5 +1,6 @@
 package dev.tasuki.starter.run.restore;
 
+import com.google.common.base.Suppliers;
 import dev.tasuki.journal.chain.JournalRow;
 import dev.tasuki.journal.chain.JournalSearch;
 import dev.tasuki.journal.chain.JournalStore;
@@ -17,7 +18,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the runs of which Temporal knows less than the journal. It changes nothing. */
@@ -41,27 +41,24 @@ record JournalComparison(
 
   Found in(JournalStore store) throws IOException {
     Instant now = clock.instant();
+    Supplier<Set<String>> open =
+        Suppliers.memoize(
+            () -> Set.copyOf(temporal.visibility().ids("ExecutionStatus = 'Running'")));
     List<JournalledRun> runs;
     try (Stream<JournalRow> rows =
         new JournalSearch(now.minus(LOOK_BACK), Instant.MAX, JournalledRun.KINDS, "", "", "", "")
             .in(store)) {
-      runs = JournalledRun.of(rows);
+      runs = JournalledRun.unfinished(rows, id -> open.get().contains(id));
     }
     if (runs.isEmpty()) {
       return new Found(List.of(), true);
     }
     Duration kept = retention.get();
-    Set<String> open =
-        temporal.visibility().list("ExecutionStatus = 'Running'", Integer.MAX_VALUE).stream()
-            .map(run -> run.getExecution().getWorkflowId())
-            .collect(Collectors.toSet());
     List<ForgottenRun> found = new ArrayList<>();
     boolean complete = true;
     for (JournalledRun run : runs) {
-      if (!open.contains(run.id())) {
-        if (run.end().isEmpty()
-            && wouldBeKept(run, kept, now)
-            && temporal.presence(run.id()) == Runs.Presence.NONE) {
+      if (!open.get().contains(run.id())) {
+        if (wouldBeKept(run, kept, now) && temporal.presence(run.id()) == Runs.Presence.NONE) {
           found.add(ForgottenRun.gone(run, store));
         }
       } else if (beganBeforeTheRestore(run)

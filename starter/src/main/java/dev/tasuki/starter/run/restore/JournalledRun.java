@@ -7,10 +7,13 @@ import dev.tasuki.protocol.journal.RunEntries;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -27,19 +30,31 @@ record JournalledRun(String id, List<JournalRow> rows) {
     rows = List.copyOf(rows);
   }
 
-  /** One for each id; an id that was used again means its last run. */
-  static List<JournalledRun> of(Stream<JournalRow> rows) {
+  /**
+   * The runs that have no end in the journal, or are still open in Temporal. An id that was used
+   * again means its last run. The rows of other runs are dropped as soon as their end is read,
+   * because those of a busy month would fill the heap.
+   */
+  static List<JournalledRun> unfinished(Stream<JournalRow> rows, Predicate<String> openInTemporal) {
     Map<String, List<JournalRow>> byRun = new LinkedHashMap<>();
+    Set<String> finished = new HashSet<>();
     rows.filter(row -> !row.run().isEmpty())
         .forEachOrdered(
             row -> {
               String root =
                   Stream.of(row.run().split(":", -1)).limit(3).collect(Collectors.joining(":"));
-              List<JournalRow> own = byRun.computeIfAbsent(root, _ -> new ArrayList<>());
-              if (row.kind().equals(RunEntries.START) && row.run().equals(root)) {
-                own.clear();
+              boolean own = row.run().equals(root);
+              if (own && row.kind().equals(RunEntries.START)) {
+                byRun.remove(root);
+                finished.remove(root);
+              } else if (own && row.kind().equals(RunEntries.END) && !openInTemporal.test(root)) {
+                byRun.remove(root);
+                finished.add(root);
               }
-              own.add(row);
+              // An outcome may be written after the end of its run.
+              if (!finished.contains(root)) {
+                byRun.computeIfAbsent(root, _ -> new ArrayList<>()).add(row);
+              }
             });
     return byRun.entrySet().stream()
         .map(run -> new JournalledRun(run.getKey(), run.getValue()))
