@@ -5,34 +5,48 @@ import dev.tasuki.catalogue.ContractSchema;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /** Checks the fields of a test's answer for their bounds, their words, and what is masked. */
 final class ScriptedFields {
+  /** The paths of an action's masked fields, and the mask that its handler applies to them. */
+  record Masked(Set<String> paths, UnaryOperator<String> mask) {
+    static Masked texts(String... paths) {
+      return new Masked(Set.of(paths), Masks::over);
+    }
+
+    static Masked cells(String path) {
+      return new Masked(Set.of(path), Masks::overField);
+    }
+  }
+
   /** The fields whose texts pass through {@link Masks}, by action. */
-  static final Map<String, Set<String>> MASKED =
+  static final Map<String, Masked> MASKED =
       Map.ofEntries(
-          Map.entry("aws.athena.query", Set.of("rows")),
-          Map.entry("aws.logs.query", Set.of("rows")),
-          Map.entry("aws.ssm.run-automation", Set.of("outputs", "failure")),
-          Map.entry("aws.ssm.run-command", Set.of("instances.output")),
-          Map.entry("helm.history", Set.of("text")),
-          Map.entry("helm.rollback", Set.of("text")),
-          Map.entry("http.probe", Set.of("body", "location", "error")),
-          Map.entry("kubernetes.exec", Set.of("output.text", "errors.text")),
-          Map.entry("kubernetes.workload", Set.of("fault.message")),
-          Map.entry("kubernetes.logs", Set.of("containers.text")),
-          Map.entry("kubernetes.netcheck", Set.of("results.text")),
-          Map.entry("kubernetes.node-logs", Set.of("message")),
-          Map.entry("kubernetes.run-job", Set.of("log.text")),
-          Map.entry("sql.probe", Set.of("rows", "error")),
-          Map.entry("tcp.probe", Set.of("error")),
-          Map.entry("tls.inspect", Set.of("error")));
+          Map.entry("aws.athena.query", Masked.cells("rows")),
+          Map.entry("aws.logs.query", Masked.cells("rows")),
+          Map.entry("aws.ssm.run-automation", Masked.texts("outputs", "failure")),
+          Map.entry("aws.ssm.run-command", Masked.texts("instances.output")),
+          Map.entry("helm.history", Masked.texts("text")),
+          Map.entry("helm.rollback", Masked.texts("text")),
+          Map.entry("http.probe", Masked.texts("body", "location", "error")),
+          Map.entry("kubernetes.exec", Masked.texts("output.text", "errors.text")),
+          Map.entry("kubernetes.workload", Masked.texts("fault.message")),
+          Map.entry("kubernetes.logs", Masked.texts("containers.text")),
+          Map.entry("kubernetes.netcheck", Masked.texts("results.text")),
+          Map.entry("kubernetes.node-logs", Masked.texts("message")),
+          Map.entry("kubernetes.run-job", Masked.texts("log.text")),
+          Map.entry("sql.probe", Masked.texts("rows", "error")),
+          Map.entry("tcp.probe", Masked.texts("error")),
+          Map.entry("tls.inspect", Masked.texts("error")));
 
   private final String action;
+  private final Masked masked;
   private final Refusals refusals;
 
   ScriptedFields(String action, Refusals refusals) {
     this.action = action;
+    this.masked = MASKED.getOrDefault(action, Masked.texts());
     this.refusals = refusals;
   }
 
@@ -42,7 +56,7 @@ final class ScriptedFields {
       String at = Refusals.at(path, field.name());
       bounds(at, field, value);
       words(at, field, value);
-      if (MASKED.getOrDefault(action, Set.of()).contains(at.replaceAll("\\[\\d+]", ""))) {
+      if (masked.paths().contains(at.replaceAll("\\[\\d+]", ""))) {
         masks(at, value);
       }
       if (value.isArray()) {
@@ -84,9 +98,9 @@ final class ScriptedFields {
   private void masks(String path, JsonNode value) {
     if (value.isTextual()) {
       String text = value.asText();
-      String masked = action.endsWith(".query") ? Masks.overField(text) : Masks.over(text);
-      if (!masked.equals(text)) {
-        refusals.rewritten(path, text, masked);
+      String shown = masked.mask().apply(text);
+      if (!shown.equals(text)) {
+        refusals.rewritten(path, text, shown);
       }
     }
     value.forEachEntry((name, item) -> masks(Refusals.at(path, name), item));

@@ -125,6 +125,16 @@ final class ScriptedAnswerTest {
   }
 
   @Test
+  void theIdOfAnAccessKeyIsAcceptedInAQueryAndRefusedInALog() {
+    String id = "AKIAIOSFODNN7EXAMPLE";
+    for (String query : List.of("aws.athena.query", "aws.logs.query")) {
+      assertThat(accepted(query, "{}", "{'rows':[{'key':'" + id + "'}]}").toString()).contains(id);
+    }
+    assertThat(refusal("kubernetes.logs", "{}", "{'containers':[{'text':'" + id + "'}]}"))
+        .contains("***");
+  }
+
+  @Test
   void aTextBeyondItsBoundAndAnUnknownWordAreRefused() {
     String pod = "{'kind':'Pod'}";
     assertThat(refusal("kubernetes.get", pod, "{'message':'" + "x".repeat(513) + "'}"))
@@ -135,14 +145,14 @@ final class ScriptedAnswerTest {
   @Test
   void everyMaskedFieldIsOneThatItsActionHas() {
     ScriptedFields.MASKED.forEach(
-        (action, fields) ->
+        (action, masked) ->
             assertThat(
                     paths(
                         "",
                         ContractSchema.of(StandardCatalogue.get().find(action).orElseThrow())
                             .outputs()))
                 .as(action)
-                .containsAll(fields));
+                .containsAll(masked.paths()));
   }
 
   private static Stream<String> paths(String within, List<ContractSchema.Output> fields) {

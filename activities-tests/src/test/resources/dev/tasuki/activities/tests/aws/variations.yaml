@@ -130,6 +130,22 @@
 - { like: automation, name: cancelled, cancelled: true, changes: [StartAutomationExecution, StopAutomationExecution], fails: cancelled }
 - { like: logs, name: cancelled, cancelled: true, may-repeat: [StartQuery, StopQuery], sends: [StopQuery], fails: cancelled }
 - { like: logs, name: times out, altered: { logs:GetQueryResults: { status: Timeout } }, may-repeat: [StartQuery], fails: Timeout }
+- like: logs
+  name: keeps the id of a key and masks a password
+  altered: { logs:GetQueryResults: { results: [[{ field: key, value: AKIAIOSFODNN7EXAMPLE }, { field: line, value: password=hunter22 }]] } }
+  may-repeat: [StartQuery]
+  output: { rows: [{ key: AKIAIOSFODNN7EXAMPLE, line: "password=***" }] }
+- like: athena
+  name: keeps the id of a key and masks a password
+  altered:
+    athena:GetQueryResults:
+      ResultSet:
+        Rows:
+          - Data: [{ VarCharValue: event }, { VarCharValue: error }]
+          - Data: [{ VarCharValue: AKIAIOSFODNN7EXAMPLE }, { VarCharValue: password=hunter22 }]
+          - Data: [{ VarCharValue: StopLogging }, { VarCharValue: AccessDenied }]
+  may-repeat: [StartQueryExecution]
+  output: { rows: [{ event: AKIAIOSFODNN7EXAMPLE, error: "password=***" }, { event: StopLogging, error: AccessDenied }] }
 - like: athena
   name: writes
   altered: { athena:GetPreparedStatement: { PreparedStatement: { QueryStatement: "/* select */ INSERT INTO t /* */ SELECT 1" } } }
