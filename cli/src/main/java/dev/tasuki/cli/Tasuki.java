@@ -3,7 +3,7 @@ package dev.tasuki.cli;
 import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST;
 import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING;
 
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.configuration.installation.InternalErrors;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.TerminalLanguage;
@@ -45,7 +45,8 @@ import picocli.CommandLine.Spec;
       "0:success",
       "1:problems found, or the run failed or was refused, denied or aborted",
       "2:wrong usage",
-      "3:a required service cannot be reached"
+      "3:a required service cannot be reached",
+      "70:an internal error of Tasuki"
     })
 public final class Tasuki implements Runnable {
   /** Help in Japanese; in English it stands in the annotations. */
@@ -64,6 +65,7 @@ public final class Tasuki implements Runnable {
   }
 
   public static void main(String[] arguments) {
+    InternalErrors.exitOnUncaught(System.err);
     System.exit(run(ofThisProcess(), arguments));
   }
 
@@ -79,8 +81,7 @@ public final class Tasuki implements Runnable {
       line.setResourceBundle(ResourceBundle.getBundle(HELP, Locale.JAPANESE));
     }
     line.setParameterExceptionHandler((failure, ignored) -> usage(terminal, messages, failure));
-    line.setExecutionExceptionHandler(
-        (failure, ignored, result) -> failed(terminal, messages, failure));
+    line.setExecutionExceptionHandler((failure, ignored, result) -> failed(terminal, failure));
     Optional<String> unread =
         Arrays.stream(arguments).filter(text -> text.indexOf(UNREADABLE) >= 0).findFirst();
     if (unread.isPresent()) {
@@ -128,7 +129,7 @@ public final class Tasuki implements Runnable {
     return ExitCode.WRONG_USAGE.number();
   }
 
-  private static int failed(Terminal terminal, Messages messages, Exception failure) {
+  private static int failed(Terminal terminal, Exception failure) {
     return switch (failure) {
       case CliException told -> {
         terminal.complain("tasuki: " + told.getMessage());
@@ -139,18 +140,7 @@ public final class Tasuki implements Runnable {
         terminal.complain("tasuki: " + known.error().id() + ": " + message);
         yield ExitCode.of(known.error()).number();
       }
-      default -> {
-        terminal.complain(
-            "tasuki: "
-                + RunbookError.INTERNAL_ERROR.id()
-                + ": "
-                + messages.text("internal", String.valueOf(failure)));
-        if (terminal.variable("TASUKI_DEBUG").isPresent()) {
-          failure.printStackTrace(terminal.err());
-          terminal.err().flush();
-        }
-        yield ExitCode.NO.number();
-      }
+      default -> InternalErrors.report(failure, terminal.environment(), terminal.err());
     };
   }
 

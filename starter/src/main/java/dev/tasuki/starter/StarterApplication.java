@@ -4,6 +4,7 @@ import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.installation.InternalErrors;
 import dev.tasuki.configuration.reload.ConfigurationWatch;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.problem.RunbookError;
@@ -40,6 +41,7 @@ public final class StarterApplication {
 
   /** Runs until the process is told to end. */
   public static void main(String[] arguments) throws InterruptedException {
+    InternalErrors.exitOnUncaught(System.err);
     Optional<Path> file = file(List.of(arguments));
     if (file.isEmpty()) {
       System.err.println(

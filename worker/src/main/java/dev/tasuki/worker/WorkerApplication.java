@@ -4,6 +4,7 @@ import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.installation.InternalErrors;
 import dev.tasuki.configuration.reload.ConfigurationWatch;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.problem.RunbookError;
@@ -40,6 +41,7 @@ public final class WorkerApplication {
 
   /** A worker that can do more. */
   public static void main(String[] arguments, MoreHands more) {
+    InternalErrors.exitOnUncaught(System.err);
     int code = run(arguments, new TreeMap<>(System.getenv()), System.err, more);
     if (code != 0) {
       System.exit(code);

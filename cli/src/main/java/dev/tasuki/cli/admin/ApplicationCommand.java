@@ -37,11 +37,6 @@ public abstract class ApplicationCommand extends TerminalCommand {
 
   /** Maps the child's exit code. Stopping it with SIGINT or SIGTERM counts as success. */
   public static ExitCode exit(int code) {
-    return switch (code) {
-      case 0, INTERRUPTED, TERMINATED -> ExitCode.DONE;
-      case 2 -> ExitCode.WRONG_USAGE;
-      case 3 -> ExitCode.CANNOT_REACH;
-      default -> ExitCode.NO;
-    };
+    return code == INTERRUPTED || code == TERMINATED ? ExitCode.DONE : ExitCode.ofChild(code);
   }
 }

@@ -44,6 +44,8 @@ public final class DoctorCommand extends ConfiguredCommand {
   @Option(names = "--json", description = "Prints JSON.")
   boolean json;
 
+  private boolean crashed;
+
   /** In small letters, as it is typed. */
   enum Side {
     worker(Program.WORKER_DOCTOR),
@@ -77,6 +79,9 @@ public final class DoctorCommand extends ConfiguredCommand {
             json
                 ? Json.write(new Answer(well, found)) + "\n"
                 : new DoctorText(messages()).write(file, found));
+    if (crashed) {
+      return ExitCode.INTERNAL_ERROR;
+    }
     return well ? ExitCode.DONE : ExitCode.NO;
   }
 
@@ -138,6 +143,7 @@ public final class DoctorCommand extends ConfiguredCommand {
   }
 
   private List<Diagnosis> report(Side side, int code, Path report) {
+    crashed |= ExitCode.ofChild(code) == ExitCode.INTERNAL_ERROR;
     try {
       if (code == 0) {
         return CheckupReport.read(report).diagnoses();

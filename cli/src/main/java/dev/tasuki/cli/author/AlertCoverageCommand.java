@@ -62,6 +62,6 @@ final class AlertCoverageCommand extends ConfiguredCommand {
         new ArrayList<>(
             List.of(file.toString(), integration, json ? "json" : "text", Json.write(labels)));
     arguments.addAll(inputs);
-    return work(Program.ALERT_COVERAGE, "512m", arguments) == 0 ? ExitCode.DONE : ExitCode.NO;
+    return ExitCode.ofChild(work(Program.ALERT_COVERAGE, "512m", arguments));
   }
 }

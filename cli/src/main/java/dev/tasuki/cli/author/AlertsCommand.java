@@ -139,18 +139,16 @@ public final class AlertsCommand extends ServerCommand {
       if (meant.isEmpty() && !AlertSettings.SOURCES.contains(source)) {
         throw wrongUsage("alerts.source", source, String.join(", ", AlertSettings.SOURCES));
       }
-      return work(
-                  Program.ALERT_SIMULATION,
-                  "256m",
-                  List.of(
-                      post.toString(),
-                      file.toString(),
-                      source,
-                      String.join("", meant),
-                      json ? "json" : "text"))
-              == 0
-          ? ExitCode.DONE
-          : ExitCode.NO;
+      return ExitCode.ofChild(
+          work(
+              Program.ALERT_SIMULATION,
+              "256m",
+              List.of(
+                  post.toString(),
+                  file.toString(),
+                  source,
+                  String.join("", meant),
+                  json ? "json" : "text")));
     }
   }
 }

@@ -33,7 +33,8 @@ import picocli.CommandLine.Parameters;
       "0:no cause was found",
       "1:a cause was found, or requests or a whole workload fail",
       "2:wrong usage, or no such namespace, object or snapshot",
-      "3:the cluster could not be read, or only in part and no cause was found"
+      "3:the cluster could not be read, or only in part and no cause was found",
+      "70:an internal error of Tasuki"
     })
 public final class DiagnoseCommand extends OutputCommand {
   /**
@@ -120,12 +121,7 @@ public final class DiagnoseCommand extends OutputCommand {
           .getMethod("main", String[].class)
           .invoke(null, (Object) new String[] {request});
     }
-    return switch (work(Program.DIAGNOSE, all ? "320m" : "1g", List.of(request))) {
-      case 0 -> ExitCode.DONE;
-      case 1 -> ExitCode.NO;
-      case 2 -> ExitCode.WRONG_USAGE;
-      default -> ExitCode.CANNOT_REACH;
-    };
+    return ExitCode.ofChild(work(Program.DIAGNOSE, all ? "320m" : "1g", List.of(request)));
   }
 
   DiagnoseRequest request() {

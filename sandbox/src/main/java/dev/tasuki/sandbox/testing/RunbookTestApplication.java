@@ -2,6 +2,7 @@ package dev.tasuki.sandbox.testing;
 
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.installation.InternalErrors;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.library.FileWatch;
@@ -56,6 +57,7 @@ public final class RunbookTestApplication {
 
   /** Runs it and ends this JVM. */
   public static void main(String[] arguments) {
+    InternalErrors.exitOnUncaught(System.err);
     // What Temporal logs of failures that a test asks for is noise, and no logger is wired here.
     System.setProperty("slf4j.internal.verbosity", "ERROR");
     boolean terminal =

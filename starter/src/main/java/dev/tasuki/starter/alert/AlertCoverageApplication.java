@@ -7,6 +7,7 @@ import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.alert.AlertSettings;
 import dev.tasuki.configuration.alert.Integration;
+import dev.tasuki.configuration.installation.InternalErrors;
 import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.runbook.library.ServiceFolder;
@@ -48,6 +49,7 @@ public final class AlertCoverageApplication {
   }
 
   public static void main(String[] arguments) {
+    InternalErrors.exitOnUncaught(System.err);
     System.setProperty("logback.configurationFile", "dev/tasuki/protocol/doctor/logback.xml");
     System.exit(
         new AlertCoverageApplication(

@@ -7,6 +7,7 @@ import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.alert.AlertSettings;
 import dev.tasuki.configuration.alert.Integration;
+import dev.tasuki.configuration.installation.InternalErrors;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.starter.alert.AlertSimulation.TriedAlert;
 import dev.tasuki.starter.alert.AlertSimulation.TriggerResult;
@@ -48,6 +49,7 @@ public final class AlertSimulationApplication {
   }
 
   public static void main(String[] arguments) throws IOException {
+    InternalErrors.exitOnUncaught(System.err);
     System.setProperty("logback.configurationFile", "dev/tasuki/protocol/doctor/logback.xml");
     System.exit(
         new AlertSimulationApplication(

@@ -2,6 +2,7 @@ package dev.tasuki.starter.doctor;
 
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.installation.InternalErrors;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.values.message.TerminalLanguage;
 import dev.tasuki.workflows.namespace.Namespace;
@@ -24,6 +25,7 @@ public final class NamespaceSetupApplication {
   private NamespaceSetupApplication() {}
 
   public static void main(String[] arguments) {
+    InternalErrors.exitOnUncaught(System.err);
     System.setProperty("logback.configurationFile", "dev/tasuki/protocol/doctor/logback.xml");
     TreeMap<String, String> environment = new TreeMap<>(System.getenv());
     Optional<TasukiConfiguration> configuration =

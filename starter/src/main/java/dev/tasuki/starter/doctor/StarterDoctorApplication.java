@@ -2,6 +2,7 @@ package dev.tasuki.starter.doctor;
 
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.installation.InternalErrors;
 import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.journal.store.JournalCheckup;
@@ -38,6 +39,7 @@ public final class StarterDoctorApplication {
   private StarterDoctorApplication() {}
 
   public static void main(String[] arguments) throws IOException {
+    InternalErrors.exitOnUncaught(System.err);
     System.setProperty("logback.configurationFile", "dev/tasuki/protocol/doctor/logback.xml");
     TreeMap<String, String> environment = new TreeMap<>(System.getenv());
     Optional<TasukiConfiguration> configuration =

@@ -2,6 +2,7 @@ package dev.tasuki.starter.schedule;
 
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.installation.InternalErrors;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -42,6 +43,7 @@ public final class SchedulePlanApplication {
 
   /** Ends with 1 where a schedule is refused or a file is left out. */
   public static void main(String[] arguments) {
+    InternalErrors.exitOnUncaught(System.err);
     System.setProperty("logback.configurationFile", "dev/tasuki/protocol/doctor/logback.xml");
     TreeMap<String, String> environment = new TreeMap<>(System.getenv());
     // The command line has read the same file, and found it right.

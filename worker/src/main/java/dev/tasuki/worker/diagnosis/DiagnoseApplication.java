@@ -12,6 +12,7 @@ import dev.tasuki.activities.kubernetes.access.UserKubeconfig;
 import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
 import dev.tasuki.configuration.installation.DiagnoseRequest;
+import dev.tasuki.configuration.installation.InternalErrors;
 import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.diagnosis.Diagnoser;
 import dev.tasuki.diagnosis.errors.ErrorTable;
@@ -79,6 +80,7 @@ public final class DiagnoseApplication {
   }
 
   public static void main(String[] arguments) {
+    InternalErrors.exitOnUncaught(System.err);
     System.setProperty("logback.configurationFile", "dev/tasuki/protocol/doctor/logback.xml");
     // The tables are read while the client connects.
     Thread.ofPlatform().daemon().start(ErrorTable::shipped);
@@ -100,11 +102,11 @@ public final class DiagnoseApplication {
     } catch (RunbookException e) {
       return complain(e.text().in(texts.language()), NOT_READ);
     } catch (RuntimeException | OutOfMemoryError e) {
-      // Left to the JVM, the exit code would say that a cause was found.
+      // The message is left out, because it may quote the cluster's objects.
       if (environment.containsKey("TASUKI_DEBUG")) {
         e.printStackTrace(err);
       }
-      return complain(texts.text("failed", e.getClass().getSimpleName()), NOT_READ);
+      return complain(texts.text("failed", e.getClass().getSimpleName()), InternalErrors.EXIT_CODE);
     }
   }
 

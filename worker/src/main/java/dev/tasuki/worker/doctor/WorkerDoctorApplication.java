@@ -2,6 +2,7 @@ package dev.tasuki.worker.doctor;
 
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.installation.InternalErrors;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.protocol.doctor.CheckupReport;
 import dev.tasuki.values.message.TerminalLanguage;
@@ -18,6 +19,7 @@ public final class WorkerDoctorApplication {
   private WorkerDoctorApplication() {}
 
   public static void main(String[] arguments) throws IOException {
+    InternalErrors.exitOnUncaught(System.err);
     System.setProperty("logback.configurationFile", "dev/tasuki/protocol/doctor/logback.xml");
     TreeMap<String, String> environment = new TreeMap<>(System.getenv());
     Optional<TasukiConfiguration> configuration =
