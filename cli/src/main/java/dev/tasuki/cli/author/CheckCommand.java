@@ -8,9 +8,10 @@ import dev.tasuki.cli.OutputCommand;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.copy.CopyCheck;
-import dev.tasuki.runbook.library.Library;
+import dev.tasuki.runbook.library.Bundle;
+import dev.tasuki.runbook.library.BundleFile;
 import dev.tasuki.runbook.library.RunbookFolders;
 import dev.tasuki.runbook.library.ServiceTiers;
 import dev.tasuki.runbook.library.SingleFiles;
@@ -48,7 +49,10 @@ public final class CheckCommand extends OutputCommand {
       description = "Runbook files or folders. Default: the current folder.")
   List<Path> paths = new ArrayList<>();
 
-  @Option(names = "--config", paramLabel = "FILE", description = "Checks this tasuki.yml.")
+  @Option(
+      names = "--config",
+      paramLabel = "FILE",
+      description = "Checks this tasuki.yml and, without a PATH, the runbooks that it loads.")
   @Nullable Path config;
 
   private final SortedMap<String, SourceText> sources = new TreeMap<>();
@@ -66,56 +70,47 @@ public final class CheckCommand extends OutputCommand {
     }
     Optional<TasukiConfiguration> around = around();
     List<Path> folders = around.map(TasukiConfiguration::runbooks).orElse(List.of());
-    if (files.isEmpty() && around.filter(CheckCommand::hasSettingsForBundle).isPresent()) {
-      Library.load(around.orElseThrow(), StandardCatalogue.get())
-          .problemsOfSettings()
-          .values()
-          .forEach(problems::addAll);
-    } else {
-      problems.addAll(checkWith(folders, around));
+    if (checksWholeConfiguration()) {
+      around.ifPresent(this::addFilesOf);
     }
-    copies(folders);
+    problems.addAll(SingleFiles.check(files, folders, StandardCatalogue.get(), around));
+    for (SourceText file : files) {
+      if (!file.file().startsWith(Bundle.PLACE)) {
+        problems.addAll(CopyCheck.warnings(Path.of(file.file())));
+      }
+    }
     long errors = problems.stream().filter(p -> p.severity() == Severity.ERROR).count();
     terminal().print(output == Output.json ? ProblemRenderer.json(problems) + "\n" : told(errors));
     return errors == 0 ? ExitCode.DONE : ExitCode.NO;
   }
 
-  /** If the settings name a file that has errors, those errors are shown too. */
-  private List<Problem> checkWith(List<Path> folders, Optional<TasukiConfiguration> around)
-      throws IOException {
-    List<Problem> found = SingleFiles.check(files, folders, StandardCatalogue.get(), around);
-    if (!files.isEmpty()
-        || found.stream().noneMatch(one -> one.code() == RunbookError.FILE_NOT_SOUND)) {
-      return found;
-    }
-    for (Path folder : folders) {
-      if (Files.isDirectory(folder)) {
-        folder(folder);
-      }
-    }
-    return SingleFiles.check(files, folders, StandardCatalogue.get(), around);
+  /** The tasuki.yml of {@code --config}, or else the first one among the paths. */
+  private Optional<Path> namedConfiguration() {
+    return Optional.ofNullable(config)
+        .or(() -> paths.stream().filter(path -> path.endsWith(CONFIGURATION)).findFirst());
   }
 
-  /** If true, the blocks that the settings name are in the bundle, not in a folder. */
-  private static boolean hasSettingsForBundle(TasukiConfiguration configuration) {
-    return configuration.bundle().isPresent() && !configuration.runbookSettings().isEmpty();
+  private boolean checksWholeConfiguration() {
+    return namedConfiguration().isPresent()
+        && paths.stream().allMatch(path -> path.endsWith(CONFIGURATION));
   }
 
-  /**
-   * Checks for copies among the given files or, if only a configuration is given, among the files
-   * in its folders.
-   */
-  private void copies(List<Path> folders) throws IOException {
-    List<Path> runbooks = new ArrayList<>();
-    files.forEach(file -> runbooks.add(Path.of(file.file())));
-    for (Path folder : files.isEmpty() ? folders : List.<Path>of()) {
-      if (Files.isDirectory(folder)) {
-        runbooks.addAll(RunbookFolders.files(folder, new Problems()));
+  /** Adds what a starter would load: the files of the bundle, or else those of the folders. */
+  private void addFilesOf(TasukiConfiguration configuration) {
+    Problems unreadable = new Problems();
+    Optional<Path> bundle = configuration.bundle();
+    if (bundle.isEmpty()) {
+      files.addAll(RunbookFolders.read(configuration.runbooks(), unreadable));
+    } else {
+      try {
+        files.addAll(
+            BundleFile.read(bundle.get(), configuration.keys().reviewing()).body().sources());
+      } catch (RunbookException refused) {
+        unreadable.error(refused.error(), Place.ofFile(bundle.get().toString()), refused.text());
       }
     }
-    for (Path runbook : runbooks) {
-      problems.addAll(CopyCheck.warnings(runbook));
-    }
+    files.forEach(file -> sources.put(file.file(), file));
+    problems.addAll(unreadable.sorted());
   }
 
   private void check(Path path) throws IOException {
@@ -174,13 +169,13 @@ public final class CheckCommand extends OutputCommand {
    * given files, and has the policy under which approvers must be able to pass the gates.
    */
   private Optional<TasukiConfiguration> around() {
-    Optional<Path> file = terminal().configurationFile(Optional.ofNullable(config));
+    Optional<Path> file = terminal().configurationFile(namedConfiguration());
     if (file.isEmpty()) {
       return Optional.empty();
     }
     Loaded loaded = ConfigurationReader.read(file.get(), terminal().environment());
     loaded.source().ifPresent(source -> sources.putIfAbsent(source.file(), source));
-    if (loaded.configuration().isEmpty() && config == null) {
+    if (loaded.configuration().isEmpty() && namedConfiguration().isEmpty()) {
       terminal().complain(text("check.unread", file.get()));
     }
     return loaded.configuration();
@@ -197,9 +192,12 @@ public final class CheckCommand extends OutputCommand {
       counts.add(text("check.warnings", problems.size() - errors));
     }
     if (counts.isEmpty()) {
-      return files.isEmpty() && config != null
-          ? text("check.configuration", config) + "\n"
-          : good() + "\n";
+      if (!checksWholeConfiguration()) {
+        return good() + "\n";
+      }
+      return (files.isEmpty() ? "" : good() + "\n")
+          + text("check.configuration", namedConfiguration().orElseThrow())
+          + "\n";
     }
     return shown + "\n" + String.join(", ", counts) + "\n";
   }

@@ -265,7 +265,7 @@ public final class FilesChecker {
         || (!linked.hidden()
             && Stream.concat(Stream.of(linked.asUse()), linked.uses().stream())
                 .anyMatch(use -> own.contains(use.id())))) {
-      RunbookChecker.check(linked, catalogue, problems);
+      RunbookChecker.check(linked, catalogue, configuration, problems);
     }
     if (linked.kind() == FileKind.RUNBOOK && !(file.shipped() && linked.hidden())) {
       configuration.ifPresent(

@@ -4,6 +4,7 @@ import dev.tasuki.catalogue.Catalogue;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.runbook.check.expression.ExpressionsFit;
 import dev.tasuki.runbook.check.input.InputsFit;
+import dev.tasuki.runbook.check.input.NamesConfigured;
 import dev.tasuki.runbook.check.input.RunsFit;
 import dev.tasuki.runbook.check.input.TriggersFill;
 import dev.tasuki.runbook.check.safety.BranchesApart;
@@ -101,13 +102,18 @@ public final class RunbookChecker {
   }
 
   /** Adds all that is wrong with the meaning of a file, whatever it is. */
-  static void check(Linked linked, Catalogue catalogue, Problems problems) {
+  static void check(
+      Linked linked,
+      Catalogue catalogue,
+      Optional<TasukiConfiguration> configuration,
+      Problems problems) {
     Subject subject = new Subject(linked, catalogue, problems);
     for (Applied applied : RULES) {
       if (applied.alone() || linked.kind() == FileKind.RUNBOOK) {
         applied.rule().check(subject);
       }
     }
+    configuration.ifPresent(known -> new NamesConfigured(known).check(subject));
   }
 
   /** Adds the gates and forms of a runbook that nobody can answer under this configuration. */

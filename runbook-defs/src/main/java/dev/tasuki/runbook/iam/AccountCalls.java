@@ -7,6 +7,7 @@ import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.value.DottedPaths;
 import dev.tasuki.configuration.targets.Account;
 import dev.tasuki.configuration.targets.ClusterSettings;
+import dev.tasuki.configuration.targets.Wildcards;
 import dev.tasuki.runbook.definition.GuardDefinition;
 import dev.tasuki.runbook.definition.GuardUse;
 import dev.tasuki.runbook.definition.RunbookDefinition;

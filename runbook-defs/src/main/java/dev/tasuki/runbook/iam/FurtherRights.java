@@ -2,6 +2,7 @@ package dev.tasuki.runbook.iam;
 
 import com.google.common.base.Predicates;
 import com.google.common.base.Splitter;
+import dev.tasuki.configuration.targets.Wildcards;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;

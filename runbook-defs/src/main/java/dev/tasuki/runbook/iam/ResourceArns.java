@@ -2,6 +2,7 @@ package dev.tasuki.runbook.iam;
 
 import dev.tasuki.catalogue.aws.operation.AwsOperation.IamAction;
 import dev.tasuki.catalogue.aws.operation.AwsOperation.ResourceType;
+import dev.tasuki.configuration.targets.Wildcards;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

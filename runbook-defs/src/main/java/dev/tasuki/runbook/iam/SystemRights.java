@@ -6,6 +6,7 @@ import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.systems.NamedSystem;
 import dev.tasuki.configuration.systems.SystemKind;
 import dev.tasuki.configuration.targets.Account;
+import dev.tasuki.configuration.targets.Wildcards;
 import dev.tasuki.runbook.iam.AccountCalls.WrittenCall;
 import java.util.List;
 import java.util.Map;

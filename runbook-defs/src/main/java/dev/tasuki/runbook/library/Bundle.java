@@ -35,7 +35,7 @@ public record Bundle(
   public static final int LARGEST_BYTES = 8 << 20;
 
   /** How the name of a bundled file begins where problems are told. */
-  static final String PLACE = "bundle:";
+  public static final String PLACE = "bundle:";
 
   private static final int LONGEST_PATH = 255;
   private static final Pattern COMMIT = Pattern.compile("[0-9A-Za-z][0-9A-Za-z._-]{3,63}");

@@ -13,6 +13,7 @@ import dev.tasuki.runbook.testing.RunbookTestParser;
 import dev.tasuki.runbook.testing.TestedRunbooks;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.Problems;
+import dev.tasuki.values.problem.Severity;
 import dev.tasuki.values.yaml.SourceText;
 import java.nio.file.Path;
 import java.util.List;
@@ -65,7 +66,7 @@ public final class SingleFiles {
     }
     Problems problems = new Problems();
     problems.addAll(found);
-    Set<String> chosen = ShippedFiles.chosen(configuration, new Problems());
+    Set<String> chosen = ShippedFiles.chosen(configuration, problems);
     problems.addAll(ReplacedFiles.warnings(files, checked.asked(), chosen, catalogue));
     return problems.sorted();
   }
@@ -78,6 +79,7 @@ public final class SingleFiles {
     Problems problems = new Problems();
     checked.problems().stream()
         .filter(problem -> names.contains(problem.place().file()))
+        .map(SingleFiles::unlistedAsError)
         .forEach(problems::add);
     Customised customised = Customised.of(checked, configuration, ShippedFiles.folders().keySet());
     problems.addAll(customised.allProblems());
@@ -96,6 +98,14 @@ public final class SingleFiles {
         .filter(problem -> !checked.problems().contains(problem))
         .forEach(problems::add);
     return problems.sorted();
+  }
+
+  /** A check must not pass a step that a worker with the same tasuki.yml would refuse. */
+  private static Problem unlistedAsError(Problem problem) {
+    return problem.code() == RunbookError.NOT_LISTED
+        ? new Problem(
+            problem.code(), Severity.ERROR, problem.place(), problem.text(), problem.hintText())
+        : problem;
   }
 
   private static List<Problem> problemsOfTest(SourceText file, TestedRunbooks runbooks) {

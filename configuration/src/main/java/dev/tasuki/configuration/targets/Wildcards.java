@@ -1,4 +1,4 @@
-package dev.tasuki.runbook.iam;
+package dev.tasuki.configuration.targets;
 
 import com.google.re2j.Pattern;
 
