@@ -126,10 +126,20 @@ public final class Api {
   }
 
   private CliException unreachable(HttpRequest request, IOException e) {
+    Optional<ProxyRefusal> refusal = ProxyRefusal.in(e);
+    if (refusal.isPresent()) {
+      return new CliException(
+          ExitCode.CANNOT_REACH,
+          RunbookError.STARTER_UNREACHABLE.id()
+              + ": "
+              + base
+              + ": "
+              + refusal.get().withAdvice().in(language),
+          e);
+    }
     boolean unsent =
         e instanceof ConnectException
             || e instanceof SSLHandshakeException
-            || ProxyRefusal.in(e).isPresent()
             || e.getCause() instanceof UnresolvedAddressException;
     String key =
         unsent || request.method().equals("GET") ? "server.unreachable" : "server.noanswer";

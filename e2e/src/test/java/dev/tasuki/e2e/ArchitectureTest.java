@@ -109,6 +109,7 @@ final class ArchitectureTest {
           "io.fabric8..*KubernetesClientBuilder.<init>", Set.of("ConfiguredClusters"),
           "java.net.Socket.<init>",
               Set.of(
+                  "ProxyProbe",
                   "GuardedSockets",
                   "BoundedSockets", /* asks only loopback ports */
                   "AllInOneCommand"),

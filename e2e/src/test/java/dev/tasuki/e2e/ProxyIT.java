@@ -1,15 +1,19 @@
 package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.activities.kubernetes.access.ConfiguredClusters;
 import dev.tasuki.activities.kubernetes.access.EksTokens;
 import dev.tasuki.activities.kubernetes.access.Identity;
+import dev.tasuki.activities.outbound.Systems;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.secret.Secrets;
+import dev.tasuki.configuration.systems.NamedSystems;
+import dev.tasuki.configuration.systems.SystemKind;
 import dev.tasuki.e2e.outbound.AwsIdentity;
 import dev.tasuki.e2e.outbound.CompanyProxy;
 import dev.tasuki.journal.chain.JournalStore;
@@ -23,9 +27,13 @@ import dev.tasuki.values.json.Json;
 import io.fabric8.kubernetes.client.http.WebSocket;
 import java.io.IOException;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -73,7 +81,12 @@ final class ProxyIT {
         .collect(
             Collectors.toMap(
                 check -> check.path("part").asText(),
-                check -> check.path("condition").asText() + ": " + check.path("text").asText(),
+                check ->
+                    check.path("condition").asText()
+                        + ": "
+                        + check.path("text").asText()
+                        + "; "
+                        + check.path("mend").asText(),
                 (first, _) -> first));
   }
 
@@ -115,6 +128,14 @@ final class ProxyIT {
                       .as("%s of %s", part, refused)
                       .startsWith("degraded")
                       .contains("the proxy refused the login"));
+      assertThat(found.get("outbound.proxy")).startsWith("good");
+      assertThat(refused.get("outbound.proxy")).startsWith("degraded: the proxy refused the login");
+      assertThat(List.of("accounts.prod", "clusters.prod-a", "systems.alerts"))
+          .allSatisfy(
+              part ->
+                  assertThat(refused.get(part))
+                      .contains("outbound.proxy-password")
+                      .doesNotContain("check that it runs", "fix its credentials"));
       assertThat(refused.get("slack.bot-token")).contains("the proxy refused the login");
     }
   }
@@ -136,6 +157,45 @@ final class ProxyIT {
     Cli.Said said = Cli.run(runs, variables());
     assertThat(said.code()).as(said.text()).isZero();
     assertThat(proxy.tunnelled()).contains("starter");
+  }
+
+  /** Tinyproxy answers a wrong password with 401, as a server does. */
+  @Test
+  void withoutTlsTheProxysRefusalIsToldFromTheServers() throws Exception {
+    try (LoopbackHttp server =
+        LoopbackHttp.start(0, _ -> Optional.of(LoopbackHttp.Response.text(401, "bad token")))) {
+      TasukiConfiguration configuration =
+          read("systems: { metrics: { kind: prometheus, url: '%s' } }".formatted(server.url()));
+      Outbound right = Outbound.of(configuration, Secrets.of(variables()));
+      Outbound wrong = Outbound.of(configuration, Secrets.of(proxy.variables("not-the-password")));
+
+      assertThatThrownBy(() -> askSystem(configuration, right))
+          .hasMessageContaining("the system \"metrics\" denies the request");
+      assertThatThrownBy(() -> askSystem(configuration, wrong))
+          .hasMessageContainingAll("the proxy refused the login", "outbound.proxy-password")
+          .hasMessageNotContaining("its credential");
+
+      HttpRequest request = HttpRequest.newBuilder(URI.create(server.url())).build();
+      try (HttpClient accepted = right.http(Duration.ofMinutes(1));
+          HttpClient refused = wrong.http(Duration.ofMinutes(1))) {
+        assertThat(accepted.send(request, BodyHandlers.ofString()).body()).isEqualTo("bad token");
+        assertThatThrownBy(() -> refused.send(request, BodyHandlers.ofString()))
+            .hasMessage("the proxy refused the login");
+      }
+    }
+  }
+
+  private static void askSystem(TasukiConfiguration configuration, Outbound outbound) {
+    Systems systems =
+        new Systems(
+            new NamedSystems(configuration.systems().byName(), true),
+            Secrets.of(Map.of())::find,
+            outbound);
+    var _ =
+        systems
+            .client(configuration.systems().of(SystemKind.PROMETHEUS).getFirst())
+            .request("GET", "api")
+            .read();
   }
 
   private static TasukiConfiguration read(String yaml) throws IOException {

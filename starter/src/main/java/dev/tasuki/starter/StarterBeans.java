@@ -7,6 +7,7 @@ import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.journal.store.JournalledSwitches;
 import dev.tasuki.journal.store.PayloadStores;
 import dev.tasuki.protocol.doctor.ExpiryCheckup;
+import dev.tasuki.protocol.doctor.outbound.Ways;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.policy.Allowances;
 import dev.tasuki.runs.pause.SwitchboardCopies;
@@ -303,6 +304,7 @@ final class StarterBeans {
         restore,
         heartbeats,
         polls,
+        new Ways(configuration, Outbound.of(configuration, secrets), Locale.ENGLISH),
         List.of(
             TemporalCredentials.checkup(configuration.temporal(), secrets, clock, Locale.ENGLISH),
             ExpiryCheckup.ofTokens(configuration, clock, Locale.ENGLISH)));

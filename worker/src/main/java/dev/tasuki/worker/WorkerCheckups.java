@@ -5,6 +5,7 @@ import dev.tasuki.activities.kubernetes.access.ClusterCredentials;
 import dev.tasuki.activities.kubernetes.access.ConfiguredClusters;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.WorkerSettings;
+import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.reload.FileState;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.configuration.targets.ClusterSettings;
@@ -17,6 +18,7 @@ import dev.tasuki.protocol.doctor.ConfigurationHealth;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.protocol.doctor.Diagnosis.Condition;
 import dev.tasuki.protocol.doctor.ExpiryCheckup;
+import dev.tasuki.protocol.doctor.outbound.Ways;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.worker.pause.SwitchWatch;
 import dev.tasuki.worker.relay.AlertmanagerRelay;
@@ -84,12 +86,18 @@ final class WorkerCheckups {
                     Stream.of(JournalCheckup.of(journal), protection.checkup(), ofTemporal))
                 .toList(),
             WorkerCheckups::warn);
-    List<Checkup> others = new ArrayList<>();
+    Ways ways = new Ways(configuration, Outbound.of(configuration, secrets), Locale.ENGLISH);
+    List<Checkup> others = new ArrayList<>(ways.settings());
     others.add(
         new AttributesCheckup(new Namespace(temporal, configuration.temporal()), Locale.ENGLISH));
     configuration.clusters().values().stream()
         .filter(cluster -> served(configuration.worker(), cluster))
-        .forEach(cluster -> others.add(ClusterCheckup.brief(cluster, clusters, Locale.ENGLISH)));
+        .forEach(
+            cluster ->
+                others.add(
+                    ways.shown(
+                        ClusterCheckup.brief(cluster, clusters, Locale.ENGLISH),
+                        () -> clusters.way(cluster.name()))));
     configuration.clusters().values().stream()
         .filter(cluster -> served(configuration.worker(), cluster))
         .forEach(

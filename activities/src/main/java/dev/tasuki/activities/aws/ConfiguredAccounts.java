@@ -15,7 +15,6 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Target;
 import dev.tasuki.values.message.Text;
-import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.values.problem.ProxyRefusal;
 import java.net.URI;
 import java.time.Duration;
@@ -224,11 +223,8 @@ public final class ConfiguredAccounts implements AutoCloseable {
 
   /** Why credentials could not be had. Other texts of AWS and of parsers may quote a token. */
   static Text reason(SdkException e) {
-    // The SDK takes a proxy's refusal for an answer, though it has no request id.
-    if (e instanceof AwsServiceException answer
-        && (answer.statusCode() == ProxyRefusal.LOGIN_NEEDED
-            || (answer.statusCode() == 401 && answer.requestId() == null))) {
-      return CauseText.of(new ProxyRefusal(answer.statusCode()));
+    if (e instanceof AwsServiceException answer && ErrorCodes.isOfProxy(ErrorCodes.of(answer))) {
+      return new ProxyRefusal(answer.statusCode()).withAdvice();
     }
     if (e instanceof AwsServiceException answer && !ErrorCodes.of(answer).is("AccessDenied")) {
       return Text.of("aws.answered", answer.statusCode(), ErrorCodes.of(answer).code());

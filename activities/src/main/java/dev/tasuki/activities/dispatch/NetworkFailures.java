@@ -19,8 +19,9 @@ public final class NetworkFailures implements FailureReader {
 
   @Override
   public Optional<TargetFailure> read(Throwable thrown) {
-    if (ProxyRefusal.in(thrown).isPresent()) {
-      return Optional.of(new TargetFailure.Unsent(Text.of("network.unsent", CauseText.of(thrown))));
+    Optional<ProxyRefusal> refusal = ProxyRefusal.in(thrown);
+    if (refusal.isPresent()) {
+      return Optional.of(new TargetFailure.Unsent(refusal.get().withAdvice()));
     }
     Throwable cause = thrown;
     boolean network = false;

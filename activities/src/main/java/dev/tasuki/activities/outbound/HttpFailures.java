@@ -5,6 +5,7 @@ import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
+import dev.tasuki.values.problem.ProxyRefusal;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
@@ -28,6 +29,12 @@ final class HttpFailures {
           thrown instanceof InterruptedIOException
               ? Text.of("http.late", system)
               : Text.of("http.cut", system));
+    }
+    Optional<ProxyRefusal> refusal = ProxyRefusal.in(thrown);
+    if (refusal.isPresent()) {
+      return new SystemFailure(
+          new TargetFailure.Unsent(
+              Text.of("http.proxy", system, refusal.get().text(), refusal.get().advice())));
     }
     Throwable cause = Objects.requireNonNull(thrown.getCause());
     return new SystemFailure(

@@ -9,9 +9,11 @@ import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.ProxyRefusal;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.ProtocolException;
 import java.net.Proxy;
+import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -102,6 +104,14 @@ public final class OutboundHttp {
             .orElseThrow(() -> new ProxyRefusal(challenge.code()));
   }
 
+  /** Answers no challenge, and fails the call if a 401 is the proxy's. */
+  public static Authenticator refusalOfProxy(Outbound outbound) {
+    return (_, answer) -> {
+      outbound.requireServersAnswer(answer.request().url().uri(), answer.code());
+      return null;
+    };
+  }
+
   private static boolean isPreemptive(Response challenge) {
     return "OkHttp-Preemptive".equals(challenge.header("Proxy-Authenticate"));
   }
@@ -127,10 +137,18 @@ public final class OutboundHttp {
       throw new NotSentException(e);
     }
     if (ownProxy.isPresent()) {
-      return builder.proxy(
-          new Proxy(
-              Proxy.Type.HTTP,
-              InetSocketAddress.createUnresolved(ownProxy.get().host(), ownProxy.get().port())));
+      return builder
+          .proxy(
+              new Proxy(
+                  Proxy.Type.HTTP,
+                  InetSocketAddress.createUnresolved(ownProxy.get().host(), ownProxy.get().port())))
+          .proxyAuthenticator(
+              (_, challenge) -> {
+                if (isPreemptive(challenge)) {
+                  return challenge.request();
+                }
+                throw ProxyRefusal.ofOwnProxy();
+              });
     }
     Outbound outbound = guard.outbound();
     if (!url.isHttps()) {
@@ -150,6 +168,7 @@ public final class OutboundHttp {
             new Proxy(
                 Proxy.Type.HTTP, outbound.proxyFor(url.host(), url.port()).orElseThrow().address()))
         .proxyAuthenticator(loginAtProxy(outbound))
+        .authenticator(refusalOfProxy(outbound))
         .dns(Dns.SYSTEM)
         .socketFactory(SocketFactory.getDefault());
   }
@@ -204,7 +223,17 @@ public final class OutboundHttp {
       return new Bytes(
           response.code(), Objects.requireNonNull(headers.get()), read, body.read() >= 0);
     } catch (IOException e) {
-      throw left.get() && !(e instanceof ProxyRefusal) ? e : new NotSentException(e);
+      if (e instanceof ProxyRefusal) {
+        throw new NotSentException(e);
+      }
+      if (left.get()) {
+        throw e;
+      }
+      // With a proxy, this machine looks up and connects to nothing else.
+      boolean ofProxy =
+          isProxied(request.url())
+              && (e instanceof ConnectException || e instanceof UnknownHostException);
+      throw new NotSentException(ofProxy ? ProxyRefusal.unreachable(e) : e);
     }
   }
 }

@@ -93,6 +93,7 @@ public final class SlackApi implements AutoCloseable {
         ? builder
             .proxySelector(outbound.selector())
             .proxyAuthenticator(OutboundHttp.loginAtProxy(outbound))
+            .authenticator(OutboundHttp.refusalOfProxy(outbound))
         : builder;
   }
 

@@ -6,7 +6,6 @@ import dev.tasuki.activities.dispatch.FailureReader;
 import dev.tasuki.activities.dispatch.TargetFailure;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.values.message.Text;
-import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.values.problem.ProxyRefusal;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -57,9 +56,9 @@ public final class SlackFailures implements FailureReader {
 
   /** No answer came. */
   static SlackFailure unanswered(String method, IOException e) {
-    if (ProxyRefusal.in(e).isPresent()) {
-      return new SlackFailure(
-          new TargetFailure.Unsent(Text.of("network.unsent", CauseText.of(e))), e);
+    Optional<ProxyRefusal> refusal = ProxyRefusal.in(e);
+    if (refusal.isPresent()) {
+      return new SlackFailure(new TargetFailure.Unsent(refusal.get().withAdvice()), e);
     }
     boolean unsent =
         e instanceof ConnectException

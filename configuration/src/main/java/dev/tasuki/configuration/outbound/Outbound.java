@@ -9,6 +9,7 @@ import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.ProxyRefusal;
 import java.io.IOException;
 import java.net.PasswordAuthentication;
 import java.net.Proxy;
@@ -93,11 +94,46 @@ public final class Outbound {
 
   /** The same for an {@code http}, {@code https}, {@code ws} or {@code wss} URL. */
   public Optional<HttpProxy> proxyFor(URI url) {
+    return proxyFor(host(url), port(url));
+  }
+
+  private static String host(URI url) {
     // URI finds no host in a name with an underscore.
     String authority = Objects.requireNonNullElse(url.getAuthority(), "");
-    String host = Objects.requireNonNullElse(url.getHost(), authority.replaceAll(".*@|:\\d*$", ""));
+    return Objects.requireNonNullElse(url.getHost(), authority.replaceAll(".*@|:\\d*$", ""));
+  }
+
+  private static int port(URI url) {
     int usualPort = String.valueOf(url.getScheme()).endsWith("s") ? 443 : 80;
-    return proxyFor(host, url.getPort() < 0 ? usualPort : url.getPort());
+    return url.getPort() < 0 ? usualPort : url.getPort();
+  }
+
+  /** Asks the proxy of this URL. Empty if there is none, or if it runs and accepts the login. */
+  public Optional<ProxyRefusal> askProxy(URI url) {
+    return proxyFor(url)
+        .flatMap(
+            proxy -> ProxyProbe.refusal(proxy, host(url) + ":" + port(url), proxyAuthorization()));
+  }
+
+  /**
+   * The refusal, if this status came from the proxy. Without TLS there is no tunnel, so a 401 may
+   * be the proxy's or the server's, and the proxy is asked.
+   */
+  public Optional<ProxyRefusal> refusalIn(URI url, int status) {
+    if (status == ProxyRefusal.LOGIN_NEEDED) {
+      return Optional.of(new ProxyRefusal(status));
+    }
+    return ProxyRefusal.refusesLogin(status) && "http".equals(url.getScheme())
+        ? askProxy(url)
+        : Optional.empty();
+  }
+
+  /** Throws the result of {@link #refusalIn}. */
+  public void requireServersAnswer(URI url, int status) throws ProxyRefusal {
+    Optional<ProxyRefusal> refusal = refusalIn(url, status);
+    if (refusal.isPresent()) {
+      throw refusal.get();
+    }
   }
 
   /** The way to a host in words: directly, or through which proxy. */

@@ -1,6 +1,5 @@
 package dev.tasuki.configuration.outbound;
 
-import dev.tasuki.values.problem.ProxyRefusal;
 import java.io.IOException;
 import java.net.Authenticator;
 import java.net.http.HttpClient;
@@ -40,9 +39,7 @@ final class ProxiedClient extends ForwardingClient {
   public <T> HttpResponse<T> send(HttpRequest request, BodyHandler<T> body)
       throws IOException, InterruptedException {
     HttpResponse<T> answer = client.send(withLogin(request), body);
-    if (answer.statusCode() == ProxyRefusal.LOGIN_NEEDED) {
-      throw new ProxyRefusal(answer.statusCode());
-    }
+    outbound.requireServersAnswer(request.uri(), answer.statusCode());
     return answer;
   }
 
@@ -59,9 +56,10 @@ final class ProxiedClient extends ForwardingClient {
         .sendAsync(withLogin(request), body, pushes)
         .thenCompose(
             answer ->
-                answer.statusCode() == ProxyRefusal.LOGIN_NEEDED
-                    ? CompletableFuture.failedFuture(new ProxyRefusal(answer.statusCode()))
-                    : CompletableFuture.completedFuture(answer));
+                outbound
+                    .refusalIn(request.uri(), answer.statusCode())
+                    .map(CompletableFuture::<HttpResponse<T>>failedFuture)
+                    .orElseGet(() -> CompletableFuture.completedFuture(answer)));
   }
 
   @Override

@@ -18,7 +18,7 @@ final class Destinations {
 
   static List<Checkup> checkups(
       TasukiConfiguration configuration, Outbound outbound, Locale language) {
-    Ways ways = new Ways(outbound, language);
+    Ways ways = new Ways(configuration, outbound, language);
     List<Checkup> all = new ArrayList<>(ways.settings());
     for (Integration integration : configuration.alerts().values()) {
       if (integration.source().equals("sns")) {

@@ -60,7 +60,7 @@ public final class StarterDoctorApplication {
       TasukiConfiguration configuration, Secrets secrets, Locale language) {
     WorkflowServiceStubs temporal = TemporalConnection.open(configuration, secrets);
     Outbound outbound = Outbound.of(configuration, secrets);
-    Ways ways = new Ways(outbound, language);
+    Ways ways = new Ways(configuration, outbound, language);
     List<Checkup> all = new ArrayList<>();
     all.add(new TemporalCheckup(new Namespace(temporal, configuration.temporal()), language));
     all.add(KeysCheckup.ofStarter(configuration.keys(), secrets, language));

@@ -10,6 +10,7 @@ import dev.tasuki.protocol.doctor.ConfigurationHealth;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.protocol.doctor.Diagnosis.Condition;
 import dev.tasuki.protocol.doctor.ExpiryCheckup;
+import dev.tasuki.protocol.doctor.outbound.Ways;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.starter.alert.heartbeat.AlertHeartbeats;
 import dev.tasuki.starter.alert.heartbeat.AlertPolls;
@@ -50,7 +51,7 @@ public final class Readiness implements AutoCloseable {
   private final Runbooks runbooks;
   private final WorkflowServiceStubs temporal;
   private final CheckupRounds store;
-  private final CheckupRounds attributes;
+  private final CheckupRounds seldom;
   private final SharingWatch sharing;
   private final ConfigurationHealth file;
   private final SwitchesWatch switches;
@@ -73,6 +74,7 @@ public final class Readiness implements AutoCloseable {
       RestoreWatch restore,
       AlertHeartbeats heartbeats,
       AlertPolls polls,
+      Ways ways,
       List<ExpiryCheckup> expiries) {
     this.polls = polls;
     this.restore = restore;
@@ -96,16 +98,19 @@ public final class Readiness implements AutoCloseable {
                 .<Checkup>flatMap(List::stream)
                 .toList(),
             Readiness::warn);
-    this.attributes =
+    this.seldom =
         new CheckupRounds(
             checkups,
-            List.of(
-                new AttributesCheckup(
-                    new Namespace(temporal, configuration.temporal()), Locale.ENGLISH)),
+            Stream.concat(
+                    ways.settings().stream(),
+                    Stream.of(
+                        new AttributesCheckup(
+                            new Namespace(temporal, configuration.temporal()), Locale.ENGLISH)))
+                .toList(),
             Readiness::warn);
     store.look();
     store.begin(OFTEN);
-    attributes.begin(SELDOM);
+    seldom.begin(SELDOM);
   }
 
   private static void warn(Diagnosis outage) {
@@ -141,7 +146,7 @@ public final class Readiness implements AutoCloseable {
 
   /** The problems found by the last checks. Makes no remote calls. */
   Stream<Diagnosis> problems() {
-    return Stream.of(store.wrong(), attributes.wrong(), watched()).flatMap(List::stream);
+    return Stream.of(store.wrong(), seldom.wrong(), watched()).flatMap(List::stream);
   }
 
   /** The problems that are monitored continuously and need no periodic check. */
@@ -163,7 +168,7 @@ public final class Readiness implements AutoCloseable {
   }
 
   private Stream<Diagnosis> wrong(Condition condition) {
-    return Stream.of(store, attributes)
+    return Stream.of(store, seldom)
         .flatMap(rounds -> rounds.wrong().stream())
         .filter(one -> one.condition() == condition);
   }
@@ -188,6 +193,6 @@ public final class Readiness implements AutoCloseable {
   @Override
   public void close() {
     store.close();
-    attributes.close();
+    seldom.close();
   }
 }

@@ -79,7 +79,12 @@ public final class SlackCalls implements AutoCloseable {
     if (outbound.choosesProxy()) {
       client
           .proxySelector(outbound.selector())
-          .proxyAuthenticator((_, asked) -> login(outbound, asked));
+          .proxyAuthenticator((_, asked) -> login(outbound, asked))
+          .authenticator(
+              (_, answer) -> {
+                outbound.requireServersAnswer(answer.request().url().uri(), answer.code());
+                return null;
+              });
     }
     this.http = new SlackHttpClient(client.build());
     this.http.setConfig(config);

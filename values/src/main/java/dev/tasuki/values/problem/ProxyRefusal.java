@@ -18,13 +18,45 @@ public final class ProxyRefusal extends ConnectException implements Explained {
       Pattern.compile("(?:Tunnel failed, got|Unexpected response code for CONNECT): (\\d{3})");
 
   private final transient Text text;
+  private final transient Text advice;
 
   public ProxyRefusal(int status) {
-    // Some proxies answer a wrong password with 401.
-    text =
-        status == LOGIN_NEEDED || status == 401
-            ? Text.of("proxy.login")
-            : Text.of("proxy.refused", status);
+    this(
+        refusesLogin(status) ? Text.of("proxy.login") : Text.of("proxy.refused", status),
+        refusesLogin(status) ? Text.of("proxy.login.fix") : Text.of("proxy.refused.fix"));
+  }
+
+  private ProxyRefusal(Text text, Text advice) {
+    this.text = text;
+    this.advice = advice;
+  }
+
+  /** No connection to the proxy itself could be made. */
+  public static ProxyRefusal unreachable(IOException cause) {
+    return new ProxyRefusal(
+        Text.of("proxy.unreachable", CauseText.of(cause)), Text.of("proxy.unreachable.fix"));
+  }
+
+  /**
+   * The proxy that a system or cluster names for itself never gets the login of {@code outbound}.
+   */
+  public static ProxyRefusal ofOwnProxy() {
+    return new ProxyRefusal(Text.of("proxy.own-login"), Text.of("proxy.own-login.fix"));
+  }
+
+  /** Judges a status that is known to be the proxy's. Some answer a wrong password with 401. */
+  public static boolean refusesLogin(int status) {
+    return status == LOGIN_NEEDED || status == 401;
+  }
+
+  /** What the operator should do. */
+  public Text advice() {
+    return advice;
+  }
+
+  /** The whole message for a request that was not sent. */
+  public Text withAdvice() {
+    return Text.of("proxy.unsent", text, advice);
   }
 
   @Override

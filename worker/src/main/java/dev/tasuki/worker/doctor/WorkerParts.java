@@ -97,7 +97,7 @@ final class WorkerParts implements AutoCloseable {
   }
 
   List<Checkup> checkups() {
-    Ways ways = new Ways(outbound, language);
+    Ways ways = new Ways(configuration, outbound, language);
     List<Checkup> all = new ArrayList<>(ways.settings());
     all.add(new TemporalCheckup(new Namespace(temporal, configuration.temporal()), language));
     all.add(KeysCheckup.ofWorker(configuration.keys(), language));

@@ -4,6 +4,7 @@ import dev.tasuki.activities.dispatch.TargetFailure;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.ProxyRefusal;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -43,7 +44,17 @@ public final class ErrorCodes {
         Objects.requireNonNullElse(thrown.requestId(), ""));
   }
 
+  /** The SDK takes a proxy's refusal for an answer, although it has neither code nor request id. */
+  public static boolean isOfProxy(AwsError error) {
+    return ProxyRefusal.refusesLogin(error.status())
+        && error.requestId().isEmpty()
+        && error.code().isEmpty();
+  }
+
   public static TargetFailure failure(AwsError error) {
+    if (isOfProxy(error)) {
+      return new TargetFailure.Unsent(new ProxyRefusal(error.status()).withAdvice());
+    }
     String id = error.requestId().isEmpty() ? "" : " [" + error.requestId() + "]";
     Text message =
         Text.of(

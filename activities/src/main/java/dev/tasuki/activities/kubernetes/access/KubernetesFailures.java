@@ -6,6 +6,7 @@ import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.ProxyRefusal;
 import io.fabric8.kubernetes.api.model.Status;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
@@ -45,6 +46,9 @@ public final class KubernetesFailures implements FailureReader {
   }
 
   private static TargetFailure answered(KubernetesClientException e) {
+    if (e.getCode() == ProxyRefusal.LOGIN_NEEDED) {
+      return new TargetFailure.Unsent(ProxyRefusal.ofOwnProxy().withAdvice());
+    }
     Text message = Text.of("cluster.answered", e.getCode(), text(e));
     if (e.getCode() >= SERVER_ERRORS) {
       // Also a gateway's answer on behalf of an API server that went on and did it.

@@ -1,5 +1,6 @@
 package dev.tasuki.protocol.doctor.outbound;
 
+import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.outbound.Authorities;
 import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.outbound.OutboundSettings;
@@ -10,6 +11,7 @@ import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
+import dev.tasuki.values.problem.ProxyRefusal;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.URI;
@@ -21,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -32,6 +35,7 @@ public final class Ways {
   private static final String AUTHORITY = "outbound.certificate-authority";
   private static final Duration ANSWER = Duration.ofSeconds(10);
 
+  private final TasukiConfiguration configuration;
   private final Outbound outbound;
   private final Locale language;
   private final Messages messages;
@@ -50,7 +54,8 @@ public final class Ways {
     }
   }
 
-  public Ways(Outbound outbound, Locale language) {
+  public Ways(TasukiConfiguration configuration, Outbound outbound, Locale language) {
+    this.configuration = configuration;
     this.outbound = outbound;
     this.language = language;
     this.messages = Messages.of(Ways.class, language);
@@ -60,13 +65,29 @@ public final class Ways {
   public List<Checkup> settings() {
     List<Checkup> all = new ArrayList<>();
     if (outbound.choosesProxy()) {
-      all.add(new Named(PROXY, () -> List.of(Diagnosis.good(PROXY, proxy()))));
+      all.add(new Named(PROXY, () -> List.of(askProxy())));
     }
     outbound
         .settings()
         .certificateAuthority()
         .ifPresent(file -> all.add(new Named(AUTHORITY, () -> List.of(authorities(file)))));
     return all;
+  }
+
+  private Diagnosis askProxy() {
+    String settings = proxy();
+    return refusal()
+        .map(
+            refusal ->
+                Diagnosis.degraded(
+                    PROXY,
+                    messages.text("with-way", refusal.text().in(language), settings),
+                    refusal.advice().in(language)))
+        .orElseGet(() -> Diagnosis.good(PROXY, settings));
+  }
+
+  private Optional<ProxyRefusal> refusal() {
+    return ProxiedServers.first(configuration, outbound).flatMap(outbound::askProxy);
   }
 
   private Diagnosis authorities(Path file) {
@@ -103,13 +124,18 @@ public final class Ways {
   }
 
   private List<Diagnosis> withWay(List<Diagnosis> found, Supplier<Text> way) {
-    String words;
+    Text route;
     try {
-      words = way.get().in(language);
+      route = way.get();
     } catch (RunbookException noClient) {
       // The check has met the same, and says so.
       return found;
     }
+    // While the proxy lets nothing through, advice about the server behind it would mislead.
+    Optional<String> fixOfProxy =
+        route.argumentOf("way.proxy", 0).isPresent() && found.stream().anyMatch(Diagnosis::wrong)
+            ? refusal().map(refusal -> refusal.advice().in(language))
+            : Optional.empty();
     return found.stream()
         .map(
             one ->
@@ -117,8 +143,9 @@ public final class Ways {
                     ? new Diagnosis(
                         one.part(),
                         one.condition(),
-                        messages.text("with-way", one.text(), words),
-                        one.fix())
+                        messages.text("with-way", one.text(), route.in(language)),
+                        fixOfProxy.filter(_ -> one.wrong()).or(one::fix),
+                        one.timedOut())
                     : one)
         .toList();
   }
@@ -140,9 +167,7 @@ public final class Ways {
       int status = knock.send();
       // Outside a tunnel, a proxy's refusal looks like an answer of the server.
       boolean ofProxy =
-          (status == 401 || status == 403)
-              && url.getScheme().equals("http")
-              && outbound.proxyFor(url).isPresent();
+          status == 403 && url.getScheme().equals("http") && outbound.proxyFor(url).isPresent();
       if (!ofProxy && (status < 500 || status == 501)) {
         return Diagnosis.good(part, messages.text("reached", url.getAuthority(), way));
       }

@@ -1,0 +1,58 @@
+package dev.tasuki.configuration.outbound;
+
+import dev.tasuki.values.problem.ProxyRefusal;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+
+/**
+ * Finds out whether the proxy accepts the login, by asking it for a tunnel and sending nothing
+ * through it. Only the answer to {@code CONNECT} is certain to be the proxy's own.
+ */
+final class ProxyProbe {
+  private static final int TIMEOUT_MILLIS = 3_000;
+  private static final String STATUS_LINE = "HTTP/1.1 200";
+
+  private ProxyProbe() {}
+
+  /**
+   * Empty unless the proxy is unreachable or refuses the login, which affects every destination.
+   */
+  static Optional<ProxyRefusal> refusal(
+      HttpProxy proxy, String destination, Optional<String> login) {
+    try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+      socket.connect(
+          new InetSocketAddress(Hosts.plain(proxy.host()), proxy.port()), TIMEOUT_MILLIS);
+      socket.setSoTimeout(TIMEOUT_MILLIS);
+      String request =
+          "CONNECT %s HTTP/1.1\r\nHost: %s\r\n%s\r\n"
+              .formatted(
+                  destination,
+                  destination,
+                  login.map(value -> "Proxy-Authorization: " + value + "\r\n").orElse(""));
+      socket.getOutputStream().write(request.getBytes(StandardCharsets.ISO_8859_1));
+      return status(socket).filter(ProxyRefusal::refusesLogin).map(ProxyRefusal::new);
+    } catch (IOException e) {
+      return Optional.of(ProxyRefusal.unreachable(e));
+    }
+  }
+
+  private static Optional<Integer> status(Socket socket) throws IOException {
+    try {
+      String line =
+          new String(
+              socket.getInputStream().readNBytes(STATUS_LINE.length()),
+              StandardCharsets.ISO_8859_1);
+      return line.matches("HTTP/1\\.\\d \\d{3}")
+          ? Optional.of(Integer.valueOf(line.substring(line.indexOf(' ') + 1)))
+          : Optional.empty();
+    } catch (SocketTimeoutException slow) {
+      // A proxy refuses a login at once, so this one is waiting for the destination.
+      return Optional.empty();
+    }
+  }
+}
