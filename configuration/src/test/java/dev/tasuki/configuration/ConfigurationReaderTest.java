@@ -74,12 +74,12 @@ class ConfigurationReaderTest {
               assertThat(cluster.access().login())
                   .isEqualTo(
                       new Login.Kubeconfig(
-                          Optional.of(folder.resolve("secrets/prod-a.yml")),
+                          List.of(folder.resolve("secrets/prod-a.yml")),
                           Optional.of("prod-a-reads")));
               assertThat(cluster.change().orElseThrow().login())
                   .isEqualTo(
                       new Login.Kubeconfig(
-                          Optional.of(folder.resolve("secrets/prod-a.yml")),
+                          List.of(folder.resolve("secrets/prod-a.yml")),
                           Optional.of("prod-a-changes")));
               assertThat(cluster.owner()).isEqualTo("@platform-sre");
             });

@@ -1,5 +1,6 @@
 package dev.tasuki.configuration;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -34,7 +35,7 @@ class EnvironmentOverridesTest {
     assertThat(read.clusters().values())
         .extracting(cluster -> cluster.access().login())
         .containsExactly(
-            new Login.Kubeconfig(Optional.of(folder.resolve("b.yml")), Optional.empty()));
+            new Login.Kubeconfig(List.of(folder.resolve("b.yml")), Optional.empty()));
   }
 
   @Test

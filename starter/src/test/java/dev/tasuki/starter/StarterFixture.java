@@ -298,7 +298,7 @@ final class StarterFixture implements AutoCloseable {
               "eu-west-1",
               "@sre",
               ClusterAccess.of(
-                  new ClusterAccess.Login.Kubeconfig(Optional.empty(), Optional.empty())),
+                  new ClusterAccess.Login.Kubeconfig(List.of(), Optional.empty())),
               Optional.empty(),
               Optional.empty(),
               List.of(),

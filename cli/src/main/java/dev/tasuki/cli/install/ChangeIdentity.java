@@ -1,5 +1,8 @@
 package dev.tasuki.cli.install;
 
+import java.util.stream.Collectors;
+import java.nio.file.Files;
+import java.io.File;
 import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.permission.ClusterRoles;
 import dev.tasuki.cli.CliException;
@@ -103,11 +106,11 @@ record ChangeIdentity(ClusterAccess.Login.Kubeconfig administrator, TerminalComm
             .orElseThrow(
                 () -> new CliException(ExitCode.CANNOT_REACH, command.text("allow.no-kubectl")));
     List<String> line = new ArrayList<>(List.of(program.toString(), "--namespace=" + NAMESPACE));
-    administrator.file().ifPresent(file -> line.add("--kubeconfig=" + file));
     administrator.context().ifPresent(context -> line.add("--context=" + context));
     line.addAll(List.of(arguments));
-    Process process =
-        new ProcessBuilder(line).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+    ProcessBuilder builder = new ProcessBuilder(line).redirectError(ProcessBuilder.Redirect.INHERIT);
+nameKubeconfig(builder);
+Process process = builder.start();
     try (OutputStream in = process.getOutputStream()) {
       in.write(input.getBytes(StandardCharsets.UTF_8));
     }
@@ -117,4 +120,17 @@ record ChangeIdentity(ClusterAccess.Login.Kubeconfig administrator, TerminalComm
     }
     return printed;
   }
+
+/** kubectl merges only the files of its variable, and silently skips those that are missing. */
+private void nameKubeconfig(ProcessBuilder kubectl) {
+List<Path> files = administrator.files();
+if (files.size() == 1) {
+kubectl.command().add(1, "--kubeconfig=" + files.getFirst());
+} else if (!files.isEmpty()) {
+for (Path file : files) {
+if (!Files.isReadable(file) || file.toString().contains(File.pathSeparator)) { throw command.wrongUsage("kubeconfig.not-merged", file); }
+}
+kubectl.environment().put("KUBECONFIG", files.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)));
+}
+}
 }

@@ -99,6 +99,9 @@ public final class InitCommand extends ConfiguredCommand {
 
   private void askAndWrite(Path file, FirstSecrets secrets) throws IOException {
     KubeContexts.KubeContext chosen = context();
+for (String entry : chosen.undefined()) {
+terminal().complain(text("init.undefined", TerminalText.line(chosen.name()), TerminalText.line(entry)));
+}
     String name =
         checked(
             "--cluster",
@@ -139,8 +142,8 @@ public final class InitCommand extends ConfiguredCommand {
   }
 
   private String settings(
-      KubeContexts.KubeContext chosen, String name, String member, FirstSecrets secrets)
-      throws IOException {
+      KubeContexts.KubeContext chosen, String name, String member, FirstSecrets secrets) throws IOException {
+List<String> files = chosen.files().stream().map(Path::toString).toList();
     return """
       # %s
       language: %s
@@ -190,7 +193,7 @@ public final class InitCommand extends ConfiguredCommand {
             text("init.comment.temporal"),
             EditedYaml.flow(name),
             text("init.comment.cluster"),
-            EditedYaml.flow(chosen.file().toString()),
+            EditedYaml.flow(files.size() == 1 ? files.getFirst() : files),
             EditedYaml.flow(chosen.name()),
             text("init.comment.poll"),
             EditedYaml.flow("file:" + secrets.token("alerts.main")),

@@ -1,5 +1,7 @@
 package dev.tasuki.cli.install;
 
+import java.util.Optional;
+import dev.tasuki.configuration.targets.ClusterAccess;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.cli.CommandRun;
@@ -153,4 +155,23 @@ final class InitCommandTest {
     assertThat(written().clusters()).containsOnlyKeys("kind-test");
     assertThat(written().people().members()).containsOnlyKeys("ben");
   }
+
+@Test
+void itNamesEveryFileOfAMergedKubeconfigThatTheContextNeeds() throws IOException {
+Path users = Files.writeString(home.resolve("our, users"), "users: [{ name: a, user: {} }]");
+Path contexts = home.resolve(".kube/config");
+Path clusters = Files.writeString(home.resolve("clusters"), "clusters: [{ name: a, cluster: {} }]");
+Path shadowed = Files.copy(users, home.resolve("shadowed"));
+environment.put("KUBECONFIG", "%s::%s:%s:%s:%s:%1$s".formatted(users, home.resolve("missing"), contexts, shadowed, clusters));
+
+assertThat(CommandRun.of(environment, "init", "--yes").err).isEmpty();
+
+assertThat(written().clusters().firstEntry().getValue().access().login())
+.isEqualTo(new ClusterAccess.Login.Kubeconfig(List.of(users, contexts, clusters), Optional.of(EKS)));
+}
+
+@Test
+void itWarnsOfAUserThatNoFileDefines() {
+assertThat(CommandRun.of(environment, "init", "--yes").err).contains("\"user: a\", which no file");
+}
 }

@@ -7,7 +7,7 @@ import dev.tasuki.configuration.systems.PrivateUrls;
 import dev.tasuki.configuration.targets.ClusterAccess.Authority;
 import dev.tasuki.configuration.targets.ClusterAccess.Login;
 import dev.tasuki.values.message.Text;
-import dev.tasuki.values.yaml.YamlNode.Scalar;
+import dev.tasuki.values.yaml.YamlNode.Listing;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -35,7 +35,7 @@ public final class AccessReader {
           Text.of("noun.role"),
           Text.of("write.example", "arn:aws:iam::123456789012:role/tasuki-reads"));
 
-  private static final Login DEFAULT = new Login.Kubeconfig(Optional.empty(), Optional.empty());
+  private static final Login DEFAULT = new Login.Kubeconfig(List.of(), Optional.empty());
 
   /** As words, since the value of a variable is none of YAML's booleans. */
   public static final SortedMap<String, Boolean> BOOLEANS =
@@ -107,18 +107,26 @@ public final class AccessReader {
   private static Login login(Binder in, Login inherited, String region) {
     Optional<Login> eks = in.optional(EKS, section -> eks(section, eksName(inherited), region));
     Optional<String> context = in.yaml().text(CONTEXT);
-    Optional<Scalar> file = in.yaml().scalar(KUBECONFIG);
+    List<Path> files = kubeconfigs(in);
     boolean inside = in.yaml().word(IN_CLUSTER, BOOLEANS).orElse(false);
     if (eks.isPresent() || inside) {
       return eks.orElse(new Login.InCluster());
     }
-    if (file.isPresent()) {
-      return new Login.Kubeconfig(ValueForms.path(file.get(), in), context);
-    }
-    Optional<Path> sameFile =
-        inherited instanceof Login.Kubeconfig same ? same.file() : Optional.empty();
-    return context.isPresent() ? new Login.Kubeconfig(sameFile, context) : inherited;
-  }
+    if (!files.isEmpty()) { return new Login.Kubeconfig(files, context); }
+List<Path> sameFiles = inherited instanceof Login.Kubeconfig same ? same.files() : List.of();
+return context.isPresent() ? new Login.Kubeconfig(sameFiles, context) : inherited;
+}
+
+/** Reads one path, or a list of paths. */
+private static List<Path> kubeconfigs(Binder in) {
+if (!(in.yaml().find(KUBECONFIG).orElse(null) instanceof Listing list)) {
+return in.value(KUBECONFIG, ValueForms::path).stream().toList();
+}
+if (list.items().isEmpty()) {
+in.refuse(KUBECONFIG, Text.of("access.no-kubeconfig"), Text.of("write.at-least-one", "[clusters.yml, users.yml]"));
+}
+return in.values(KUBECONFIG, ValueForms::path);
+}
 
   static Optional<String> eksName(Login login) {
     return login instanceof Login.Eks eks ? Optional.of(eks.cluster()) : Optional.empty();

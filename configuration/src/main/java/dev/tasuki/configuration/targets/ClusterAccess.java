@@ -1,5 +1,6 @@
 package dev.tasuki.configuration.targets;
 
+import java.util.List;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -31,10 +32,10 @@ public record ClusterAccess(
     /**
      * By a context of a kubeconfig.
      *
-     * @param file absolute; the client's default if absent
+     * @param files absolute, and merged in this order as kubectl merges them; the client's default if empty
      * @param context the kubeconfig's current one if absent
      */
-    record Kubeconfig(Optional<Path> file, Optional<String> context) implements Login {}
+    record Kubeconfig(List<Path> files, Optional<String> context) implements Login { public Kubeconfig { files = List.copyOf(files); } }
 
     /** As the service account of the pod that the worker runs in, in the cluster it runs in. */
     record InCluster() implements Login {}

@@ -1,5 +1,6 @@
 package dev.tasuki.configuration.targets;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.configuration.ConfigurationReader;
@@ -43,10 +44,10 @@ class AccessReaderTest {
 
     assertThat(cluster.access().login())
         .isEqualTo(
-            new Login.Kubeconfig(Optional.of(folder.resolve("k.yml")), Optional.of("reads")));
+            new Login.Kubeconfig(List.of(folder.resolve("k.yml")), Optional.of("reads")));
     assertThat(cluster.change().orElseThrow().login())
         .isEqualTo(
-            new Login.Kubeconfig(Optional.of(folder.resolve("k.yml")), Optional.of("changes")));
+            new Login.Kubeconfig(List.of(folder.resolve("k.yml")), Optional.of("changes")));
   }
 
   @Test
@@ -56,7 +57,7 @@ class AccessReaderTest {
                 .change()
                 .orElseThrow()
                 .login())
-        .isEqualTo(new Login.Kubeconfig(Optional.of(folder.resolve("c.yml")), Optional.empty()));
+        .isEqualTo(new Login.Kubeconfig(List.of(folder.resolve("c.yml")), Optional.empty()));
   }
 
   @Test
@@ -119,6 +120,6 @@ class AccessReaderTest {
                 .change()
                 .orElseThrow()
                 .login())
-        .isEqualTo(new Login.Kubeconfig(Optional.empty(), Optional.of("others")));
+        .isEqualTo(new Login.Kubeconfig(List.of(), Optional.of("others")));
   }
 }

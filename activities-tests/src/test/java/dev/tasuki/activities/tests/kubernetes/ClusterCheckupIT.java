@@ -62,7 +62,7 @@ class ClusterCheckupIT {
     Path file = Files.createTempFile(folder, "kubeconfig", "");
     return ClusterAccess.of(
         new Login.Kubeconfig(
-            Optional.of(Files.writeString(file, identity.kubeconfig("c"))), Optional.empty()));
+            List.of(Files.writeString(file, identity.kubeconfig("c"))), Optional.empty()));
   }
 
   private static ApiAccess identity(String name, List<Rbac> rights) {

@@ -83,7 +83,7 @@ final class HandlersOnCluster implements AutoCloseable {
   }
 
   private static ClusterAccess context(Path file, String name) {
-    return ClusterAccess.of(new Login.Kubeconfig(Optional.of(file), Optional.of(name)));
+    return ClusterAccess.of(new Login.Kubeconfig(List.of(file), Optional.of(name)));
   }
 
   /** What these actions say that they need, together. */

@@ -94,7 +94,7 @@ class WaysToAClusterIT {
     Path authority = Files.writeString(folder.resolve("ca.pem"), reader.certificateAuthority());
     list(
         new ClusterAccess(
-            new Login.Kubeconfig(Optional.of(kubeconfig), Optional.empty()),
+            new Login.Kubeconfig(List.of(kubeconfig), Optional.empty()),
             Optional.of(token),
             Optional.of(reader.url()),
             Optional.of(new Authority.InFile(authority)),

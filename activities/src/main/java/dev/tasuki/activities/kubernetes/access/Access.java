@@ -1,5 +1,6 @@
 package dev.tasuki.activities.kubernetes.access;
 
+import java.util.function.Supplier;
 import dev.tasuki.configuration.targets.ClusterAccess;
 import dev.tasuki.configuration.targets.ClusterAccess.Authority;
 import dev.tasuki.configuration.targets.ClusterAccess.Login;
@@ -20,8 +21,9 @@ import org.jspecify.annotations.Nullable;
  * What the Kubernetes client has to know to reach a cluster as an identity.
  *
  * @param config without a token where there is one of its own
+ * @param renewal reads the credentials again, where the client cannot do that by itself
  */
-record Access(Config config, Optional<BearerToken> token) {
+record Access(Config config, Optional<BearerToken> token, Optional<Supplier<Config>> renewal) {
   /** Where Kubernetes puts what a pod needs to speak to its own cluster. */
   private static final Path SERVICE_ACCOUNT =
       Path.of("/var/run/secrets/kubernetes.io/serviceaccount");
@@ -45,7 +47,7 @@ record Access(Config config, Optional<BearerToken> token) {
           case Login.Eks at ->
               new Access(
                   Config.empty(),
-                  Optional.of(new ExpiringToken(() -> eks.make(cluster.account(), at), clock)));
+                  Optional.of(new ExpiringToken(() -> eks.make(cluster.account(), at), clock)), Optional.empty());
         };
     return login.told(cluster, access);
   }
@@ -80,7 +82,7 @@ record Access(Config config, Optional<BearerToken> token) {
             });
     access.proxy().ifPresent(proxy -> builder.withHttpProxy(proxy).withHttpsProxy(proxy));
     own.ifPresent(builder::withOauthTokenProvider);
-    return new Access(builder.build(), own);
+    return new Access(builder.build(), own, renewal);
   }
 
   /**
@@ -109,18 +111,22 @@ record Access(Config config, Optional<BearerToken> token) {
 
   private static Access kubeconfig(
       ClusterSettings cluster, ClusterAccess access, Login.Kubeconfig at) {
-    at.file().ifPresent(file -> readable(cluster, Text.literal("kubeconfig"), file));
     Optional<KubeconfigFields> found = Kubeconfigs.fields(cluster.name(), at);
     found.ifPresent(KubeconfigFields::check);
-    found.filter(_ -> access.tokenFile().isEmpty()).ifPresent(KubeconfigFields::checkForAWorker);
+    if (found.isPresent() && access.tokenFile().isEmpty()) {
+Kubeconfigs.requireUser(cluster.name(), at, found.get());
+found.get().checkForAWorker();
+}
     Config config = Kubeconfigs.read(cluster.name(), at, access.endpoint().isEmpty());
     found.filter(_ -> access.proxy().isEmpty()).ifPresent(fields -> fields.route(config));
     found.ifPresent(fields -> fields.impersonate(config));
+// A later "kubectl config use-context" must not bring the credentials of another cluster.
+Login.Kubeconfig pinned = new Login.Kubeconfig(at.files(), found.map(KubeconfigFields::context));
     return new Access(
         config,
         found
             .flatMap(KubeconfigFields::tokenFile)
-            .map(file -> new FileToken(cluster.name(), file)));
+            .map(file -> new FileToken(cluster.name(), file)), at.files().size() > 1 ? Optional.of(() -> Kubeconfigs.read(cluster.name(), pinned, false)) : Optional.empty());
   }
 
   private static Access inCluster(
@@ -138,7 +144,7 @@ record Access(Config config, Optional<BearerToken> token) {
             .withCaCertFile(SERVICE_ACCOUNT.resolve("ca.crt").toString())
             .build();
     return new Access(
-        config, Optional.of(new FileToken(cluster.name(), SERVICE_ACCOUNT.resolve("token"))));
+        config, Optional.of(new FileToken(cluster.name(), SERVICE_ACCOUNT.resolve("token"))), Optional.empty());
   }
 
   private static Path readable(ClusterSettings cluster, Text what, Path file) {

@@ -1,5 +1,6 @@
 package dev.tasuki.activities.kubernetes.access;
 
+import java.util.function.Supplier;
 import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.targets.ClusterAccess;
 import dev.tasuki.configuration.targets.ClusterSettings;
@@ -133,7 +134,7 @@ public final class ConfiguredClusters implements KubernetesClients, AutoCloseabl
   /** A client that keeps the contracts' times and repeats nothing. */
   static KubernetesClient client(Config config) {
     return client(
-        new ClusterRoute(config, Outbound.UNSET), "cluster", Identity.CHANGE, Optional.empty());
+        new ClusterRoute(config, Outbound.UNSET), "cluster", Identity.CHANGE, Optional.empty(), Optional.empty());
   }
 
   /** Making a client sends nothing, so whatever fails here lies in its settings. */
@@ -144,7 +145,7 @@ public final class ConfiguredClusters implements KubernetesClients, AutoCloseabl
           ClusterRoute.of(how.config(), access, outbound, System::getenv),
           cluster,
           identity,
-          how.token());
+          how.token(), how.renewal());
     } catch (RunbookException e) {
       throw e;
     } catch (RuntimeException mayQuoteAKey) {
@@ -155,9 +156,10 @@ public final class ConfiguredClusters implements KubernetesClients, AutoCloseabl
   }
 
   static KubernetesClient client(
-      ClusterRoute route, String cluster, Identity identity, Optional<BearerToken> token) {
+      ClusterRoute route, String cluster, Identity identity, Optional<BearerToken> token, Optional<Supplier<Config>> renewal) {
+Config config = bounded(route.config(), identity);
     return new KubernetesClientBuilder()
-        .withConfig(bounded(route.config(), identity))
+        .withConfig(renewal.map(read -> renewedBy(read, config)).orElse(config))
         .withHttpClientFactory(
             new BoundedHttp(
                 cluster,
@@ -170,7 +172,14 @@ public final class ConfiguredClusters implements KubernetesClients, AutoCloseabl
         .build();
   }
 
-  private static Config bounded(Config config, Identity identity) {
+  /** To renew a token, the client would read only the file that has the context. The user may be missing from that file, or be another one of the same name. */
+private static Config renewedBy(Supplier<Config> read, Config config) {
+return new Config(config) {
+@Override public Config refresh() { return read.get(); }
+};
+}
+
+private static Config bounded(Config config, Identity identity) {
     return new ConfigBuilder(config)
         // BoundedHttp applies it; the client would only warn that it cannot.
         .withTlsServerName(null)

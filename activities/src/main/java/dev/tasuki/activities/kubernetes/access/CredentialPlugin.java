@@ -29,8 +29,9 @@ import java.util.Optional;
  * plugin fails.
  *
  * @param kubeconfig a relative command is found from its folder
+ * @param fileOfCluster a relative certificate authority is found from its folder
  */
-record CredentialPlugin(ExecConfig exec, Path kubeconfig, Map<String, String> environment) {
+record CredentialPlugin(ExecConfig exec, Path kubeconfig, Path fileOfCluster, Map<String, String> environment) {
   private static final int MOST_BYTES = 1024 * 1024;
 
   /** Gives the user the token or the client certificate that the plugin prints. */
@@ -119,7 +120,7 @@ record CredentialPlugin(ExecConfig exec, Path kubeconfig, Map<String, String> en
     }
     if (cluster.getCertificateAuthorityData() == null
         && cluster.getCertificateAuthority() != null) {
-      Path authority = kubeconfig.resolveSibling(cluster.getCertificateAuthority());
+      Path authority = fileOfCluster.resolveSibling(cluster.getCertificateAuthority());
       try {
         described.put(
             "certificate-authority-data",

@@ -28,20 +28,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * The fields of one context of a kubeconfig that the Kubernetes client drops or reads in another
  * way than kubectl. Each is made to work, or is refused by its name.
+ *
+ * @param missingUser the user that the context names, if no file has it
  */
-record KubeconfigFields(String context, Cluster cluster, AuthInfo user, Path fileOfUser) {
+record KubeconfigFields(String context, Cluster cluster, AuthInfo user, Path fileOfCluster, Path fileOfUser, Optional<String> missingUser) {
   /** Of the first cluster and user that have the names which the context gives. */
   static KubeconfigFields of(NamedContext context, List<Config> files) {
-    Cluster cluster =
-        files.stream()
+    Optional<NamedCluster> cluster = files.stream()
             .map(Config::getClusters)
             .filter(Objects::nonNull)
             .flatMap(List::stream)
             .filter(one -> Objects.equals(one.getName(), context.getContext().getCluster()))
-            .map(NamedCluster::getCluster)
-            .filter(Objects::nonNull)
-            .findFirst()
-            .orElseGet(Cluster::new);
+            .filter(one -> one.getCluster() != null).findFirst();
     Optional<NamedAuthInfo> user =
         files.stream()
             .map(Config::getUsers)
@@ -49,22 +47,22 @@ record KubeconfigFields(String context, Cluster cluster, AuthInfo user, Path fil
             .flatMap(List::stream)
             .filter(
                 one ->
-                    Objects.equals(one.getName(), context.getContext().getUser())
-                        && one.getUser() != null)
+                    Objects.equals(one.getName(), context.getContext().getUser()))
             .findFirst();
     return new KubeconfigFields(
-        context.getName(),
-        cluster,
-        user.map(NamedAuthInfo::getUser).orElseGet(AuthInfo::new),
-        user.map(KubeconfigFields::fileOf).orElse(Path.of("")));
-  }
+        context.getName(), cluster.map(NamedCluster::getCluster).orElseGet(Cluster::new),
+user.map(NamedAuthInfo::getUser).orElseGet(AuthInfo::new),
+cluster.map(one -> KubeConfigUtils.getFileWithNamedCluster(carrier(one.getAdditionalProperties())).toPath()).orElse(Path.of("")),
+user.map(one -> KubeConfigUtils.getFileWithNamedAuthInfo(carrier(one.getAdditionalProperties())).toPath()).orElse(Path.of("")),
+Optional.ofNullable(context.getContext().getUser()).filter(name -> isSet(name) && user.isEmpty()));
+}
 
-  /** The client notes on each entry which file it came from, and reads that only of contexts. */
-  private static Path fileOf(NamedAuthInfo user) {
-    NamedContext carrier = new NamedContext();
-    user.getAdditionalProperties().forEach(carrier::setAdditionalProperty);
-    return KubeConfigUtils.getFileWithNamedAuthInfo(carrier).toPath();
-  }
+/** The client notes on each entry which file it came from, and reads that only of contexts. */
+private static NamedContext carrier(Map<String, Object> notes) {
+NamedContext carrier = new NamedContext();
+notes.forEach(carrier::setAdditionalProperty);
+return carrier;
+}
 
   /** Refuses what kubectl refuses too, and what Tasuki cannot do. */
   void check() {

@@ -1,5 +1,10 @@
 package dev.tasuki.activities.kubernetes.access;
 
+import java.nio.charset.StandardCharsets;
+import java.util.stream.Collectors;
+import java.util.ArrayList;
+import java.io.IOException;
+import java.nio.file.Files;
 import dev.tasuki.configuration.targets.ClusterAccess.Login;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -28,10 +33,10 @@ final class Kubeconfigs {
    * @throws RunbookException {@code TARGET_UNCONFIGURED}
    */
   static Config read(String cluster, Login.Kubeconfig at, boolean needsServer) {
-    String file = at.file().map(Path::toString).orElse("$KUBECONFIG");
-    Optional<String> wanted = at.context().filter(name -> !name.isEmpty());
-    Config config = parse(cluster, file, at.file(), wanted);
-    if (at.file().isEmpty() && wanted.isEmpty()) {
+    String file = names(at);
+    Optional<String> wanted = contextName(at, parse(cluster, at));
+    Config config = merge(cluster, at, wanted);
+    if (at.files().isEmpty() && wanted.isEmpty()) {
       // The client may have found the service account of a pod instead.
       return config;
     }
@@ -48,25 +53,8 @@ final class Kubeconfigs {
 
   /** The fields of the context that a login uses; absent if no file has that context. */
   static Optional<KubeconfigFields> fields(String cluster, Login.Kubeconfig at) {
-    List<Path> paths =
-        at.file().map(List::of).orElseGet(() -> UserKubeconfig.usual(System.getenv()));
-    List<io.fabric8.kubernetes.api.model.Config> files;
-    try {
-      files =
-          paths.stream()
-              .map(path -> path.toAbsolutePath().toFile())
-              .filter(file -> file.length() > 0)
-              .map(KubeConfigUtils::parseConfig)
-              .toList();
-    } catch (RuntimeException quotesTheFile) {
-      throw broken(
-          Text.of(
-              "kubeconfig.syntax", at.file().map(Path::toString).orElse("$KUBECONFIG"), cluster));
-    }
-    Optional<String> name =
-        Stream.concat(at.context().stream(), files.stream().map(file -> file.getCurrentContext()))
-            .filter(one -> one != null && !one.isEmpty())
-            .findFirst();
+    List<io.fabric8.kubernetes.api.model.Config> files = parse(cluster, at);
+Optional<String> name = contextName(at, files);
     return files.stream()
         .map(file -> file.getContexts())
         .filter(Objects::nonNull)
@@ -78,19 +66,60 @@ final class Kubeconfigs {
         .map(context -> KubeconfigFields.of(context, files));
   }
 
-  private static Config parse(
-      String cluster, String name, Optional<Path> file, Optional<String> context) {
-    try {
-      return file.isPresent()
-          ? Config.fromKubeconfig(context.orElse(null), file.get().toFile())
-          : Config.autoConfigure(context.orElse(null));
-    } catch (RuntimeException quotesTheFile) {
-      // Not kept as the cause: a parser quotes the text that it stopped at, which may be a token.
-      throw broken(Text.of("kubeconfig.syntax", name, cluster));
-    }
-  }
+  /** Refuses a context whose user is in none of the files, since its requests would be anonymous. */
+static void requireUser(String cluster, Login.Kubeconfig at, KubeconfigFields fields) {
+if (fields.missingUser().isPresent()) {
+throw broken(Text.of("kubeconfig.user", names(at), cluster, fields.missingUser().get()));
+}
+}
 
-  private static RunbookException broken(Text message) {
+/** Parses one file. As in kubectl, it may be empty or hold only comments. */
+static io.fabric8.kubernetes.api.model.Config parse(Path file) throws IOException {
+String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+return text.lines().allMatch(line -> line.strip().matches("(#.*|---)?"))
+? new io.fabric8.kubernetes.api.model.Config() : KubeConfigUtils.parseConfig(file.toAbsolutePath().toFile());
+}
+
+/** A file that tasuki.yml names must exist. Without it, another cluster of the same name in a later file would take effect. */
+private static List<io.fabric8.kubernetes.api.model.Config> parse(String cluster, Login.Kubeconfig at) {
+List<Path> paths = at.files().isEmpty() ? UserKubeconfig.usual(System.getenv()).stream().filter(Files::exists).toList() : at.files();
+List<io.fabric8.kubernetes.api.model.Config> files = new ArrayList<>();
+for (Path path : paths) {
+try {
+files.add(parse(path));
+} catch (IOException e) {
+throw new RunbookException(RunbookError.TARGET_UNCONFIGURED, Text.of("cluster.file-unreadable", Text.literal("kubeconfig"), path, cluster), e);
+} catch (RuntimeException quotesTheFile) {
+// Not kept as the cause: a parser quotes the text that it stopped at, which may be a token.
+throw broken(Text.of("kubeconfig.syntax", path.toString(), cluster));
+}
+}
+return files;
+}
+
+private static Config merge(String cluster, Login.Kubeconfig at, Optional<String> context) {
+var files = parse(cluster, at).toArray(io.fabric8.kubernetes.api.model.Config[]::new);
+try {
+if (at.files().isEmpty()) { return Config.autoConfigure(context.orElse(null)); }
+Config merged = Config.empty();
+KubeConfigUtils.merge(merged, context.orElse(null), files);
+return merged;
+} catch (RuntimeException mayQuoteAToken) {
+throw broken(Text.of("kubeconfig.syntax", names(at), cluster));
+}
+}
+
+/** The context that tasuki.yml names, else the first current context of the files. */
+private static Optional<String> contextName(Login.Kubeconfig at, List<io.fabric8.kubernetes.api.model.Config> files) {
+return Stream.concat(at.context().stream(), files.stream().map(file -> file.getCurrentContext()))
+.filter(one -> one != null && !one.isEmpty()).findFirst();
+}
+
+private static String names(Login.Kubeconfig at) {
+return at.files().isEmpty() ? "$KUBECONFIG" : at.files().stream().map(Path::toString).collect(Collectors.joining(", "));
+}
+
+private static RunbookException broken(Text message) {
     return new RunbookException(RunbookError.TARGET_UNCONFIGURED, message);
   }
 }

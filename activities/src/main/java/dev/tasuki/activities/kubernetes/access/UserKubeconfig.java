@@ -100,7 +100,7 @@ public final class UserKubeconfig {
       fields.impersonate(settings);
       ClusterAccess access =
           new ClusterAccess(
-              new ClusterAccess.Login.Kubeconfig(Optional.empty(), Optional.of(context())),
+              new ClusterAccess.Login.Kubeconfig(List.of(), Optional.of(context())),
               Optional.empty(),
               Optional.empty(),
               Optional.empty(),
@@ -109,7 +109,7 @@ public final class UserKubeconfig {
           ClusterRoute.of(settings, access, Outbound.of(environment), environment::get),
           context(),
           Identity.READ,
-          Optional.empty());
+          Optional.empty(), files.size() > 1 ? Optional.of(() -> settings) : Optional.empty());
     } catch (RunbookException e) {
       throw e;
     } catch (RuntimeException mayQuoteAKey) {
@@ -121,7 +121,7 @@ public final class UserKubeconfig {
   private void logIn(KubeconfigFields fields) {
     AuthInfo user = fields.user();
     if (user.getExec() != null && !fields.hasOwnCredentials()) {
-      new CredentialPlugin(user.getExec(), fields.fileOfUser(), environment)
+      new CredentialPlugin(user.getExec(), fields.fileOfUser(), fields.fileOfCluster(), environment)
           .logIn(user, fields.cluster());
     }
     user.setExec(null);
@@ -151,9 +151,7 @@ public final class UserKubeconfig {
 
   private static Config parse(Path file) {
     try {
-      return Files.readString(file).isBlank()
-          ? new Config()
-          : KubeConfigUtils.parseConfig(file.toAbsolutePath().toFile());
+      return Kubeconfigs.parse(file);
     } catch (IOException e) {
       throw unusable(Text.of("user-kubeconfig.unreadable", file, CauseText.ofFile(e)));
     } catch (RuntimeException quotesTheFile) {

@@ -1,5 +1,6 @@
 package dev.tasuki.activities.kubernetes.access;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -49,7 +50,7 @@ class AccessTest {
             contexts: [ { name: x, context: { cluster: c, user: u } } ]
             current-context: none
             """);
-    return new Login.Kubeconfig(Optional.of(file), Optional.of("x"));
+    return new Login.Kubeconfig(List.of(file), Optional.of("x"));
   }
 
   private static void unconfigured(Throwable thrown, String... said) {
@@ -127,7 +128,7 @@ class AccessTest {
     Path missing = folder.resolve("missing");
     assertThatThrownBy(
             () ->
-                of(ClusterAccess.of(new Login.Kubeconfig(Optional.of(missing), Optional.empty()))))
+                of(ClusterAccess.of(new Login.Kubeconfig(List.of(missing), Optional.empty()))))
         .satisfies(thrown -> unconfigured(thrown, "the kubeconfig \"" + missing + "\""));
     Login login = kubeconfig();
     assertThatThrownBy(

@@ -94,7 +94,7 @@ class ConfiguredClustersTest {
       throws IOException {
     Path file = Files.writeString(folder.resolve("kubeconfig"), text);
     ClusterAccess access =
-        ClusterAccess.of(new ClusterAccess.Login.Kubeconfig(Optional.of(file), Optional.of("x")));
+        ClusterAccess.of(new ClusterAccess.Login.Kubeconfig(List.of(file), Optional.of("x")));
     try (ConfiguredClusters clusters =
         clusters(RecordingApi.cluster(NAME, access, Optional.empty()))) {
       Exception thrown = catchException(() -> clusters.of(NAME, Identity.READ));

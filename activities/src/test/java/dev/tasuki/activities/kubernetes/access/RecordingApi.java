@@ -96,7 +96,7 @@ final class RecordingApi implements AutoCloseable {
         current-context: c
         """
             .formatted(url, token));
-    return ClusterAccess.of(new Login.Kubeconfig(Optional.of(file), Optional.empty()));
+    return ClusterAccess.of(new Login.Kubeconfig(List.of(file), Optional.empty()));
   }
 
   static ClusterSettings cluster(
