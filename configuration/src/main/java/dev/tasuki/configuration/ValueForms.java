@@ -82,8 +82,8 @@ public final class ValueForms {
    */
   public static ValueForm<SecretReference> secret(String key) {
     ValueForm<String> text =
-        secret(key, "env:[A-Za-z_][A-Za-z0-9_]*|file:/.+", Text.of("secret.no-reference.hint"));
-    return (value, in) -> text.read(value, in).map(SecretReference::new);
+        secret(key, "env:[A-Za-z_][A-Za-z0-9_]*|file:.+", Text.of("secret.no-reference.hint"));
+    return (value, in) -> text.read(value, in).flatMap(_ -> SecretPaths.resolve(value, in));
   }
 
   /** Likewise, for references of another form. */

@@ -83,7 +83,7 @@ public final class KeysCommand extends CommandGroup {
       }
       Optional<SettingsFile> settings = write.fileOf(this);
       if (settings.isPresent()) {
-        add(settings.get(), new KeyEntries(name, target));
+        add(settings.get(), new KeyEntries(name, target, settings.get().file()));
         return ExitCode.DONE;
       }
       if (history) {

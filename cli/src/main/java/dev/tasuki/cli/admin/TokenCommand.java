@@ -1,5 +1,6 @@
 package dev.tasuki.cli.admin;
 
+import dev.tasuki.configuration.secret.SecretReference;
 import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.CommandGroup;
 import dev.tasuki.cli.ConfiguredCommand;
@@ -138,7 +139,7 @@ public final class TokenCommand extends CommandGroup {
                       .formatted(owner, terminal().clock().instant().getEpochSecond()));
       Path file = out == null ? usual : out.toAbsolutePath().normalize();
       SettingsFile.Edit edit =
-          settings.prepare(text -> new TokenEntries(owner).addToIntegration(text, file));
+          settings.prepare(text -> new TokenEntries(owner).addToIntegration(text, SecretReference.writtenIn(settings.file(), file)));
       SecretFile.folder(file.resolveSibling(""));
       out = file;
       hand(token);

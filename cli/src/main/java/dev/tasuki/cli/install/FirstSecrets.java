@@ -21,16 +21,18 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** The keys and tokens of a new installation. Each is made once, and read again after that. */
-record FirstSecrets(Path folder, LocalDate today) {
+record FirstSecrets(Path settingsFile, LocalDate today) {
   private static final int TOKEN_BYTES = 32;
 
   static FirstSecrets beside(Path settings, Terminal terminal) {
     return new FirstSecrets(
-        settings.resolveSibling("secrets"),
+        settings,
         LocalDate.ofInstant(terminal.clock().instant(), ZoneOffset.UTC));
   }
 
-  /** The edit that adds what settings lack of these keys, and a token of the member. */
+  Path folder() { return settingsFile.resolveSibling("secrets"); }
+
+/** The edit that adds what settings lack of these keys, and a token of the member. */
   UnaryOperator<EditedYaml> entries(String member) throws IOException {
     String token = Files.readString(token(member)).strip();
     String starter = publicKey("starter");
@@ -56,12 +58,12 @@ record FirstSecrets(Path folder, LocalDate today) {
   }
 
   private KeyEntries key(String name) {
-    return new KeyEntries(name + "-1", folder.resolve(name + ".key"));
+    return new KeyEntries(name + "-1", folder().resolve(name + ".key"), settingsFile);
   }
 
   /** The file with the token of a member or an integration. */
   Path token(String owner) throws IOException {
-    SecretFile.folder(folder);
+    SecretFile.folder(folder());
     return made(
         owner + ".token",
         () -> {
@@ -73,8 +75,8 @@ record FirstSecrets(Path folder, LocalDate today) {
 
   private String publicKey(String name) throws IOException {
     String id = name + "-1";
-    Path key = folder.resolve(name + ".key");
-    Path publicKey = folder.resolve(name + ".pub");
+    Path key = folder().resolve(name + ".key");
+    Path publicKey = folder().resolve(name + ".pub");
     if (!Files.exists(key)) {
       SigningKeys keys = SigningKeys.make(id);
       Files.writeString(publicKey, keys.publicText());
@@ -85,7 +87,7 @@ record FirstSecrets(Path folder, LocalDate today) {
 
   /** It appears whole or not at all. */
   private Path made(String name, Supplier<String> content) throws IOException {
-    Path file = folder.resolve(name);
+    Path file = folder().resolve(name);
     if (!Files.exists(file)) {
       SecretFile.replace(file, content.get());
     }

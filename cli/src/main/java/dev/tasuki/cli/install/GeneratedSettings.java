@@ -1,5 +1,6 @@
 package dev.tasuki.cli.install;
 
+import dev.tasuki.configuration.secret.SecretReference;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.TerminalCommand;
@@ -35,8 +36,10 @@ final class GeneratedSettings {
       return keyed;
     }
     JsonNode earlier = new EditedYaml(Files.readString(settings.file())).tree();
-    String connected = "file:" + secrets.folder().resolve(SlackConnectCommand.BOT_TOKEN);
-    return earlier.at("/slack/bot-token").asText().equals(connected)
+    Path token = secrets.folder().resolve(SlackConnectCommand.BOT_TOKEN);
+// Release 0.4.0 wrote the absolute path.
+List<String> connected = List.of(SecretReference.writtenIn(settings.file(), token), "file:" + token);
+return connected.contains(earlier.at("/slack/bot-token").asText())
         ? settings.edited(keyed, fresh -> withSlackOf(earlier, fresh))
         : keyed;
   }

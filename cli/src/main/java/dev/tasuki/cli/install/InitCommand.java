@@ -1,5 +1,6 @@
 package dev.tasuki.cli.install;
 
+import dev.tasuki.configuration.secret.SecretReference;
 import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ConfiguredCommand;
 import dev.tasuki.cli.ExitCode;
@@ -196,7 +197,7 @@ List<String> files = chosen.files().stream().map(Path::toString).toList();
             EditedYaml.flow(files.size() == 1 ? files.getFirst() : files),
             EditedYaml.flow(chosen.name()),
             text("init.comment.poll"),
-            EditedYaml.flow("file:" + secrets.token("alerts.main")),
+            EditedYaml.flow(SecretReference.writtenIn(secrets.settingsFile(), secrets.token("alerts.main"))),
             EditedYaml.flow(member),
             text("init.comment.requester"));
   }

@@ -1,5 +1,6 @@
 package dev.tasuki.cli.install;
 
+import dev.tasuki.configuration.secret.SecretReference;
 import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ConfiguredCommand;
 import dev.tasuki.cli.ExitCode;
@@ -151,9 +152,9 @@ public final class SlackConnectCommand extends ConfiguredCommand {
                 "team",
                 team,
                 "bot-token",
-                "file:" + folder.resolve(BOT_TOKEN),
+                SecretReference.writtenIn(file(), folder.resolve(BOT_TOKEN)),
                 "app-token",
-                "file:" + folder.resolve(APP_TOKEN)));
+                SecretReference.writtenIn(file(), folder.resolve(APP_TOKEN))));
     api.ifPresent(url -> section.put("api", url));
     SettingsFile.Edit edit =
         new SettingsFile(file(), this)

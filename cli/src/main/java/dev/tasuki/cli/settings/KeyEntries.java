@@ -1,5 +1,6 @@
 package dev.tasuki.cli.settings;
 
+import dev.tasuki.configuration.secret.SecretReference;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -8,7 +9,7 @@ import java.util.Map;
  * Names a new key in tasuki.yml. It never takes the place of the key in use, since every process
  * has to know it first.
  */
-public record KeyEntries(String id, Path file) {
+public record KeyEntries(String id, Path file, Path settingsFile) {
   /**
    * Adds it to {@code keys} or to {@code journal}. A file that only verifies, as a worker's, stays
    * so.
@@ -32,6 +33,6 @@ public record KeyEntries(String id, Path file) {
   }
 
   private Map<String, String> secret() {
-    return Map.of("id", id, "key", "file:" + file);
+    return Map.of("id", id, "key", SecretReference.writtenIn(settingsFile, file));
   }
 }

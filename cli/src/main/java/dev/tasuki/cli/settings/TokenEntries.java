@@ -20,11 +20,11 @@ public record TokenEntries(String owner) {
         .add(List.of("api", "clients", owner, "tokens"), hashed(token, until));
   }
 
-  public EditedYaml addToIntegration(EditedYaml settings, Path token) {
+  public EditedYaml addToIntegration(EditedYaml settings, String reference) {
     return settings
         .putIfAbsent(
             List.of("alerts", owner), Map.of("source", "alertmanager", "targets", List.of()))
-        .add(List.of("alerts", owner, "tokens"), "file:" + token);
+        .add(List.of("alerts", owner, "tokens"), reference);
   }
 
   private static Map<String, String> hashed(String token, LocalDate until) {

@@ -174,4 +174,30 @@ assertThat(written().clusters().firstEntry().getValue().access().login())
 void itWarnsOfAUserThatNoFileDefines() {
 assertThat(CommandRun.of(environment, "init", "--yes").err).contains("\"user: a\", which no file");
 }
+
+@ParameterizedTest
+@ValueSource(booleans = {false, true})
+void aMovedInstallationFindsItsSecrets(boolean withTheAbsolutePathsOfAnEarlierRelease) throws IOException {
+var _ = CommandRun.of(environment, "init", "--yes");
+if (withTheAbsolutePathsOfAnEarlierRelease) { Files.writeString(file(), withSecretsIn(file().resolveSibling("secrets"))); }
+
+Path moved = Files.move(file().resolveSibling(""), home.resolve("moved"));
+
+Loaded loaded = ConfigurationReader.read(moved.resolve("tasuki.yml"), new TreeMap<>());
+assertThat(loaded.configuration().orElseThrow().keys().toString()).contains("file:" + moved.resolve("secrets/starter.key")).doesNotContain("our tasuki");
+assertThat(loaded.problems()).hasSize(withTheAbsolutePathsOfAnEarlierRelease ? 4 : 0);
+}
+
+@Test
+void aSecretThatWasDeletedFromAnotherFolderIsNotReplaced() throws IOException {
+var _ = CommandRun.of(environment, "init", "--yes");
+Path other = Files.createDirectory(home.resolve("secrets"));
+Files.writeString(file(), withSecretsIn(other));
+
+assertThat(written().keys().toString()).contains("file:" + other.resolve("starter.key"));
+}
+
+private String withSecretsIn(Path folder) throws IOException {
+return Files.readString(file()).replace("file:secrets", "file:" + folder);
+}
 }
