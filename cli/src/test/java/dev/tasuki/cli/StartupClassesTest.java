@@ -1,5 +1,8 @@
 package dev.tasuki.cli;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -24,8 +27,11 @@ class StartupClassesTest {
         .that()
         .doNotHaveSimpleName("Demonstration")
         .should()
-        .dependOnClassesThat()
-        .resideInAnyPackage("dev.tasuki.sandbox..")
+        // The server shares with the sandbox how programs are found and supervised, and no fakes.
+        .dependOnClassesThat(
+            resideInAPackage("dev.tasuki.sandbox..")
+                .and(not(resideInAPackage("dev.tasuki.sandbox.process")))
+                .and(not(simpleName("SearchPath"))))
         .check(CLI);
     noClasses()
         .should()

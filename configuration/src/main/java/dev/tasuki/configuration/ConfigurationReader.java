@@ -102,8 +102,30 @@ public final class ConfigurationReader {
   public static Loaded read(
       Path file, SortedMap<String, String> environment, Consumer<LiveSettings> parsed) {
     Problems problems = new Problems();
+    return read(file, SourceText.read(file, problems), environment, parsed, problems);
+  }
+
+  /** Reads a text that the file had earlier. */
+  public static Loaded read(
+      Path file,
+      String text,
+      SortedMap<String, String> environment,
+      Consumer<LiveSettings> parsed) {
+    return read(
+        file,
+        Optional.of(new SourceText(file.toString(), text)),
+        environment,
+        parsed,
+        new Problems());
+  }
+
+  private static Loaded read(
+      Path file,
+      Optional<SourceText> text,
+      SortedMap<String, String> environment,
+      Consumer<LiveSettings> parsed,
+      Problems problems) {
     Path folder = file.toAbsolutePath().normalize().getParent();
-    Optional<SourceText> text = SourceText.read(file, problems);
     String content = text.map(SourceText::content).orElse("");
     Optional<TasukiConfiguration> configuration =
         text.flatMap(source -> root(source, problems))

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.configuration.reload.ConfigurationWatch;
 import dev.tasuki.configuration.reload.FileState;
+import dev.tasuki.configuration.reload.LastGoodSettings;
 import dev.tasuki.incidents.rule.IncidentSeverity;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -195,5 +197,40 @@ final class ConfigurationWatchTest {
     assertThat(configuration.alerts()).isEmpty();
     assertThat(configuration.shipped()).isEmpty();
     assertThat(configuration.people().members()).containsOnlyKeys("aiko");
+  }
+
+  @Test
+  void aRestartedPartGetsWhatWasReloadedButNotWhatWaitsForARestart() throws IOException {
+    String accepted = WITHOUT_BEN.replace("language: en", "language: ja");
+    written(accepted);
+    written(accepted + "freezes: [\n");
+
+    TasukiConfiguration part = restartedPart();
+
+    assertThat(part.people().members()).containsOnlyKeys("aiko");
+    assertThat(part.language().getLanguage()).isEqualTo("en");
+    assertThat(part.live().state().inForce()).isEqualTo(Json.digestOfText(accepted));
+    assertThat(part.live().state().needsRestart()).containsExactly("language");
+  }
+
+  @Test
+  void aRestartDoesNotBringBackAMemberWhomARefusedFileRemoved() throws IOException {
+    written(WITHOUT_BEN + "polcy: {}\n");
+    written(WITHOUT_BEN + "freezes: [\n");
+    assertThat(restartedPart().people().members()).containsOnlyKeys("aiko");
+
+    written(BOTH);
+    assertThat(restartedPart().people().members()).containsOnlyKeys("aiko", "ben");
+  }
+
+  private TasukiConfiguration restartedPart() throws IOException {
+    Path handed =
+        Files.writeString(folder.resolve("handed"), Json.write(configuration.live().lastGood()));
+    return LastGoodSettings.orFile(
+            file,
+            new TreeMap<>(Map.of(LastGoodSettings.VARIABLE, handed.toString())),
+            Instant.EPOCH)
+        .configuration()
+        .orElseThrow();
   }
 }

@@ -1,6 +1,5 @@
 package dev.tasuki.configuration;
 
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -9,6 +8,7 @@ import dev.tasuki.values.problem.Problem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -34,8 +34,7 @@ class EnvironmentOverridesTest {
     assertThat(read.starter().managementPort()).isEqualTo(9999);
     assertThat(read.clusters().values())
         .extracting(cluster -> cluster.access().login())
-        .containsExactly(
-            new Login.Kubeconfig(List.of(folder.resolve("b.yml")), Optional.empty()));
+        .containsExactly(new Login.Kubeconfig(List.of(folder.resolve("b.yml")), Optional.empty()));
   }
 
   @Test

@@ -111,8 +111,8 @@ final class ArchitectureTest {
               Set.of(
                   "ProxyProbe",
                   "GuardedSockets",
-                  "BoundedSockets", /* asks only loopback ports */
-                  "AllInOneCommand"),
+                  "BoundedSockets", /* asks only the ports of its own parts */
+                  "ServerPort"),
           "java.net.URL.open(Connection|Stream)|com.nimbusds..*(DefaultResourceRetriever.<init>|HTTPRequest.send|Metadata.resolve)",
               Set.of());
 

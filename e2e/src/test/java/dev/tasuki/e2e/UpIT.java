@@ -87,6 +87,14 @@ final class UpIT {
       assertThat(Await.until(PATIENCE, () -> tasuki("incident", "list").contains("Checkout")))
           .isTrue();
       trySettings(settings, runbooks);
+
+      up.children()
+          .filter(part -> part.info().commandLine().orElse("").contains("start-dev"))
+          .findFirst()
+          .orElseThrow()
+          .destroyForcibly();
+      assertThat(up.waitFor()).isEqualTo(3);
+      assertThat(printed()).contains("Temporal server has ended");
     } finally {
       List<ProcessHandle> parts =
           Stream.concat(Stream.of(up.toHandle()), up.descendants()).toList();

@@ -4,11 +4,13 @@ import dev.tasuki.runbook.testing.RunbookTestAlert;
 import dev.tasuki.sandbox.alert.SourcePost;
 import dev.tasuki.sandbox.aws.FakeAws;
 import dev.tasuki.sandbox.aws.wire.WireModels;
+import dev.tasuki.sandbox.controlplane.RealCluster;
 import dev.tasuki.sandbox.kubernetes.KubernetesCluster;
 import dev.tasuki.sandbox.process.Application;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.sandbox.process.MotoServer;
+import dev.tasuki.sandbox.process.Supervisor;
 import dev.tasuki.sandbox.process.TemporalServer;
 import dev.tasuki.sandbox.systems.FakeSystems;
 import dev.tasuki.sandbox.tools.Tools;
@@ -22,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -46,6 +49,7 @@ public final class Sandbox implements AutoCloseable {
   private final List<DemoPerson> people = DemoPerson.all();
   private final String alertToken = DemoPerson.secret();
   private final StarterApi api;
+  private final Supervisor supervisor = new Supervisor(InstantSource.system());
   private final Deque<AutoCloseable> parts = new ConcurrentLinkedDeque<>();
   private final KubernetesCluster kubernetes;
   private final SandboxSlack slack;
@@ -64,7 +68,7 @@ public final class Sandbox implements AutoCloseable {
             options.home(), options.environment(), options.progress(), options.language());
     this.tools = cache.fetch();
     this.folder = part(StateFolder.make(options.folder()));
-    this.applications = new SandboxApplications(options, folder);
+    this.applications = new SandboxApplications(options, folder, supervisor);
     this.api = new StarterApi(starterUrl());
     try {
       tell("progress.servers");
@@ -79,7 +83,10 @@ public final class Sandbox implements AutoCloseable {
       this.slack = part(SandboxSlack.start(options.ports().slack(), starterUrl(), people));
       this.systems = part(new FakeSystems());
       this.temporal = Await.result(server);
-      this.moto = Await.result(amazon);
+      this.moto = supervisor.require(Await.result(amazon));
+      if (kubernetes instanceof RealCluster real) {
+        real.running().processes().forEach(supervisor::require);
+      }
       URI motoUrl = URI.create("http://127.0.0.1:" + options.ports().moto());
       WireModels models = WireModels.of(tools);
       this.aws = part(FakeAws.start(options.ports().aws(), models, motoUrl, StateFolder.REGION));
@@ -163,6 +170,24 @@ public final class Sandbox implements AutoCloseable {
   /** Ends Temporal as a crash would. */
   public void killTemporal() {
     temporal.kill();
+  }
+
+  /** Adds a server that the sandbox cannot work without. The caller still has to end it. */
+  public ChildProcess require(ChildProcess server) {
+    return supervisor.require(server);
+  }
+
+  /**
+   * Restarts a worker or a starter that has crashed, and reports that as progress. Call it
+   * regularly while the sandbox is left to a user.
+   *
+   * @throws dev.tasuki.problem.RunbookException when Temporal or another server has crashed
+   */
+  public void supervise() {
+    supervisor.check();
+    supervisor
+        .restartCrashed()
+        .forEach(failure -> options.progress().accept(failure.text().in(options.language())));
   }
 
   public KubernetesCluster kubernetes() {
@@ -355,7 +380,7 @@ public final class Sandbox implements AutoCloseable {
                 ports.temporalHttp(),
                 ports.temporalUi(),
                 options.history()));
-    return part(server);
+    return part(supervisor.require(server));
   }
 
   private void tell(String key, Object... arguments) {

@@ -4,11 +4,10 @@ import dev.tasuki.configuration.installation.Installation;
 import dev.tasuki.sandbox.process.Application;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.process.ChildProcess;
+import dev.tasuki.sandbox.process.Supervisor;
 import dev.tasuki.values.message.Messages;
 import java.time.Duration;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 
 /** The processes of a sandbox's worker and starter. */
@@ -19,9 +18,10 @@ final class SandboxApplications {
   private final SandboxOptions options;
   private final StateFolder folder;
   private boolean reloads;
-  private final Map<Application, ChildProcess> applications = new EnumMap<>(Application.class);
+  private final Supervisor supervisor;
 
-  SandboxApplications(SandboxOptions options, StateFolder folder) {
+  SandboxApplications(SandboxOptions options, StateFolder folder, Supervisor supervisor) {
+    this.supervisor = supervisor;
     this.options = options;
     this.folder = folder;
   }
@@ -31,8 +31,9 @@ final class SandboxApplications {
   }
 
   void launch(Application... these) {
-    List.of(these).forEach(one -> applications.put(one, one.launch(place(one), reloads)));
-    List.of(these).forEach(one -> one.awaitReady(running(one), place(one)));
+    List.of(these)
+        .forEach(one -> supervisor.start(one.module(), () -> one.launch(place(one), reloads)));
+    List.of(these).forEach(one -> one.awaitReady(running(one), place(one), supervisor::check));
   }
 
   void kill(Application application) {
@@ -40,11 +41,13 @@ final class SandboxApplications {
   }
 
   Stream<ChildProcess> processes() {
-    return applications.values().stream();
+    return Stream.of(Application.values())
+        .flatMap(one -> supervisor.process(one.module()).stream());
   }
 
   void endAll() {
-    applications.keySet().stream()
+    Stream.of(Application.values())
+        .filter(one -> supervisor.process(one.module()).isPresent())
         .map(one -> Await.beside(() -> end(one)))
         .toList()
         .forEach(Await::result);
@@ -79,10 +82,10 @@ final class SandboxApplications {
   }
 
   private ChildProcess running(Application application) {
-    ChildProcess process = applications.get(application);
-    if (process == null) {
-      throw new IllegalStateException("the " + application.module() + " has not been started");
-    }
-    return process;
+    return supervisor
+        .process(application.module())
+        .orElseThrow(
+            () ->
+                new IllegalStateException("the " + application.module() + " has not been started"));
   }
 }

@@ -1,6 +1,7 @@
 package dev.tasuki.sandbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.configuration.ConfigurationReader;
@@ -63,11 +64,17 @@ class SandboxIT {
   }
 
   @Test
-  void temporalGoesOnAfterAKill() {
+  void temporalGoesOnAfterAKillAndItsCrashEndsTheWaitForTheWorker() {
     try (Sandbox sandbox = Sandbox.prepare(SandboxOptions.quiet(HOME, folder.resolve("one")))) {
       sandbox.killTemporal();
+      sandbox.supervise();
       sandbox.startTemporal();
       assertThat(namespaceIsThere(sandbox)).isTrue();
+
+      ProcessHandle.of(sandbox.processes().getFirst().pid()).orElseThrow().destroyForcibly();
+      assertThatThrownBy(sandbox::startWorker)
+          .hasMessageContainingAll("Temporal server has ended", "temporal.log");
+      sandbox.killWorker();
     }
   }
 

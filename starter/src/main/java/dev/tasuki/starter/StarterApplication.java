@@ -1,11 +1,11 @@
 package dev.tasuki.starter;
 
 import dev.tasuki.catalogue.answer.Masks;
-import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.installation.InternalErrors;
 import dev.tasuki.configuration.reload.ConfigurationWatch;
+import dev.tasuki.configuration.reload.LastGoodSettings;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -49,7 +49,9 @@ public final class StarterApplication {
       System.exit(WRONG);
       return;
     }
-    Loaded loaded = ConfigurationReader.read(file.get(), new TreeMap<>(System.getenv()));
+    Loaded loaded =
+        LastGoodSettings.orFile(
+            file.get(), new TreeMap<>(System.getenv()), InstantSource.system().instant());
     System.err.print(loaded.text(TerminalLanguage.of(System.getenv())));
     if (loaded.configuration().isEmpty()) {
       System.exit(WRONG);

@@ -297,8 +297,7 @@ final class StarterFixture implements AutoCloseable {
               "aws-prod",
               "eu-west-1",
               "@sre",
-              ClusterAccess.of(
-                  new ClusterAccess.Login.Kubeconfig(List.of(), Optional.empty())),
+              ClusterAccess.of(new ClusterAccess.Login.Kubeconfig(List.of(), Optional.empty())),
               Optional.empty(),
               Optional.empty(),
               List.of(),

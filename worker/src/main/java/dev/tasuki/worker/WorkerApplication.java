@@ -1,11 +1,11 @@
 package dev.tasuki.worker;
 
 import dev.tasuki.catalogue.answer.Masks;
-import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.installation.InternalErrors;
 import dev.tasuki.configuration.reload.ConfigurationWatch;
+import dev.tasuki.configuration.reload.LastGoodSettings;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -62,7 +62,8 @@ public final class WorkerApplication {
               + " (docs/reference/configuration.md)");
       return WRONG_USAGE;
     }
-    Loaded loaded = ConfigurationReader.read(file.get(), environment);
+    Loaded loaded =
+        LastGoodSettings.orFile(file.get(), environment, InstantSource.system().instant());
     err.print(loaded.text(TerminalLanguage.of(environment)));
     if (loaded.configuration().isEmpty()) {
       return WRONG_USAGE;

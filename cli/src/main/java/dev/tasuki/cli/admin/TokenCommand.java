@@ -1,6 +1,5 @@
 package dev.tasuki.cli.admin;
 
-import dev.tasuki.configuration.secret.SecretReference;
 import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.CommandGroup;
 import dev.tasuki.cli.ConfiguredCommand;
@@ -139,7 +138,8 @@ public final class TokenCommand extends CommandGroup {
                       .formatted(owner, terminal().clock().instant().getEpochSecond()));
       Path file = out == null ? usual : out.toAbsolutePath().normalize();
       SettingsFile.Edit edit =
-          settings.prepare(text -> new TokenEntries(owner).addToIntegration(text, SecretReference.writtenIn(settings.file(), file)));
+          settings.prepare(
+              text -> new TokenEntries(owner).addToIntegration(text, settings.file(), file));
       SecretFile.folder(file.resolveSibling(""));
       out = file;
       hand(token);

@@ -1,23 +1,21 @@
 package dev.tasuki.cli.install;
 
-import dev.tasuki.cli.ChildJvm;
 import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ConfiguredCommand;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.SecretFile;
 import dev.tasuki.cli.settings.SettingsFile;
+import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.installation.Installation;
-import dev.tasuki.configuration.installation.JavaOptions;
-import dev.tasuki.configuration.installation.Program;
 import dev.tasuki.configuration.reload.ConfigurationWatch;
 import dev.tasuki.configuration.reload.FileState;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.problem.ErrorText;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -30,29 +28,7 @@ import picocli.CommandLine.Option;
       "It restarts a part that ends, and the worker and the starter when tasuki.yml needs that."
     })
 public final class AllInOneCommand extends ConfiguredCommand {
-  private static final String TEMPORAL = "Temporal";
-  private static final List<Program> SERVICES = List.of(Program.WORKER, Program.STARTER);
   private static final Duration ROUND = Duration.ofSeconds(1);
-  private static final int WRONG_SETTINGS = 2;
-
-  /** For a small team: little memory and a quick start. JAVA_OPTS comes after them. */
-  private static final List<String> SMALL =
-      List.of(
-          "-Xms24m",
-          "-Xmn8m",
-          "-XX:TrimNativeHeapInterval=30000",
-          "-XX:-ShrinkHeapInSteps",
-          "-Xmx256m",
-          "-Xss512k",
-          "-Dio.netty.allocator.type=unpooled",
-          "-Dio.grpc.netty.shaded.io.netty.allocator.maxOrder=5",
-          "-XX:CompileThresholdScaling=5",
-          "-XX:+UseSerialGC",
-          "-XX:TieredStopAtLevel=1",
-          "-XX:+UseCompactObjectHeaders",
-          "-XX:MinHeapFreeRatio=10",
-          "-XX:MaxHeapFreeRatio=30",
-          "-XX:+ExitOnOutOfMemoryError");
 
   @Option(
       names = "--from",
@@ -66,150 +42,120 @@ public final class AllInOneCommand extends ConfiguredCommand {
   @Override
   public ExitCode execute() throws IOException, InterruptedException {
     Path file = found().orElseThrow(() -> wrongUsage("server.no-settings"));
-    TasukiConfiguration configuration = terminal().configuration(file);
-    Installation installation = new ChildJvm(terminal(), messages()).installation();
-    // Before anything is fetched or started, this says if the programs are missing.
-    SERVICES.forEach(program -> installation.command(program, SMALL));
-    Optional<EmbeddedTemporal> temporal = embedded(configuration, installation);
-    Path folder =
-        temporal
-            .map(EmbeddedTemporal::database)
-            .or(() -> configuration.evidence().folder())
-            .orElse(file)
-            .resolveSibling("");
+    TasukiConfiguration first = terminal().configuration(file);
+    Optional<Path> database = first.temporal().database();
+    Path folder = database.or(() -> first.evidence().folder()).orElse(file).resolveSibling("");
+    ServerParts parts = new ServerParts(this, file, folder, database.isPresent());
     SecretFile.folder(folder);
-    try (ServerProcesses processes =
-        ServerProcesses.claim(folder.resolve("server.lock"))
-            .orElseThrow(() -> new CliException(ExitCode.NO, text("server.running", file)))) {
-      Runtime.getRuntime()
-          .addShutdownHook(Thread.ofPlatform().name("tasuki-end").unstarted(processes::close));
-      requireFree(configuration.starter().port(), "starter.port");
-      requireFree(configuration.starter().managementPort(), "starter.management-port");
-      requireFree(configuration.worker().managementPort(), "worker.management-port");
-      if (temporal.isPresent()) {
-        requireFree(temporal.get().port(), "temporal.address");
-        start(processes, temporal.get());
+    try (FileChannel lock =
+            FileChannel.open(
+                folder.resolve("server.lock"),
+                StandardOpenOption.CREATE,
+                StandardOpenOption.WRITE);
+        parts) {
+      if (lock.tryLock() == null) {
+        throw new CliException(ExitCode.NO, text("server.running", file));
       }
+      Runtime.getRuntime()
+          .addShutdownHook(Thread.ofPlatform().name("tasuki-end").unstarted(parts::close));
+      parts.check(first, List.of());
+      InForce inForce = watched(file, first);
+      parts.start(first);
       while (true) {
-        serve(processes, temporal, installation, file);
+        inForce = serve(parts, file, inForce);
       }
     }
   }
 
-  /** Until the file has changed in a section that is not reloaded. */
-  private void serve(
-      ServerProcesses processes,
-      Optional<EmbeddedTemporal> temporal,
-      Installation installation,
-      Path file)
-      throws IOException, InterruptedException {
-    TasukiConfiguration configuration = terminal().configuration(file);
-    ConfigurationWatch watch =
+  /**
+   * The watch is made before the parts start, so that it sees a file that is replaced meanwhile.
+   */
+  private record InForce(TasukiConfiguration settings, ConfigurationWatch watch) {}
+
+  private InForce watched(Path file, TasukiConfiguration settings) {
+    return new InForce(
+        settings,
         new ConfigurationWatch(
-            file, terminal().environment(), configuration.live(), terminal().clock());
-    for (Program program : SERVICES) {
-      processes.start(program.module(), builder(installation, program, file));
-    }
+            file, terminal().environment(), settings.live(), terminal().clock()));
+  }
+
+  /**
+   * Keeps the parts running until they have been restarted with other settings, and returns those.
+   */
+  private InForce serve(ServerParts parts, Path file, InForce inForce)
+      throws IOException, InterruptedException {
+    TasukiConfiguration settings = inForce.settings();
+    terminal().complain(text("server.ready", settings.links().starter()));
     Optional<GeneratedSettings> generated =
         from.map(source -> new GeneratedSettings(source, new SettingsFile(file, this), user));
-    boolean announced = false;
-    while (!needsRestart(configuration.live().state())) {
+    String tried = "";
+    while (true) {
       Thread.sleep(ROUND);
       if (generated.isPresent()) {
         generated.get().follow();
       }
-      watch.look();
-      if (temporal.isPresent() && hasEnded(processes, TEMPORAL)) {
-        start(processes, temporal.get());
+      inForce.watch().look();
+      parts.restartCrashed();
+      FileState state = settings.live().state();
+      // A change that has failed is tried again when the file is saved again.
+      String saved = state.inForce() + " " + file.toFile().lastModified();
+      if (state.refused().isPresent() || state.needsRestart().isEmpty() || saved.equals(tried)) {
+        continue;
       }
-      for (Program program : SERVICES) {
-        if (processes.exitCode(program.module()).equals(Optional.of(WRONG_SETTINGS))) {
-          throw wrongUsage("server.stopped", program.module());
-        }
-        if (hasEnded(processes, program.module())) {
-          processes.start(program.module(), builder(installation, program, file));
-        }
-      }
-      if (!announced
-          && listens(configuration.starter().port())
-          && listens(configuration.worker().managementPort())) {
-        announced = true;
-        terminal().complain(text("server.ready", configuration.links().starter()));
+      tried = saved;
+      Optional<InForce> next =
+          ConfigurationReader.read(file, terminal().environment())
+              .configuration()
+              .filter(read -> read.live().state().inForce().equals(state.inForce()))
+              .map(read -> watched(file, read));
+      if (next.isPresent() && restarted(parts, settings, next.get().settings())) {
+        return next.get();
       }
     }
-    List<String> changed = configuration.live().state().needsRestart();
-    if (!terminal()
-        .configuration(file)
-        .temporal()
-        .database()
-        .equals(temporal.map(EmbeddedTemporal::database))) {
-      throw new CliException(ExitCode.NO, text("server.other-temporal"));
-    }
-    terminal().complain(text("server.restarting", String.join(", ", changed)));
-    processes.stop(SERVICES.stream().map(Program::module).toList());
   }
 
-  private static boolean needsRestart(FileState state) {
-    return state.refused().isEmpty() && !state.needsRestart().isEmpty();
-  }
-
-  private boolean hasEnded(ServerProcesses processes, String name) {
-    Optional<Integer> code = processes.exitCode(name);
-    code.ifPresent(number -> terminal().complain(text("server.ended", name, number)));
-    return code.isPresent();
-  }
-
-  private void start(ServerProcesses processes, EmbeddedTemporal temporal)
+  /** Returns false if the parts go on with their present settings. */
+  private boolean restarted(
+      ServerParts parts, TasukiConfiguration present, TasukiConfiguration next)
       throws IOException, InterruptedException {
-    processes.start(TEMPORAL, temporal.server());
-    while (!listens(temporal.port()) || !temporal.setRetention()) {
-      if (processes.exitCode(TEMPORAL).isPresent()) {
-        throw new CliException(ExitCode.CANNOT_REACH, text("server.stopped", TEMPORAL));
+    if (leavesRunsBehind(present.temporal(), next.temporal())) {
+      if (from.isPresent()) {
+        // The chart moves to another Temporal this way: Kubernetes starts the container again.
+        throw new CliException(ExitCode.NO, text("server.other-temporal"));
       }
-      Thread.sleep(ROUND.dividedBy(5));
-    }
-  }
-
-  private ProcessBuilder builder(Installation installation, Program program, Path file) {
-    List<String> command =
-        new ArrayList<>(
-            installation.command(program, JavaOptions.of(SMALL, terminal().environment())));
-    command.addAll(List.of("--config", file.toString()));
-    ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
-    // Otherwise glibc keeps freed memory for eight threads on each core.
-    builder.environment().putIfAbsent("MALLOC_ARENA_MAX", "1");
-    return builder;
-  }
-
-  private Optional<EmbeddedTemporal> embedded(
-      TasukiConfiguration configuration, Installation installation)
-      throws IOException, InterruptedException {
-    Optional<Path> database = configuration.temporal().database();
-    if (database.isEmpty()) {
-      return Optional.empty();
-    }
-    Path program =
-        EmbeddedTemporal.find(installation.home(), this)
-            .orElseThrow(
-                () ->
-                    new CliException(
-                        ExitCode.CANNOT_REACH,
-                        text("server.no-temporal", EmbeddedTemporal.VERSION)));
-    return Optional.of(new EmbeddedTemporal(program, configuration.temporal(), database.get()));
-  }
-
-  /** Otherwise another program on that port would be taken for ours. */
-  private void requireFree(int port, String setting) {
-    if (listens(port)) {
-      throw new CliException(ExitCode.NO, text("server.port", String.valueOf(port), setting));
-    }
-  }
-
-  private static boolean listens(int port) {
-    try (Socket _ = new Socket(InetAddress.getLoopbackAddress(), port)) {
-      return true;
-    } catch (IOException refused) {
+      terminal().complain(text("server.other-temporal"));
       return false;
     }
+    try {
+      parts.check(next, ServerPort.all(present));
+    } catch (CliException | RunbookException e) {
+      reportNotApplied(e);
+      return false;
+    }
+    terminal()
+        .complain(
+            text("server.restarting", String.join(", ", present.live().state().needsRestart())));
+    try {
+      parts.start(next);
+      return true;
+    } catch (CliException | RunbookException e) {
+      reportNotApplied(e);
+      parts.restore(present);
+      return false;
+    }
+  }
+
+  private static boolean leavesRunsBehind(
+      TasukiConfiguration.Temporal present, TasukiConfiguration.Temporal next) {
+    return !present.database().equals(next.database())
+        || (present.database().isPresent() && !present.namespace().equals(next.namespace()));
+  }
+
+  private void reportNotApplied(RuntimeException failure) {
+    String reason =
+        failure instanceof RunbookException known
+            ? ErrorText.of(known, terminal().language())
+            : String.valueOf(failure.getMessage());
+    terminal().complain(text("server.not-applied", reason));
   }
 }

@@ -1,24 +1,25 @@
 package dev.tasuki.cli.install;
 
-import java.util.stream.Collectors;
-import java.nio.file.Files;
-import java.io.File;
 import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.permission.ClusterRoles;
 import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.TerminalCommand;
 import dev.tasuki.configuration.targets.ClusterAccess;
+import dev.tasuki.sandbox.tools.SearchPath;
 import dev.tasuki.values.json.Json;
+import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * The service account that changes a cluster. Each runbook has a ClusterRole of its own, so that
@@ -102,15 +103,16 @@ record ChangeIdentity(ClusterAccess.Login.Kubeconfig administrator, TerminalComm
   private String kubectl(String input, String... arguments)
       throws IOException, InterruptedException {
     Path program =
-        EmbeddedTemporal.onPath("kubectl", command.terminal())
+        SearchPath.find(command.terminal().variable("PATH").orElse(""), "kubectl")
             .orElseThrow(
                 () -> new CliException(ExitCode.CANNOT_REACH, command.text("allow.no-kubectl")));
     List<String> line = new ArrayList<>(List.of(program.toString(), "--namespace=" + NAMESPACE));
     administrator.context().ifPresent(context -> line.add("--context=" + context));
     line.addAll(List.of(arguments));
-    ProcessBuilder builder = new ProcessBuilder(line).redirectError(ProcessBuilder.Redirect.INHERIT);
-nameKubeconfig(builder);
-Process process = builder.start();
+    ProcessBuilder builder =
+        new ProcessBuilder(line).redirectError(ProcessBuilder.Redirect.INHERIT);
+    nameKubeconfig(builder);
+    Process process = builder.start();
     try (OutputStream in = process.getOutputStream()) {
       in.write(input.getBytes(StandardCharsets.UTF_8));
     }
@@ -121,16 +123,22 @@ Process process = builder.start();
     return printed;
   }
 
-/** kubectl merges only the files of its variable, and silently skips those that are missing. */
-private void nameKubeconfig(ProcessBuilder kubectl) {
-List<Path> files = administrator.files();
-if (files.size() == 1) {
-kubectl.command().add(1, "--kubeconfig=" + files.getFirst());
-} else if (!files.isEmpty()) {
-for (Path file : files) {
-if (!Files.isReadable(file) || file.toString().contains(File.pathSeparator)) { throw command.wrongUsage("kubeconfig.not-merged", file); }
-}
-kubectl.environment().put("KUBECONFIG", files.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)));
-}
-}
+  /** kubectl merges only the files of its variable, and silently skips those that are missing. */
+  private void nameKubeconfig(ProcessBuilder kubectl) {
+    List<Path> files = administrator.files();
+    if (files.size() == 1) {
+      kubectl.command().add(1, "--kubeconfig=" + files.getFirst());
+    } else if (!files.isEmpty()) {
+      for (Path file : files) {
+        if (!Files.isReadable(file) || file.toString().contains(File.pathSeparator)) {
+          throw command.wrongUsage("kubeconfig.not-merged", file);
+        }
+      }
+      kubectl
+          .environment()
+          .put(
+              "KUBECONFIG",
+              files.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)));
+    }
+  }
 }

@@ -26,13 +26,14 @@ record FirstSecrets(Path settingsFile, LocalDate today) {
 
   static FirstSecrets beside(Path settings, Terminal terminal) {
     return new FirstSecrets(
-        settings,
-        LocalDate.ofInstant(terminal.clock().instant(), ZoneOffset.UTC));
+        settings, LocalDate.ofInstant(terminal.clock().instant(), ZoneOffset.UTC));
   }
 
-  Path folder() { return settingsFile.resolveSibling("secrets"); }
+  Path folder() {
+    return settingsFile.resolveSibling("secrets");
+  }
 
-/** The edit that adds what settings lack of these keys, and a token of the member. */
+  /** The edit that adds what settings lack of these keys, and a token of the member. */
   UnaryOperator<EditedYaml> entries(String member) throws IOException {
     String token = Files.readString(token(member)).strip();
     String starter = publicKey("starter");

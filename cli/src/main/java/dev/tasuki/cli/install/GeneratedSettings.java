@@ -1,11 +1,11 @@
 package dev.tasuki.cli.install;
 
-import dev.tasuki.configuration.secret.SecretReference;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.TerminalCommand;
 import dev.tasuki.cli.settings.EditedYaml;
 import dev.tasuki.cli.settings.SettingsFile;
+import dev.tasuki.configuration.secret.SecretReference;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,9 +37,10 @@ final class GeneratedSettings {
     }
     JsonNode earlier = new EditedYaml(Files.readString(settings.file())).tree();
     Path token = secrets.folder().resolve(SlackConnectCommand.BOT_TOKEN);
-// Release 0.4.0 wrote the absolute path.
-List<String> connected = List.of(SecretReference.writtenIn(settings.file(), token), "file:" + token);
-return connected.contains(earlier.at("/slack/bot-token").asText())
+    // Release 0.4.0 wrote the absolute path.
+    List<String> connected =
+        List.of(SecretReference.writtenIn(settings.file(), token), "file:" + token);
+    return connected.contains(earlier.at("/slack/bot-token").asText())
         ? settings.edited(keyed, fresh -> withSlackOf(earlier, fresh))
         : keyed;
   }

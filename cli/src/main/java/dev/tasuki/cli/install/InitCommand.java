@@ -1,6 +1,5 @@
 package dev.tasuki.cli.install;
 
-import dev.tasuki.configuration.secret.SecretReference;
 import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ConfiguredCommand;
 import dev.tasuki.cli.ExitCode;
@@ -8,6 +7,7 @@ import dev.tasuki.cli.KubeContexts;
 import dev.tasuki.cli.SecretFile;
 import dev.tasuki.cli.settings.EditedYaml;
 import dev.tasuki.cli.settings.SettingsFile;
+import dev.tasuki.configuration.secret.SecretReference;
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.problem.CauseText;
@@ -100,9 +100,11 @@ public final class InitCommand extends ConfiguredCommand {
 
   private void askAndWrite(Path file, FirstSecrets secrets) throws IOException {
     KubeContexts.KubeContext chosen = context();
-for (String entry : chosen.undefined()) {
-terminal().complain(text("init.undefined", TerminalText.line(chosen.name()), TerminalText.line(entry)));
-}
+    for (String entry : chosen.undefined()) {
+      terminal()
+          .complain(
+              text("init.undefined", TerminalText.line(chosen.name()), TerminalText.line(entry)));
+    }
     String name =
         checked(
             "--cluster",
@@ -143,8 +145,9 @@ terminal().complain(text("init.undefined", TerminalText.line(chosen.name()), Ter
   }
 
   private String settings(
-      KubeContexts.KubeContext chosen, String name, String member, FirstSecrets secrets) throws IOException {
-List<String> files = chosen.files().stream().map(Path::toString).toList();
+      KubeContexts.KubeContext chosen, String name, String member, FirstSecrets secrets)
+      throws IOException {
+    List<String> files = chosen.files().stream().map(Path::toString).toList();
     return """
       # %s
       language: %s
@@ -197,7 +200,8 @@ List<String> files = chosen.files().stream().map(Path::toString).toList();
             EditedYaml.flow(files.size() == 1 ? files.getFirst() : files),
             EditedYaml.flow(chosen.name()),
             text("init.comment.poll"),
-            EditedYaml.flow(SecretReference.writtenIn(secrets.settingsFile(), secrets.token("alerts.main"))),
+            EditedYaml.flow(
+                SecretReference.writtenIn(secrets.settingsFile(), secrets.token("alerts.main"))),
             EditedYaml.flow(member),
             text("init.comment.requester"));
   }

@@ -1,6 +1,5 @@
 package dev.tasuki.cli.install;
 
-import dev.tasuki.configuration.secret.SecretReference;
 import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ConfiguredCommand;
 import dev.tasuki.cli.ExitCode;
@@ -10,6 +9,7 @@ import dev.tasuki.cli.settings.SettingsFile;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.policy.Member;
 import dev.tasuki.configuration.policy.SlackConfiguration;
+import dev.tasuki.configuration.secret.SecretReference;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.slack.app.SlackApp;

@@ -1,5 +1,6 @@
 package dev.tasuki.cli.settings;
 
+import dev.tasuki.configuration.secret.SecretReference;
 import dev.tasuki.values.json.Json;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -20,7 +21,17 @@ public record TokenEntries(String owner) {
         .add(List.of("api", "clients", owner, "tokens"), hashed(token, until));
   }
 
-  public EditedYaml addToIntegration(EditedYaml settings, String reference) {
+  public EditedYaml addToIntegration(EditedYaml settings, Path settingsFile, Path token) {
+    String absolute = "file:" + token;
+    boolean listed =
+        settings
+            .tree()
+            .path("alerts")
+            .path(owner)
+            .path("tokens")
+            .valueStream()
+            .anyMatch(entry -> entry.asText().equals(absolute));
+    String reference = listed ? absolute : SecretReference.writtenIn(settingsFile, token);
     return settings
         .putIfAbsent(
             List.of("alerts", owner), Map.of("source", "alertmanager", "targets", List.of()))

@@ -1,13 +1,12 @@
 package dev.tasuki.cli.install;
 
-import java.util.Optional;
-import dev.tasuki.configuration.targets.ClusterAccess;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.cli.CommandRun;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.targets.ClusterAccess;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -156,48 +156,60 @@ final class InitCommandTest {
     assertThat(written().people().members()).containsOnlyKeys("ben");
   }
 
-@Test
-void itNamesEveryFileOfAMergedKubeconfigThatTheContextNeeds() throws IOException {
-Path users = Files.writeString(home.resolve("our, users"), "users: [{ name: a, user: {} }]");
-Path contexts = home.resolve(".kube/config");
-Path clusters = Files.writeString(home.resolve("clusters"), "clusters: [{ name: a, cluster: {} }]");
-Path shadowed = Files.copy(users, home.resolve("shadowed"));
-environment.put("KUBECONFIG", "%s::%s:%s:%s:%s:%1$s".formatted(users, home.resolve("missing"), contexts, shadowed, clusters));
+  @Test
+  void itNamesEveryFileOfAMergedKubeconfigThatTheContextNeeds() throws IOException {
+    Path users = Files.writeString(home.resolve("our, users"), "users: [{ name: a, user: {} }]");
+    Path contexts = home.resolve(".kube/config");
+    Path clusters =
+        Files.writeString(home.resolve("clusters"), "clusters: [{ name: a, cluster: {} }]");
+    Path shadowed = Files.copy(users, home.resolve("shadowed"));
+    environment.put(
+        "KUBECONFIG",
+        "%s::%s:%s:%s:%s:%1$s"
+            .formatted(users, home.resolve("missing"), contexts, shadowed, clusters));
 
-assertThat(CommandRun.of(environment, "init", "--yes").err).isEmpty();
+    assertThat(CommandRun.of(environment, "init", "--yes").err).isEmpty();
 
-assertThat(written().clusters().firstEntry().getValue().access().login())
-.isEqualTo(new ClusterAccess.Login.Kubeconfig(List.of(users, contexts, clusters), Optional.of(EKS)));
-}
+    assertThat(written().clusters().firstEntry().getValue().access().login())
+        .isEqualTo(
+            new ClusterAccess.Login.Kubeconfig(
+                List.of(users, contexts, clusters), Optional.of(EKS)));
+  }
 
-@Test
-void itWarnsOfAUserThatNoFileDefines() {
-assertThat(CommandRun.of(environment, "init", "--yes").err).contains("\"user: a\", which no file");
-}
+  @Test
+  void itWarnsOfAUserThatNoFileDefines() {
+    assertThat(CommandRun.of(environment, "init", "--yes").err)
+        .contains("\"user: a\", which no file");
+  }
 
-@ParameterizedTest
-@ValueSource(booleans = {false, true})
-void aMovedInstallationFindsItsSecrets(boolean withTheAbsolutePathsOfAnEarlierRelease) throws IOException {
-var _ = CommandRun.of(environment, "init", "--yes");
-if (withTheAbsolutePathsOfAnEarlierRelease) { Files.writeString(file(), withSecretsIn(file().resolveSibling("secrets"))); }
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aMovedInstallationFindsItsSecrets(boolean withTheAbsolutePathsOfAnEarlierRelease)
+      throws IOException {
+    var _ = CommandRun.of(environment, "init", "--yes");
+    if (withTheAbsolutePathsOfAnEarlierRelease) {
+      Files.writeString(file(), withSecretsIn(file().resolveSibling("secrets")));
+    }
 
-Path moved = Files.move(file().resolveSibling(""), home.resolve("moved"));
+    Path moved = Files.move(file().resolveSibling(""), home.resolve("moved"));
 
-Loaded loaded = ConfigurationReader.read(moved.resolve("tasuki.yml"), new TreeMap<>());
-assertThat(loaded.configuration().orElseThrow().keys().toString()).contains("file:" + moved.resolve("secrets/starter.key")).doesNotContain("our tasuki");
-assertThat(loaded.problems()).hasSize(withTheAbsolutePathsOfAnEarlierRelease ? 4 : 0);
-}
+    Loaded loaded = ConfigurationReader.read(moved.resolve("tasuki.yml"), new TreeMap<>());
+    assertThat(loaded.configuration().orElseThrow().keys().toString())
+        .contains("file:" + moved.resolve("secrets/starter.key"))
+        .doesNotContain("our tasuki");
+    assertThat(loaded.problems()).hasSize(withTheAbsolutePathsOfAnEarlierRelease ? 4 : 0);
+  }
 
-@Test
-void aSecretThatWasDeletedFromAnotherFolderIsNotReplaced() throws IOException {
-var _ = CommandRun.of(environment, "init", "--yes");
-Path other = Files.createDirectory(home.resolve("secrets"));
-Files.writeString(file(), withSecretsIn(other));
+  @Test
+  void aSecretThatWasDeletedFromAnotherFolderIsNotReplaced() throws IOException {
+    var _ = CommandRun.of(environment, "init", "--yes");
+    Path other = Files.createDirectory(home.resolve("secrets"));
+    Files.writeString(file(), withSecretsIn(other));
 
-assertThat(written().keys().toString()).contains("file:" + other.resolve("starter.key"));
-}
+    assertThat(written().keys().toString()).contains("file:" + other.resolve("starter.key"));
+  }
 
-private String withSecretsIn(Path folder) throws IOException {
-return Files.readString(file()).replace("file:secrets", "file:" + folder);
-}
+  private String withSecretsIn(Path folder) throws IOException {
+    return Files.readString(file()).replace("file:secrets", "file:" + folder);
+  }
 }

@@ -139,7 +139,7 @@ public final class ConfigurationWatch {
       parsed.stream()
           .filter(
               read -> cutShort(read.version(), now.identity().equals(identityInForce)).isEmpty())
-          .forEach(read -> live.keepOnly(Optional.of(read.written())));
+          .forEach(read -> live.keepOnly(Optional.of(read)));
       live.refuse(Optional.of(errors(loaded)));
       return;
     }

@@ -15,9 +15,11 @@ import java.util.stream.Stream;
  * @param sections a digest of each top-level key that has a value, which ignores comments, layout
  *     and key order
  */
-public record FileVersion(String digest, boolean endsLine, SortedMap<String, String> sections) {
+public record FileVersion(
+    String text, String digest, boolean endsLine, SortedMap<String, String> sections) {
   /** Of settings that come from no file. */
-  static final FileVersion NONE = new FileVersion(Json.digestOfText(""), false, new TreeMap<>());
+  static final FileVersion NONE =
+      new FileVersion("", Json.digestOfText(""), false, new TreeMap<>());
 
   public FileVersion {
     sections = TasukiConfiguration.sorted(sections);
@@ -30,7 +32,7 @@ public record FileVersion(String digest, boolean endsLine, SortedMap<String, Str
           .filter(one -> !(one.value() instanceof YamlNode.Nothing))
           .forEach(one -> sections.put(one.name(), Json.digest(plain(one.value()))));
     }
-    return new FileVersion(Json.digestOfText(text), text.endsWith("\n"), sections);
+    return new FileVersion(text, Json.digestOfText(text), text.endsWith("\n"), sections);
   }
 
   /** The sections that were added, removed or changed; sorted. */

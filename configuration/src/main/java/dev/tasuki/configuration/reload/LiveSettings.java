@@ -54,6 +54,7 @@ public final class LiveSettings {
   private volatile Sections written;
   private Sections accepted;
   private FileVersion startsFrom;
+  private Optional<FileVersion> revoking = Optional.empty();
   private volatile FileState state;
   private volatile People people;
   private OnCallBoard board = OnCallBoard.EMPTY;
@@ -104,6 +105,13 @@ public final class LiveSettings {
     listeners.add(listener);
   }
 
+  /** Returns what another process needs to start with exactly these settings. */
+  public synchronized LastGoodSettings lastGood() {
+    return new LastGoodSettings(
+        List.of(started.text(), startsFrom.text(), version.text()),
+        revoking.map(FileVersion::text));
+  }
+
   FileVersion version() {
     return version;
   }
@@ -135,6 +143,7 @@ public final class LiveSettings {
             kept.withSeveritiesOf(next.incidents()),
             starts);
     accepted = written;
+    revoking = Optional.empty();
     follow(board, outage);
     version = read.version;
     tell(new FileState(version.digest(), Optional.of(now), Optional.empty(), needsRestart));
@@ -144,8 +153,9 @@ public final class LiveSettings {
    * Revokes the access that a rejected file no longer grants. Without a rejected file, restores the
    * last accepted settings.
    */
-  synchronized void keepOnly(Optional<Sections> refused) {
-    written = refused.map(read -> Removals.apply(accepted, read)).orElse(accepted);
+  synchronized void keepOnly(Optional<LiveSettings> refused) {
+    revoking = refused.map(LiveSettings::version);
+    written = refused.map(read -> Removals.apply(accepted, read.written)).orElse(accepted);
     follow(board, outage);
   }
 

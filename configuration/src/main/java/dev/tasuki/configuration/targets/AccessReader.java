@@ -112,21 +112,26 @@ public final class AccessReader {
     if (eks.isPresent() || inside) {
       return eks.orElse(new Login.InCluster());
     }
-    if (!files.isEmpty()) { return new Login.Kubeconfig(files, context); }
-List<Path> sameFiles = inherited instanceof Login.Kubeconfig same ? same.files() : List.of();
-return context.isPresent() ? new Login.Kubeconfig(sameFiles, context) : inherited;
-}
+    if (!files.isEmpty()) {
+      return new Login.Kubeconfig(files, context);
+    }
+    List<Path> sameFiles = inherited instanceof Login.Kubeconfig same ? same.files() : List.of();
+    return context.isPresent() ? new Login.Kubeconfig(sameFiles, context) : inherited;
+  }
 
-/** Reads one path, or a list of paths. */
-private static List<Path> kubeconfigs(Binder in) {
-if (!(in.yaml().find(KUBECONFIG).orElse(null) instanceof Listing list)) {
-return in.value(KUBECONFIG, ValueForms::path).stream().toList();
-}
-if (list.items().isEmpty()) {
-in.refuse(KUBECONFIG, Text.of("access.no-kubeconfig"), Text.of("write.at-least-one", "[clusters.yml, users.yml]"));
-}
-return in.values(KUBECONFIG, ValueForms::path);
-}
+  /** Reads one path, or a list of paths. */
+  private static List<Path> kubeconfigs(Binder in) {
+    if (!(in.yaml().find(KUBECONFIG).orElse(null) instanceof Listing list)) {
+      return in.value(KUBECONFIG, ValueForms::path).stream().toList();
+    }
+    if (list.items().isEmpty()) {
+      in.refuse(
+          KUBECONFIG,
+          Text.of("access.no-kubeconfig"),
+          Text.of("write.at-least-one", "[clusters.yml, users.yml]"));
+    }
+    return in.values(KUBECONFIG, ValueForms::path);
+  }
 
   static Optional<String> eksName(Login login) {
     return login instanceof Login.Eks eks ? Optional.of(eks.cluster()) : Optional.empty();

@@ -1,7 +1,7 @@
 package dev.tasuki.configuration.targets;
 
-import java.util.List;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -32,10 +32,15 @@ public record ClusterAccess(
     /**
      * By a context of a kubeconfig.
      *
-     * @param files absolute, and merged in this order as kubectl merges them; the client's default if empty
+     * @param files absolute, and merged in this order as kubectl merges them; the client's default
+     *     if empty
      * @param context the kubeconfig's current one if absent
      */
-    record Kubeconfig(List<Path> files, Optional<String> context) implements Login { public Kubeconfig { files = List.copyOf(files); } }
+    record Kubeconfig(List<Path> files, Optional<String> context) implements Login {
+      public Kubeconfig {
+        files = List.copyOf(files);
+      }
+    }
 
     /** As the service account of the pod that the worker runs in, in the cluster it runs in. */
     record InCluster() implements Login {}

@@ -218,8 +218,10 @@ public final class TemporalReader {
    */
   private static Optional<ValueSource> file(Scalar value, Binder in) {
     if (value.text().startsWith("file:")) {
-return ValueForms.secret("certificate").read(value, in).map(file -> new ValueSource.InFile(Path.of(file.text().replaceFirst("file:", ""))));
-}
+      return ValueForms.secret("certificate")
+          .read(value, in)
+          .map(file -> new ValueSource.InFile(Path.of(file.text().replaceFirst("file:", ""))));
+    }
     return isReference(value)
         ? secret("certificate").read(value, in)
         : ValueForms.path(value, in).map(ValueSource.InFile::new);

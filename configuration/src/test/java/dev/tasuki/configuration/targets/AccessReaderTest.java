@@ -1,6 +1,5 @@
 package dev.tasuki.configuration.targets;
 
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.configuration.ConfigurationReader;
@@ -10,6 +9,7 @@ import dev.tasuki.configuration.targets.ClusterAccess.Login;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -43,11 +43,9 @@ class AccessReaderTest {
         cluster("kubeconfig: k.yml\ncontext: reads\nchange: { context: changes }");
 
     assertThat(cluster.access().login())
-        .isEqualTo(
-            new Login.Kubeconfig(List.of(folder.resolve("k.yml")), Optional.of("reads")));
+        .isEqualTo(new Login.Kubeconfig(List.of(folder.resolve("k.yml")), Optional.of("reads")));
     assertThat(cluster.change().orElseThrow().login())
-        .isEqualTo(
-            new Login.Kubeconfig(List.of(folder.resolve("k.yml")), Optional.of("changes")));
+        .isEqualTo(new Login.Kubeconfig(List.of(folder.resolve("k.yml")), Optional.of("changes")));
   }
 
   @Test

@@ -101,6 +101,7 @@ final class ServerIT {
         ended = start("--watch");
         open = start("-p linger=true");
         await("tasuki audit --kind start --output json", open);
+        assertItOutlivesMistakes(server, open);
         machine.type("tasuki freezes declare sale --reason 'winter sale'");
         assertThat(machine.type("tasuki incident open 'Checkout fails' --severity sev4"))
             .containsPattern("INC-\\d+-0001");
@@ -143,6 +144,24 @@ final class ServerIT {
         "curl -si $TASUKI_SERVER/alerts/second -H \"Authorization: Bearer $(cat second.token)\" -d '{\"version\":\"4\",\"alerts\":[]}'",
         "HTTP/1.1 20");
     assertThat(starts(server)).isOne();
+  }
+
+  private void assertItOutlivesMistakes(ChildProcess server, String open) throws IOException {
+    String good = Files.readString(machine.file("/home/tasuki.yml"));
+    edit(text -> text + "freezes: [\n");
+    List<ProcessHandle> parts = ProcessHandle.of(server.pid()).orElseThrow().children().toList();
+    assertThat(parts).hasSize(3);
+    parts.forEach(ProcessHandle::destroyForcibly);
+    server.awaitReady(PATIENCE, () -> lines(server, "is started again") >= 3);
+    await("tasuki runs --output json", open);
+
+    edit(_ -> good.replace("starter.key", "statrer.key"));
+    server.awaitReady(PATIENCE, () -> lines(server, "keep their last good settings") == 1);
+    await("tasuki runs --output json", open);
+
+    edit(_ -> good.replaceFirst("(temporal: .*127.0.0.1:)\\d+", "$1" + Ports.free()));
+    server.awaitReady(PATIENCE, () -> starts(server) == 3);
+    await("tasuki runs --output json", open);
   }
 
   private void connect(FakeSlack slack, ChildProcess server) {
@@ -200,10 +219,12 @@ final class ServerIT {
   }
 
   private static long starts(ChildProcess server) {
+    return lines(server, "Tasuki runs at");
+  }
+
+  private static long lines(ChildProcess server, String words) {
     try {
-      return Files.readAllLines(server.log()).stream()
-          .filter(line -> line.contains("Tasuki runs at"))
-          .count();
+      return Files.readAllLines(server.log()).stream().filter(line -> line.contains(words)).count();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -164,6 +164,11 @@ public final class ContainerCluster implements RunningCluster {
 
   /** Ends all its processes, and removes its cgroups and its folder. */
   @Override
+  public List<ChildProcess> processes() {
+    return List.of(process);
+  }
+
+  @Override
   public void close() {
     process.kill();
     script.run("down", List.of()).ofSuccess();

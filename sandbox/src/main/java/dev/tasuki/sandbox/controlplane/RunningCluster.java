@@ -2,11 +2,15 @@ package dev.tasuki.sandbox.controlplane;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.sandbox.kubernetes.KubernetesCluster;
+import dev.tasuki.sandbox.process.ChildProcess;
 import java.util.List;
 
 /** A real control plane, and whatever acts as its nodes: kwok, or real kubelets. */
 public interface RunningCluster extends AutoCloseable {
   ApiAccess admin();
+
+  /** The processes that it cannot work without. */
+  List<ChildProcess> processes();
 
   /** What a user needs to reach it with kubectl. */
   KubernetesCluster.ForPeople forPeople(String context);

@@ -3,6 +3,7 @@ package dev.tasuki.sandbox.controlplane;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.sandbox.kubernetes.KubernetesCluster;
+import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.sandbox.recorded.RecordedStatus;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -23,6 +24,11 @@ final class SimulatedNodes implements RunningCluster {
   SimulatedNodes(ControlPlane plane) {
     this.plane = plane;
     this.api = new ApiServer(plane.admin());
+  }
+
+  @Override
+  public List<ChildProcess> processes() {
+    return plane.processes();
   }
 
   @Override

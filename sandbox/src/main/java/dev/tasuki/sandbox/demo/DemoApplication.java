@@ -18,12 +18,12 @@ import dev.tasuki.values.problem.ErrorText;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CountDownLatch;
 import java.util.function.Predicate;
 
 /**
@@ -246,7 +246,7 @@ public final class DemoApplication {
   private int end(Sandbox sandbox, boolean held, boolean keep) {
     screen.line(messages.text(held ? "held" : "not.held", sandbox.folder()));
     if (keep) {
-      untilInterrupted();
+      untilInterrupted(sandbox);
     }
     return held ? 0 : 1;
   }
@@ -348,10 +348,13 @@ public final class DemoApplication {
     screen.line("");
   }
 
-  private void untilInterrupted() {
+  private void untilInterrupted(Sandbox sandbox) {
     screen.line(messages.text("keep"));
     try {
-      new CountDownLatch(1).await();
+      while (true) {
+        Thread.sleep(Duration.ofSeconds(1));
+        sandbox.supervise();
+      }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -86,11 +86,15 @@ final class UpSession {
     screen.line(messages.text("keep"));
   }
 
-  /** Keeps the sandbox running. An error is printed once and does not end the user's session. */
+  /**
+   * Keeps the sandbox running. A server that crashes ends the user's session. Any other error is
+   * printed once.
+   */
   private void keepGoing(OpenSandbox open, OwnRunbooks own) {
     String told = "";
     while (!Thread.currentThread().isInterrupted()) {
       Await.pause(GLANCE);
+      open.sandbox().supervise();
       try {
         own.loadIfChanged();
         open.keepGoing();

@@ -82,7 +82,17 @@ public enum Application {
 
   /** Waits until a launched one serves. */
   public ChildProcess awaitReady(ChildProcess launched, Place place) {
+    return awaitReady(launched, place, () -> {});
+  }
+
+  /** The same, but ends the wait as soon as the check of what it depends on throws. */
+  public ChildProcess awaitReady(ChildProcess launched, Place place, Runnable check) {
     String ready = "http://127.0.0.1:" + place.managementPort() + "/health/ready";
-    return launched.awaitReady(PATIENCE, () -> Http.ok(ready));
+    return launched.awaitReady(
+        PATIENCE,
+        () -> {
+          check.run();
+          return Http.ok(ready);
+        });
   }
 }

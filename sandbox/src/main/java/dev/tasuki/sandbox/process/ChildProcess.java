@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -31,7 +32,7 @@ public final class ChildProcess implements AutoCloseable {
       """
       me=$$
       exec 3<&0
-      ( trap '' INT TERM HUP; cat <&3; kill -KILL "$me" ) >/dev/null 2>&1 &
+      ( trap '' INT TERM HUP; read -r line <&3; kill -KILL "$me" ) >/dev/null 2>&1 &
       exec "$@" </dev/null 3<&-
       """;
   private static final int LAST_LINES = 15;
@@ -41,11 +42,14 @@ public final class ChildProcess implements AutoCloseable {
     Runtime.getRuntime().addShutdownHook(new Thread(ChildProcess::killAll, "end-of-children"));
   }
 
-  private final Launch launch;
+  private final String name;
+  private final Optional<Path> log;
   private final Process process;
+  private volatile boolean endedOnPurpose;
 
-  private ChildProcess(Launch launch, Process process) {
-    this.launch = launch;
+  private ChildProcess(String name, Optional<Path> log, Process process) {
+    this.name = name;
+    this.log = log;
     this.process = process;
   }
 
@@ -77,7 +81,8 @@ public final class ChildProcess implements AutoCloseable {
     builder.redirectOutput(ProcessBuilder.Redirect.appendTo(launch.log().toFile()));
     try {
       Files.createDirectories(launch.log().toAbsolutePath().getParent());
-      ChildProcess child = new ChildProcess(launch, builder.start());
+      ChildProcess child =
+          new ChildProcess(launch.name(), Optional.of(launch.log()), builder.start());
       RUNNING.add(child);
       return child;
     } catch (IOException e) {
@@ -85,6 +90,30 @@ public final class ChildProcess implements AutoCloseable {
           RunbookError.TOOL_MISSING,
           Text.of(
               "process.start", launch.name(), launch.command().getFirst(), CauseText.message(e)),
+          e);
+    }
+  }
+
+  /**
+   * Starts a service with the builder's environment and output. No shutdown hook kills it, so that
+   * its owner can stop it gracefully.
+   *
+   * @throws RunbookException with {@link RunbookError#TOOL_MISSING} when it cannot be started
+   */
+  public static ChildProcess service(String name, ProcessBuilder builder) {
+    List<String> command = builder.command();
+    // A container may have no shell. Its processes end with the first one, which as a JVM would
+    // never reap a watcher.
+    if (ProcessHandle.current().pid() != 1 && Files.isExecutable(Path.of("/bin/sh"))) {
+      builder.command(guarded(name, command));
+    }
+    try {
+      return new ChildProcess(
+          name, Optional.empty(), builder.redirectInput(ProcessBuilder.Redirect.PIPE).start());
+    } catch (IOException e) {
+      throw new RunbookException(
+          RunbookError.TOOL_MISSING,
+          Text.of("process.start", name, command.getFirst(), CauseText.message(e)),
           e);
     }
   }
@@ -108,7 +137,23 @@ public final class ChildProcess implements AutoCloseable {
   }
 
   public Path log() {
-    return launch.log();
+    return log.orElseThrow(() -> new IllegalStateException(name + " has no log file"));
+  }
+
+  /** Whether it has ended other than by {@link #kill} or {@link #stop}. */
+  boolean hasCrashed() {
+    return !alive() && !endedOnPurpose;
+  }
+
+  int exitCode() {
+    return process.exitValue();
+  }
+
+  /** Says how it has ended. */
+  Text crash() {
+    return log.isPresent()
+        ? Text.of("process.crashed-with-log", name, exitCode(), log(), endOfLog())
+        : Text.of("process.crashed", name, exitCode());
   }
 
   /**
@@ -127,13 +172,13 @@ public final class ChildProcess implements AutoCloseable {
     throw new RunbookException(
         RunbookError.TOOL_MISSING,
         late
-            ? Text.of("process.late", launch.name(), atMost.toSeconds(), launch.log(), endOfLog())
-            : Text.of(
-                "process.ended", launch.name(), process.exitValue(), launch.log(), endOfLog()));
+            ? Text.of("process.late", name, atMost.toSeconds(), log(), endOfLog())
+            : Text.of("process.ended", name, exitCode(), log(), endOfLog()));
   }
 
   /** Ends it with SIGKILL, as a crash would, and waits until it is gone. */
   public void kill() {
+    endedOnPurpose = true;
     process.destroyForcibly();
     waitFor(Duration.ofSeconds(10));
     RUNNING.remove(this);
@@ -141,6 +186,7 @@ public final class ChildProcess implements AutoCloseable {
 
   /** Asks it to end, and kills it when it does not within the given time. */
   public void stop(Duration atMost) {
+    endedOnPurpose = true;
     // Not process.destroy(): that also closes the standard input, upon which the watcher kills it.
     process.toHandle().destroy();
     if (!waitFor(atMost)) {
@@ -186,14 +232,18 @@ public final class ChildProcess implements AutoCloseable {
   private String endOfLog() {
     try {
       List<String> lines =
-          new String(Files.readAllBytes(launch.log()), StandardCharsets.UTF_8).lines().toList();
+          new String(Files.readAllBytes(log()), StandardCharsets.UTF_8).lines().toList();
       return String.join("\n", lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()));
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot read " + launch.log(), e);
+      throw new UncheckedIOException("cannot read " + log(), e);
     }
   }
 
   private static void killAll() {
-    RUNNING.forEach(child -> child.process.destroyForcibly());
+    RUNNING.forEach(
+        child -> {
+          child.endedOnPurpose = true;
+          child.process.destroyForcibly();
+        });
   }
 }

@@ -48,38 +48,35 @@ public final class TemporalServer {
     return start(options, List.of());
   }
 
+  /** Returns the arguments that every Temporal on a database file gets, in a list to add to. */
+  public static List<String> arguments(Path database, int port, List<RunAttribute> attributes) {
+    List<String> arguments = new ArrayList<>(List.of("server", "start-dev"));
+    setting(arguments, "--ip", "127.0.0.1");
+    setting(arguments, "--port", Integer.toString(port));
+    setting(arguments, "--db-filename", database.toString());
+    setting(arguments, "--sqlite-pragma", "journal_mode=wal");
+    // By default, every workflow task waits for a grid of 50 ms.
+    setting(arguments, "--dynamic-config-value", "history.transferProcessorMaxPollRPS=1000");
+    setting(arguments, "--dynamic-config-value", "history.timerProcessorMaxPollRPS=1000");
+    for (RunAttribute attribute : attributes) {
+      setting(arguments, "--search-attribute", attribute.word() + "=" + attribute.type());
+    }
+    return arguments;
+  }
+
   private static ChildProcess start(Options options, List<RunAttribute> attributes) {
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                options.binary().toString(),
-                "server",
-                "start-dev",
-                "--ip",
-                "127.0.0.1",
-                "--port",
-                Integer.toString(options.port()),
-                "--http-port",
-                Integer.toString(options.httpPort()),
-                "--db-filename",
-                options.database().toString(),
-                "--log-level",
-                "warn"));
-    // The defaults make every workflow task wait for a grid of 50 ms, and every commit for the
-    // disk.
-    setting(command, "--dynamic-config-value", "history.transferProcessorMaxPollRPS=1000");
-    setting(command, "--dynamic-config-value", "history.timerProcessorMaxPollRPS=1000");
+    List<String> command = arguments(options.database(), options.port(), attributes);
+    command.addFirst(options.binary().toString());
+    setting(command, "--http-port", Integer.toString(options.httpPort()));
+    setting(command, "--log-level", "warn");
     if (options.history() > 0) {
       setting(
           command,
           "--dynamic-config-value",
           "limit.historyCount.suggestContinueAsNew=" + options.history());
     }
-    setting(command, "--sqlite-pragma", "journal_mode=wal");
+    // By default, every commit waits for the disk.
     setting(command, "--sqlite-pragma", "synchronous=normal");
-    for (RunAttribute attribute : attributes) {
-      setting(command, "--search-attribute", attribute.word() + "=" + attribute.type());
-    }
     if (options.uiPort() > 0) {
       setting(command, "--ui-port", Integer.toString(options.uiPort()));
     } else {

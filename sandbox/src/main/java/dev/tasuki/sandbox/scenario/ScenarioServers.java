@@ -87,15 +87,20 @@ final class ScenarioServers implements AutoCloseable {
         """
             .formatted(web.url() + webhook);
     started.register(
-        MonitoringServers.prometheus(
-                tools.fetchPrometheus().prometheus(),
-                folder.resolve("prometheus"),
-                prometheus,
-                scraping)
+        sandbox.require(
+                MonitoringServers.prometheus(
+                    tools.fetchPrometheus().prometheus(),
+                    folder.resolve("prometheus"),
+                    prometheus,
+                    scraping))
             ::close);
     started.register(
-        MonitoringServers.alertmanager(
-                tools.fetchAlertmanager(), folder.resolve("alertmanager"), alertmanager, routing)
+        sandbox.require(
+                MonitoringServers.alertmanager(
+                    tools.fetchAlertmanager(),
+                    folder.resolve("alertmanager"),
+                    alertmanager,
+                    routing))
             ::close);
     monitoring = true;
   }
@@ -246,6 +251,7 @@ final class ScenarioServers implements AutoCloseable {
               postgres,
               password,
               "create table tasuki_probe (run varchar(64) primary key)");
+      sandbox.require(server);
       started.register(() -> server.stop(Duration.ofSeconds(20)));
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -1,6 +1,5 @@
 package dev.tasuki.activities.kubernetes.access;
 
-import java.util.function.Supplier;
 import dev.tasuki.configuration.targets.ClusterAccess;
 import dev.tasuki.configuration.targets.ClusterAccess.Authority;
 import dev.tasuki.configuration.targets.ClusterAccess.Login;
@@ -15,6 +14,7 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +47,8 @@ record Access(Config config, Optional<BearerToken> token, Optional<Supplier<Conf
           case Login.Eks at ->
               new Access(
                   Config.empty(),
-                  Optional.of(new ExpiringToken(() -> eks.make(cluster.account(), at), clock)), Optional.empty());
+                  Optional.of(new ExpiringToken(() -> eks.make(cluster.account(), at), clock)),
+                  Optional.empty());
         };
     return login.told(cluster, access);
   }
@@ -114,19 +115,21 @@ record Access(Config config, Optional<BearerToken> token, Optional<Supplier<Conf
     Optional<KubeconfigFields> found = Kubeconfigs.fields(cluster.name(), at);
     found.ifPresent(KubeconfigFields::check);
     if (found.isPresent() && access.tokenFile().isEmpty()) {
-Kubeconfigs.requireUser(cluster.name(), at, found.get());
-found.get().checkForAWorker();
-}
+      Kubeconfigs.requireUser(cluster.name(), at, found.get());
+      found.get().checkForAWorker();
+    }
     Config config = Kubeconfigs.read(cluster.name(), at, access.endpoint().isEmpty());
     found.filter(_ -> access.proxy().isEmpty()).ifPresent(fields -> fields.route(config));
     found.ifPresent(fields -> fields.impersonate(config));
-// A later "kubectl config use-context" must not bring the credentials of another cluster.
-Login.Kubeconfig pinned = new Login.Kubeconfig(at.files(), found.map(KubeconfigFields::context));
+    // A later "kubectl config use-context" must not bring the credentials of another cluster.
+    Login.Kubeconfig pinned =
+        new Login.Kubeconfig(at.files(), found.map(KubeconfigFields::context));
     return new Access(
         config,
-        found
-            .flatMap(KubeconfigFields::tokenFile)
-            .map(file -> new FileToken(cluster.name(), file)), at.files().size() > 1 ? Optional.of(() -> Kubeconfigs.read(cluster.name(), pinned, false)) : Optional.empty());
+        found.flatMap(KubeconfigFields::tokenFile).map(file -> new FileToken(cluster.name(), file)),
+        at.files().size() > 1
+            ? Optional.of(() -> Kubeconfigs.read(cluster.name(), pinned, false))
+            : Optional.empty());
   }
 
   private static Access inCluster(
@@ -144,7 +147,9 @@ Login.Kubeconfig pinned = new Login.Kubeconfig(at.files(), found.map(KubeconfigF
             .withCaCertFile(SERVICE_ACCOUNT.resolve("ca.crt").toString())
             .build();
     return new Access(
-        config, Optional.of(new FileToken(cluster.name(), SERVICE_ACCOUNT.resolve("token"))), Optional.empty());
+        config,
+        Optional.of(new FileToken(cluster.name(), SERVICE_ACCOUNT.resolve("token"))),
+        Optional.empty());
   }
 
   private static Path readable(ClusterSettings cluster, Text what, Path file) {

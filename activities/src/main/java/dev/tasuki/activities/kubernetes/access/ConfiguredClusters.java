@@ -1,6 +1,5 @@
 package dev.tasuki.activities.kubernetes.access;
 
-import java.util.function.Supplier;
 import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.targets.ClusterAccess;
 import dev.tasuki.configuration.targets.ClusterSettings;
@@ -23,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * The clusters of a configuration: a client for each, and each identity, made when first asked for.
@@ -134,7 +134,11 @@ public final class ConfiguredClusters implements KubernetesClients, AutoCloseabl
   /** A client that keeps the contracts' times and repeats nothing. */
   static KubernetesClient client(Config config) {
     return client(
-        new ClusterRoute(config, Outbound.UNSET), "cluster", Identity.CHANGE, Optional.empty(), Optional.empty());
+        new ClusterRoute(config, Outbound.UNSET),
+        "cluster",
+        Identity.CHANGE,
+        Optional.empty(),
+        Optional.empty());
   }
 
   /** Making a client sends nothing, so whatever fails here lies in its settings. */
@@ -145,7 +149,8 @@ public final class ConfiguredClusters implements KubernetesClients, AutoCloseabl
           ClusterRoute.of(how.config(), access, outbound, System::getenv),
           cluster,
           identity,
-          how.token(), how.renewal());
+          how.token(),
+          how.renewal());
     } catch (RunbookException e) {
       throw e;
     } catch (RuntimeException mayQuoteAKey) {
@@ -156,8 +161,12 @@ public final class ConfiguredClusters implements KubernetesClients, AutoCloseabl
   }
 
   static KubernetesClient client(
-      ClusterRoute route, String cluster, Identity identity, Optional<BearerToken> token, Optional<Supplier<Config>> renewal) {
-Config config = bounded(route.config(), identity);
+      ClusterRoute route,
+      String cluster,
+      Identity identity,
+      Optional<BearerToken> token,
+      Optional<Supplier<Config>> renewal) {
+    Config config = bounded(route.config(), identity);
     return new KubernetesClientBuilder()
         .withConfig(renewal.map(read -> renewedBy(read, config)).orElse(config))
         .withHttpClientFactory(
@@ -172,14 +181,20 @@ Config config = bounded(route.config(), identity);
         .build();
   }
 
-  /** To renew a token, the client would read only the file that has the context. The user may be missing from that file, or be another one of the same name. */
-private static Config renewedBy(Supplier<Config> read, Config config) {
-return new Config(config) {
-@Override public Config refresh() { return read.get(); }
-};
-}
+  /**
+   * To renew a token, the client would read only the file that has the context. The user may be
+   * missing from that file, or be another one of the same name.
+   */
+  private static Config renewedBy(Supplier<Config> read, Config config) {
+    return new Config(config) {
+      @Override
+      public Config refresh() {
+        return read.get();
+      }
+    };
+  }
 
-private static Config bounded(Config config, Identity identity) {
+  private static Config bounded(Config config, Identity identity) {
     return new ConfigBuilder(config)
         // BoundedHttp applies it; the client would only warn that it cannot.
         .withTlsServerName(null)

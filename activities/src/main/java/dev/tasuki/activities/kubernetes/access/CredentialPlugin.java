@@ -31,7 +31,8 @@ import java.util.Optional;
  * @param kubeconfig a relative command is found from its folder
  * @param fileOfCluster a relative certificate authority is found from its folder
  */
-record CredentialPlugin(ExecConfig exec, Path kubeconfig, Path fileOfCluster, Map<String, String> environment) {
+record CredentialPlugin(
+    ExecConfig exec, Path kubeconfig, Path fileOfCluster, Map<String, String> environment) {
   private static final int MOST_BYTES = 1024 * 1024;
 
   /** Gives the user the token or the client certificate that the plugin prints. */

@@ -31,38 +31,55 @@ import org.jspecify.annotations.Nullable;
  *
  * @param missingUser the user that the context names, if no file has it
  */
-record KubeconfigFields(String context, Cluster cluster, AuthInfo user, Path fileOfCluster, Path fileOfUser, Optional<String> missingUser) {
+record KubeconfigFields(
+    String context,
+    Cluster cluster,
+    AuthInfo user,
+    Path fileOfCluster,
+    Path fileOfUser,
+    Optional<String> missingUser) {
   /** Of the first cluster and user that have the names which the context gives. */
   static KubeconfigFields of(NamedContext context, List<Config> files) {
-    Optional<NamedCluster> cluster = files.stream()
+    Optional<NamedCluster> cluster =
+        files.stream()
             .map(Config::getClusters)
             .filter(Objects::nonNull)
             .flatMap(List::stream)
             .filter(one -> Objects.equals(one.getName(), context.getContext().getCluster()))
-            .filter(one -> one.getCluster() != null).findFirst();
+            .filter(one -> one.getCluster() != null)
+            .findFirst();
     Optional<NamedAuthInfo> user =
         files.stream()
             .map(Config::getUsers)
             .filter(Objects::nonNull)
             .flatMap(List::stream)
-            .filter(
-                one ->
-                    Objects.equals(one.getName(), context.getContext().getUser()))
+            .filter(one -> Objects.equals(one.getName(), context.getContext().getUser()))
             .findFirst();
     return new KubeconfigFields(
-        context.getName(), cluster.map(NamedCluster::getCluster).orElseGet(Cluster::new),
-user.map(NamedAuthInfo::getUser).orElseGet(AuthInfo::new),
-cluster.map(one -> KubeConfigUtils.getFileWithNamedCluster(carrier(one.getAdditionalProperties())).toPath()).orElse(Path.of("")),
-user.map(one -> KubeConfigUtils.getFileWithNamedAuthInfo(carrier(one.getAdditionalProperties())).toPath()).orElse(Path.of("")),
-Optional.ofNullable(context.getContext().getUser()).filter(name -> isSet(name) && user.isEmpty()));
-}
+        context.getName(),
+        cluster.map(NamedCluster::getCluster).orElseGet(Cluster::new),
+        user.map(NamedAuthInfo::getUser).orElseGet(AuthInfo::new),
+        cluster
+            .map(
+                one ->
+                    KubeConfigUtils.getFileWithNamedCluster(carrier(one.getAdditionalProperties()))
+                        .toPath())
+            .orElse(Path.of("")),
+        user.map(
+                one ->
+                    KubeConfigUtils.getFileWithNamedAuthInfo(carrier(one.getAdditionalProperties()))
+                        .toPath())
+            .orElse(Path.of("")),
+        Optional.ofNullable(context.getContext().getUser())
+            .filter(name -> isSet(name) && user.isEmpty()));
+  }
 
-/** The client notes on each entry which file it came from, and reads that only of contexts. */
-private static NamedContext carrier(Map<String, Object> notes) {
-NamedContext carrier = new NamedContext();
-notes.forEach(carrier::setAdditionalProperty);
-return carrier;
-}
+  /** The client notes on each entry which file it came from, and reads that only of contexts. */
+  private static NamedContext carrier(Map<String, Object> notes) {
+    NamedContext carrier = new NamedContext();
+    notes.forEach(carrier::setAdditionalProperty);
+    return carrier;
+  }
 
   /** Refuses what kubectl refuses too, and what Tasuki cannot do. */
   void check() {

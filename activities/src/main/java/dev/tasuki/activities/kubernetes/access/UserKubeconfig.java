@@ -109,7 +109,8 @@ public final class UserKubeconfig {
           ClusterRoute.of(settings, access, Outbound.of(environment), environment::get),
           context(),
           Identity.READ,
-          Optional.empty(), files.size() > 1 ? Optional.of(() -> settings) : Optional.empty());
+          Optional.empty(),
+          files.size() > 1 ? Optional.of(() -> settings) : Optional.empty());
     } catch (RunbookException e) {
       throw e;
     } catch (RuntimeException mayQuoteAKey) {

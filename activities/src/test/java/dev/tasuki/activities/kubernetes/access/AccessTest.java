@@ -1,6 +1,5 @@
 package dev.tasuki.activities.kubernetes.access;
 
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -127,8 +127,7 @@ class AccessTest {
   void filesThatAreNotThereAreNamed() throws IOException {
     Path missing = folder.resolve("missing");
     assertThatThrownBy(
-            () ->
-                of(ClusterAccess.of(new Login.Kubeconfig(List.of(missing), Optional.empty()))))
+            () -> of(ClusterAccess.of(new Login.Kubeconfig(List.of(missing), Optional.empty()))))
         .satisfies(thrown -> unconfigured(thrown, "the kubeconfig \"" + missing + "\""));
     Login login = kubeconfig();
     assertThatThrownBy(
