@@ -30,6 +30,8 @@ final class GeneratedSettings {
 
   String text() throws IOException {
     FirstSecrets secrets = FirstSecrets.beside(settings.file(), settings.command().terminal());
+    // The chart names this file, because it cannot render a random token that stays the same.
+    var _ = secrets.token("alerts.main");
     String keyed =
         settings.edited(SettingsFile.GENERATED + Files.readString(source), secrets.entries(member));
     if (!Files.exists(settings.file())) {

@@ -212,4 +212,17 @@ final class InitCommandTest {
   private String withSecretsIn(Path folder) throws IOException {
     return Files.readString(file()).replace("file:secrets", "file:" + folder);
   }
+
+  @Test
+  void theChartsAlertTokenIsMadeOnce() throws IOException {
+    Path source =
+        Files.writeString(home.resolve("chart.yml"), "journal: { folder: data/journal }\n");
+    CommandRun run = CommandRun.of(environment, "init", "--from=" + source);
+    assertThat(run.code).as(run.err).isZero();
+    Path token = file().resolveSibling("secrets/alerts.main.token");
+    String first = Files.readString(token);
+
+    assertThat(CommandRun.of(environment, "init", "--from=" + source).code).isZero();
+    assertThat(token).content().startsWith("tsk_").isEqualTo(first);
+  }
 }
