@@ -144,7 +144,9 @@ public final class DiagnoseCommand extends OutputCommand {
     }
     // It is not quoted, since a URL may have a password.
     if (prometheus.isPresent() && !PROMETHEUS.matcher(prometheus.get()).matches()) {
-      throw wrongUsage("diagnose.prometheus");
+      throw prometheus.get().matches("https?://[^@?]+[?].*")
+          ? wrongUsage("diagnose.prometheus-query")
+          : wrongUsage("diagnose.prometheus");
     }
     Optional<Matcher> parts = target.map(TARGET::matcher);
     if (parts.isPresent() && !parts.get().matches()) {

@@ -33,6 +33,8 @@ final class DiagnoseCommandTest {
             "expected NAMESPACE or NAMESPACE/KIND/NAME",
             "diagnose shop/deploy/api -n shop",
             "with --namespace, the target is KIND/NAME",
+            "diagnose shop --prometheus http://127.0.0.1:9090/select?extra_label=cluster=a",
+            "--prometheus-label cluster=prod-a",
             "diagnose shop/secret/db",
             "\"secret\" cannot be diagnosed")
         .forEach(
