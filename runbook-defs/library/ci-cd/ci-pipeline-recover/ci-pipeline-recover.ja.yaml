@@ -15,6 +15,11 @@ parameters.pipeline: CodePipeline の名前。GitHub では tasuki.yml のプロ
 parameters.githubRun: GitHub Actions の実行 ID
 parameters.fixed: 不足していた権限や認証情報は修正済み
 parameters.region: リージョン。空なら対象のリージョン
+unclear.message: >-
+  ${steps.last.place} は成功していません（${[steps.last.error, steps.last.detail].filter(part, part != "").join(": ")}）。
+  実行を開いて理由を確認してください。
+  ジョブのタイムアウトを判別するには、トークンに Checks の読み取り権限が必要です。
+stopped.message: ${steps.last.place} はキャンセルされました。失敗またはタイムアウトしたジョブは見つかりません。
 finish-1.message: ${params.pipeline} に失敗はないか、すでに再実行中です。
 finish-2.message: >-
   ${steps.last.place} が失敗しました（${steps.last.error}）。

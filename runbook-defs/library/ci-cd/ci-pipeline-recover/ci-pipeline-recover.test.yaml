@@ -45,10 +45,30 @@ cases:
           - { stageName: Deploy, latestExecution: { status: Failed },
               actionStates: [ { latestExecution: { status: Failed, errorDetails: { code: PermissionError } } } ] }
     expect: { outcome: handed-over, ran: [], message: fixed=true }
+  - name: a run that succeeded is left alone
+    params: { githubRun: "42" }
+    answers: { github: { status: success, finished: true } }
+    expect: { outcome: no-action, ran: [], message: Nothing has failed }
   - name: a run that someone cancelled is left alone
     params: { githubRun: "42" }
-    answers: { github: { status: cancelled, finished: true } }
-    expect: { outcome: no-action, ran: [] }
+    answers: { github: { status: cancelled, finished: true }, cancelled: { timedOut: false } }
+    expect: { outcome: no-action, ran: [], message: was cancelled }
+  - name: a job that timed out has failed, although GitHub calls it cancelled
+    params: { githubRun: "42" }
+    answers:
+      github: { status: cancelled, finished: true }
+      cancelled: { step: build / Test, timedOut: true }
+      workflow: { finished: true, succeeded: true }
+    responders: [ { at: again, by: hanako, approve: true } ]
+    expect: { outcome: done, ran: [rerun] }
+  - name: a cancellation whose reason cannot be read is handed over
+    params: { githubRun: "42" }
+    answers: { github: { status: cancelled, finished: true }, cancelled: { unread: Resource not accessible } }
+    expect: { outcome: handed-over, ran: [], message: "cancelled: Resource not accessible" }
+  - name: a workflow that could not start is handed over
+    params: { githubRun: "42" }
+    answers: { github: { status: startup_failure, finished: true } }
+    expect: { outcome: handed-over, ran: [], message: startup_failure }
   - name: someone reruns it before approval
     params: { githubRun: "42" }
     answers: { pipeline-still-failed/last/github: [ { status: failure }, { status: in_progress } ] }

@@ -31,6 +31,16 @@ triggers:
 preflight:
   - { id: last, run: pipeline-failure,
       with: { pipeline: "${params.pipeline}", githubRun: "${params.githubRun}" } }
+  - id: unclear
+    when: steps.last.unclear
+    finish:
+      outcome: handed-over
+      message: >-
+        ${steps.last.place} did not succeed (${[steps.last.error, steps.last.detail].filter(part, part != "").join(": ")}).
+        Open it to see why. To recognize a job that timed out, the token must be allowed to read checks.
+  - id: stopped
+    when: steps.last.error == "cancelled" && !steps.last.failed
+    finish: { outcome: no-action, message: "${steps.last.place} was cancelled, and no job was seen to fail or time out." }
   - when: "!steps.last.failed"
     finish: { outcome: no-action, message: "Nothing has failed in ${params.pipeline}, or it runs again already." }
   - id: log
@@ -41,7 +51,7 @@ preflight:
     timeout: 1m
     on-failure: continue
   - set:
-      fault: listed(steps.log.step.orValue(""), steps.last.error)
+      fault: 'listed(steps.log.step.orValue(""), steps.last.error) + (steps.log.timedOut.orValue(false) ? " (timed_out)" : "")'
       lines: steps.log.lines.orValue([])
       unread: steps.log.unread.orValue(failure.log)
 

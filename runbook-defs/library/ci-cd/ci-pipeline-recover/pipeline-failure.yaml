@@ -22,9 +22,20 @@ steps:
     action: github.workflow
     with: { op: get, project: "${params.pipeline}", id: "${params.githubRun}" }
     evidence: The run of GitHub Actions
-  - set: { first: 'steps.stages.first.orValue(["", "", steps.github.status.orValue("")])' }
+  - id: cancelled                         # GitHub reports a job that timed out as cancelled
+    title: Did a job time out?
+    when: steps.github.status.orValue("") == "cancelled"
+    action: github.failed-step
+    with: { project: "${params.pipeline}", id: "${params.githubRun}" }
+  - set:
+      first: >-
+        steps.stages.first.orValue(["", "", steps.cancelled.timedOut.orValue(false) ? "timed_out" : steps.github.status.orValue("")])
 outputs:
-  failed: vars.first[0] != "" || steps.github.status.orValue("") in ["failure", "timed_out"]
+  failed: vars.first[0] != "" || vars.first[2] in ["failure", "timed_out"]
+  unclear: >-                             # it ended badly, and nothing shows that a rerun is wanted
+    vars.first[2] in ["startup_failure", "action_required", "stale"]
+    || vars.first[2] == "cancelled" && steps.cancelled.step.orValue("") + steps.cancelled.unread.orValue("") != ""
+  detail: listed(steps.cancelled.step.orValue(""), steps.cancelled.unread.orValue(""))
   place: steps.github.url.orValue(params.pipeline + "/" + vars.first[0])
   stage: vars.first[0]
   execution: vars.first[1]

@@ -11,7 +11,7 @@ public final class ReadFailedStep {
   public static final ActionContract<Input, Output> CONTRACT =
       ActionContract.read("github.failed-step", Input.class, Output.class)
           .summary("Quotes the step that has failed in a run of GitHub Actions.")
-          .integration("GitHub: Actions read")
+          .integration("GitHub: Actions read, Checks read")
           .manual("gh run view ${input.id} --log-failed")
           .build();
 
@@ -37,9 +37,13 @@ public final class ReadFailedStep {
               example = "[ Connection refused ]")
           @Bounds(max = "6")
           List<String> lines,
-      @Describe(value = "Why its log could not be read; empty if it was.", example = "''")
+      @Describe(
+              value =
+                  "Why its log, or the reason for a cancellation, could not be read; otherwise empty.",
+              example = "''")
           @Bounds(max = "500")
-          String unread) {
+          String unread,
+      @Describe(value = "The job exceeded its time limit.", example = "false") boolean timedOut) {
     public Output {
       lines = List.copyOf(lines);
     }

@@ -72,7 +72,7 @@ final class FailedStepTest {
     act("wait");
     logIs(NOISY);
 
-    assertThat(read()).isEqualTo(new Output("", List.of(), ""));
+    assertThat(read()).isEqualTo(new Output("", List.of(), "", false));
   }
 
   @Test
@@ -111,6 +111,58 @@ final class FailedStepTest {
 
     assertThat(failed.step()).isEqualTo("build / Run the tests");
     assertThat(failed.unread()).contains("410");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "The job has exceeded the maximum execution time of 10m0s",
+        "The job running on runner GitHub Actions 3 has exceeded the maximum execution time of 360 minutes."
+      })
+  void aJobThatWasCancelledAtItsTimeLimitHasFailed(String annotation) {
+    theJobIsCancelled(annotations(annotation));
+
+    assertThat(read())
+        .extracting(Output::step, Output::timedOut)
+        .containsExactly("deploy / Wait", true);
+  }
+
+  @Test
+  void aJobThatAUserCancelledHasNotFailed() {
+    theJobIsCancelled(annotations("The run was canceled by @hanako."));
+
+    assertThat(read()).isEqualTo(new Output("", List.of(), "", false));
+  }
+
+  @Test
+  void aCancellationWhoseReasonMayNotBeReadSaysSo() {
+    theJobIsCancelled(
+        Response.json(403, Map.of("message", "Resource not accessible by integration")));
+
+    assertThat(read().unread()).contains("Resource not accessible");
+  }
+
+  private static Response annotations(String reason) {
+    return Response.json(
+        200, List.of(Map.of("message", "The operation was canceled."), Map.of("message", reason)));
+  }
+
+  private void theJobIsCancelled(Response annotations) {
+    String jobs =
+        """
+        {"jobs": [{"id": 1, "name": "deploy", "conclusion": "cancelled",
+          "check_run_url": "https://github.example.com/api/v3/repos/acme/shop/check-runs/77",
+          "started_at": "2026-01-01T03:00:00Z", "completed_at": "2026-01-01T03:10:00Z",
+          "steps": [{"name": "Build", "conclusion": "success"}, {"name": "Wait", "conclusion": "cancelled"}]}]}
+        """;
+    on.played.inject(
+        (request, usual) -> {
+          if (request.path().endsWith("/check-runs/77/annotations")) {
+            return Optional.of(annotations);
+          }
+          return Optional.of(
+              request.path().endsWith("/jobs") ? Response.text(200, jobs) : usual.get());
+        });
   }
 
   private void logIs(String log) {
