@@ -36,9 +36,25 @@ public record LogEvent(
    * The status that a route has answered with, and how often it has succeeded around that.
    *
    * @param route method and path; empty for all requests that succeeded
+   * @param recovered when the outage ended that these failures were part of, if it has
    */
   public record Answers(
-      String route, int status, long servedBefore, long servedMeanwhile, long servedAfter) {}
+      String route,
+      int status,
+      long servedBefore,
+      long servedMeanwhile,
+      long servedAfter,
+      Optional<Instant> recovered) {
+    public Answers(
+        String route, int status, long servedBefore, long servedMeanwhile, long servedAfter) {
+      this(route, status, servedBefore, servedMeanwhile, servedAfter, Optional.empty());
+    }
+
+    /** Many more requests have succeeded since the last failure than did between two of them. */
+    public boolean succeedAgain(long failures) {
+      return servedAfter >= Outages.TELLING + 4 * servedMeanwhile / failures;
+    }
+  }
 
   /** One that {@link LogDigest#ofStored} has yet to parse. */
   public static LogEvent unparsed(Instant at, String line) {

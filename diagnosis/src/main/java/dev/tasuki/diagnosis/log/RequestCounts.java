@@ -31,6 +31,7 @@ final class RequestCounts {
     String line = "";
   }
 
+  private final Outages outages = new Outages();
   private final Occurrences allServed = new Occurrences();
   private final RecentlyUsed<String, Occurrences> served = new RecentlyUsed<>(ROUTES);
   private final RecentlyUsed<Outcome, Refusals> refused = new RecentlyUsed<>(ROUTES);
@@ -39,6 +40,7 @@ final class RequestCounts {
     if (request.probe() || request.status() < 100) {
       return;
     }
+    outages.add(at, request);
     if (request.status() < 400) {
       allServed.add(at);
       served.get(request.route(), Occurrences::new).add(at);
@@ -63,11 +65,16 @@ final class RequestCounts {
                         same,
                         successes.getOrDefault(outcome.route(), new Occurrences()),
                         watched)));
-    Stream<LogEvent> failures =
+    List<LogEvent> frequent =
         events.stream()
             .filter(event -> isFailure(event.answers().orElseThrow(), event.count()))
             .sorted(Comparator.comparingLong(LogEvent::count).reversed())
-            .limit(KEPT);
+            .toList();
+    // The many failures of an outage that is over must not push out a route that still fails.
+    Stream<LogEvent> failures =
+        Stream.concat(
+            frequent.stream().filter(event -> !isOver(event)).limit(KEPT),
+            frequent.stream().filter(RequestCounts::isOver).limit(KEPT));
     if (allServed.total() == 0) {
       return failures.toList();
     }
@@ -86,19 +93,31 @@ final class RequestCounts {
         .toList();
   }
 
-  private static LogEvent event(
-      Outcome outcome, Refusals same, Occurrences successes, Instant watched) {
-    Optional<Instant> surge = same.times.surge(watched);
+  private LogEvent event(Outcome outcome, Refusals same, Occurrences successes, Instant watched) {
+    // After a long pause, one request looks like a surge, which would hide the failures before it.
+    boolean unbroken = successes.last().isBefore(same.times.first());
+    Optional<Instant> surge =
+        same.times
+            .surge(watched)
+            .filter(
+                from ->
+                    !unbroken
+                        || same.times.since(from) >= Math.min(Outages.TELLING, same.times.total()));
     Instant since = surge.orElse(same.times.first());
     long later = successes.since(since);
     long after = successes.since(same.times.last().plusMillis(1));
+    // A route that fails in waves has to show by its own requests that the last wave is over.
+    boolean inWaves = after > 0 && later > after;
     LogEvent.Answers answers =
         new LogEvent.Answers(
             LogDigest.shown(outcome.route()),
             outcome.status(),
             successes.total() - later,
             later - after,
-            after);
+            after,
+            inWaves
+                ? Optional.empty()
+                : outages.endFor(outcome.route(), outcome.status(), same.times.last()));
     return new LogEvent(
         same.times.last(),
         LogDigest.shown(same.line),
@@ -108,6 +127,11 @@ final class RequestCounts {
         same.times.since(since),
         surge.isPresent(),
         Optional.of(answers));
+  }
+
+  private static boolean isOver(LogEvent event) {
+    LogEvent.Answers answers = event.answers().orElseThrow();
+    return answers.recovered().isPresent() || answers.succeedAgain(event.count());
   }
 
   /** A 4xx is the client's own problem, unless a route has stopped answering with anything else. */

@@ -7,6 +7,7 @@ import dev.tasuki.diagnosis.snapshot.Container;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -35,7 +36,9 @@ record Background(Cluster cluster, Services services, Traffic traffic) {
       return false;
     }
     if (error.event().answers().isPresent()) {
-      return traffic.served(workload) > 0 && traffic.failing(workload).isEmpty();
+      return (traffic.served(workload) > 0 && traffic.failing(workload).isEmpty())
+          || traffic.recovered(workload.namespace()).stream()
+              .anyMatch(one -> one.event().equals(error.event()));
     }
     if (error.isFaultOf(AtFault.INPUT)) {
       return error.isOfOwnServer(workload) || !beganWithTheFailures(workload, error);
@@ -45,10 +48,20 @@ record Background(Cluster cluster, Services services, Traffic traffic) {
     }
     if (isWatched(workload)) {
       return !error.event().goesOn(cluster.snapshot().at())
+          || endedWithAnOutage(workload, error)
           || isSteady(error)
           || hasAlwaysBeenThere(workload, error);
     }
     return isSteady(error) && !stopsItsWork(workload, error);
+  }
+
+  /** Whether it was logged only during outages from which requests have recovered. */
+  private boolean endedWithAnOutage(Workload workload, ErrorLine error) {
+    List<FailingRequests> over = traffic.recovered(workload.namespace());
+    return over.stream().anyMatch(one -> error.since().isAfter(one.since().minus(TOGETHER)))
+        && over.stream()
+            .flatMap(one -> one.answers().recovered().stream())
+            .anyMatch(error.at()::isBefore);
   }
 
   private boolean beganWithTheFailures(Workload workload, ErrorLine error) {

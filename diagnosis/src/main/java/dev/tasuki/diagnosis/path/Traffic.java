@@ -30,6 +30,7 @@ public final class Traffic {
   private final Cluster cluster;
   private final List<FailingRequests> failing = new ArrayList<>();
   private final List<FailingRequests> ended = new ArrayList<>();
+  private final List<FailingRequests> recovered = new ArrayList<>();
   private final Map<Workload, Long> served = new HashMap<>();
 
   Traffic(Cluster cluster, List<Workload> workloads) {
@@ -50,9 +51,13 @@ public final class Traffic {
       }
     }
     failures.removeIf(this::areUsual);
+    failures.stream().filter(one -> endedWithAnOutage(one, failures)).forEach(recovered::add);
     failing.addAll(
         ifTelling(
-            failures.stream().filter(one -> one.event().goesOn(now) && !haveEnded(one)).toList()));
+            failures.stream()
+                .filter(one -> one.event().goesOn(now) && !recovered.contains(one))
+                .filter(one -> !one.answers().succeedAgain(one.event().count()))
+                .toList()));
     if (failing(workload).isEmpty()) {
       ended.addAll(
           ifTelling(
@@ -79,10 +84,14 @@ public final class Traffic {
         .toList();
   }
 
-  /** Many more requests have succeeded since the last failure than did between two of them. */
-  private static boolean haveEnded(FailingRequests one) {
-    return one.answers().servedAfter()
-        >= ErrorLine.TELLING + 4 * one.answers().servedMeanwhile() / one.event().count();
+  /** Their outage is over, and no other pod has seen the route fail since. */
+  private static boolean endedWithAnOutage(FailingRequests one, List<FailingRequests> all) {
+    Optional<Instant> end = one.answers().recovered();
+    return end.isPresent()
+        && all.stream()
+            .filter(other -> other.answers().route().equals(one.answers().route()))
+            .filter(other -> other.answers().recovered().isEmpty())
+            .noneMatch(other -> other.event().at().isAfter(end.get()));
   }
 
   private boolean areUsual(FailingRequests one) {
@@ -123,6 +132,26 @@ public final class Traffic {
   /** Its server errors of the last minutes, if none of its routes keeps failing. */
   public List<FailingRequests> ended(Workload workload) {
     return ended.stream().filter(one -> one.workload().equals(workload)).toList();
+  }
+
+  /** The failures in a namespace that were part of an outage that is over. */
+  List<FailingRequests> recovered(String namespace) {
+    return recovered.stream().filter(one -> one.workload().namespace().equals(namespace)).toList();
+  }
+
+  /** Its routes that worked before an outage, and have neither failed nor succeeded after it. */
+  public Stream<String> untried(Workload workload) {
+    List<LogEvent.Answers> all =
+        recovered.stream()
+            .filter(one -> one.workload().equals(workload))
+            .map(FailingRequests::answers)
+            .toList();
+    return all.stream()
+        .filter(one -> one.servedBefore() > 0)
+        .map(LogEvent.Answers::route)
+        .filter(
+            route ->
+                all.stream().noneMatch(one -> one.route().equals(route) && one.servedAfter() > 0));
   }
 
   public boolean fails() {
