@@ -31,6 +31,22 @@ tests:
           - exp_labels: { severity: warning, namespace: shop, workload: api }
             exp_annotations: { summary: 50% of the requests to shop/api are denied, summary_ja: shop/api へのリクエストの 50% が拒否されています }
 
+  - name: a gRPC call counts as failed once, and only if the server is at fault
+    interval: 1m
+    input_series:
+      - series: 'istio_requests_total{reporter="source", destination_service_namespace="shop", destination_service_name="api", response_code="200", grpc_response_status="5"}'
+        values: "0+480x20"
+      - series: 'istio_requests_total{reporter="source", destination_service_namespace="shop", destination_service_name="api", response_code="200", grpc_response_status="13"}'
+        values: "0+60x20"
+      - series: 'istio_requests_total{reporter="source", destination_service_namespace="shop", destination_service_name="api", response_code="503", grpc_response_status="14"}'
+        values: "0+60x20"
+    alert_rule_test:
+      - alertname: TasukiMeshHighErrorRate
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: { severity: warning, namespace: shop, workload: api }
+            exp_annotations: { summary: 20% of the requests to shop/api fail, summary_ja: shop/api へのリクエストの 20% が失敗しています }
+
   - name: only the slow Service alerts
     interval: 1m
     input_series:

@@ -4,19 +4,21 @@
 groups:
   # "workload" is the Service that was called (Istio), or the Deployment that answered (Linkerd).
   # Istio's are counted by the caller's proxy, which also sees requests that reached no pod.
+  # A failed gRPC call has HTTP status 200, so the gRPC statuses of server errors count too.
   - name: tasuki-istio
     rules:
       - record: namespace_workload_code:istio_requests:rate5m
         expr: |
-          sum by (cluster, namespace, workload, response_code) (
+          sum by (cluster, namespace, workload, response_code, grpc_response_status) (
             label_replace(label_replace(
-              sum by (cluster, destination_service_namespace, destination_service_name, response_code) (
+              sum by (cluster, destination_service_namespace, destination_service_name, response_code, grpc_response_status) (
                 rate(istio_requests_total{reporter="source", destination_service_namespace!="unknown"}[5m])),
               "namespace", "$1", "destination_service_namespace", "(.*)"),
               "workload", "$1", "destination_service_name", "(.*)"))
       - alert: TasukiMeshHighErrorRate
         expr: |
-          sum by (cluster, namespace, workload) (namespace_workload_code:istio_requests:rate5m{response_code=~"5.."})
+          sum by (cluster, namespace, workload) (namespace_workload_code:istio_requests:rate5m{response_code=~"5.."}
+              or namespace_workload_code:istio_requests:rate5m{grpc_response_status=~"2|4|12|13|14|15"})
             / sum by (cluster, namespace, workload) (namespace_workload_code:istio_requests:rate5m) > 0.05
           and sum by (cluster, namespace, workload) (namespace_workload_code:istio_requests:rate5m) > 0.1
         for: 5m

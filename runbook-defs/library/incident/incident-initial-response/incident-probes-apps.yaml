@@ -28,7 +28,8 @@ steps:
         with:
           query: >-
             topk(1, sum by (destination_service_namespace, destination_service_name)
-            (rate(istio_requests_total{reporter="source",response_code=~"5.."}[5m]))
+            (rate(istio_requests_total{reporter="source",response_code=~"5.."}[5m])
+            or rate(istio_requests_total{reporter="source",grpc_response_status=~"2|4|12|13|14|15"}[5m]))
             / sum by (destination_service_namespace, destination_service_name)
             (rate(istio_requests_total{reporter="source"}[5m])) > ${limits.meshErrorPercent} / 100)
         keep:

@@ -61,9 +61,10 @@ steps:                                    # a false assert undoes and ends the r
       requests: >-                        # the labels of Istio's metric for requests to the service
         fill('reporter="source",destination_service_namespace="{0}",destination_service_name="{1}"', params.namespace, params.service)
   - set:
-      errorRate: >-
-        fill('(sum(irate(istio_requests_total{{0},response_code=~"5.."}[2m])) or vector(0)) / sum(irate(istio_requests_total{{0}}[2m]))',
-        vars.requests)
+      errorRate: >-                       # a failed gRPC call has HTTP status 200
+        fill('(sum(irate(istio_requests_total{{0},response_code=~"5.."}[2m])
+        or irate(istio_requests_total{{0},grpc_response_status=~"2|4|12|13|14|15"}[2m])) or vector(0))
+        / sum(irate(istio_requests_total{{0}}[2m]))', vars.requests)
   - id: earlier
     title: Read the error rate before the change
     action: prometheus.query
