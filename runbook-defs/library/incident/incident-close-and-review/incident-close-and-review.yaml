@@ -96,7 +96,7 @@ act:
       due: ${steps.incident.phaseSince + params.preventWithin}
   - id: review
     title: Schedule the review
-    when: steps.incident.review != "ticket" && !steps.incident.todos.exists(t, t.what.startsWith(run.incident))
+    when: steps.incident.review != "ticket" && !steps.incident.todos.exists(t, t.what.startsWith(run.incident + ":"))
     action: incident.todo
     with:
       id: ${run.incident}

@@ -14,6 +14,7 @@ import dev.tasuki.diagnosis.metrics.Signal;
 import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.Phrases;
 import dev.tasuki.diagnosis.rule.metrics.SnapshotMetrics;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Cluster;
 import dev.tasuki.diagnosis.snapshot.Read;
 import dev.tasuki.diagnosis.snapshot.Snapshot;
@@ -41,7 +42,15 @@ public final class RecoveryCheck {
 
   /** By the error rate or latency that had risen at that time; if none had, by a new diagnosis. */
   public static MeasureRecovery.Output of(Snapshot snapshot, Instant since) {
-    SnapshotMetrics measured = new SnapshotMetrics(new Situation(snapshot));
+    Situation situation = new Situation(snapshot);
+    Diagnose.Input asked = snapshot.asked();
+    // A fix may delete a pod or a Job, but a workload that has vanished has not recovered.
+    if (!situation.subject().exists()
+        && asked.of().matches("(Deployment|StatefulSet|DaemonSet)/.+")) {
+      Bilingual missing = Bilingual.of(Text.of("diagnosis.gone", asked.of(), asked.namespace()));
+      return new MeasureRecovery.Output(false, false, "diagnosis", "", "", missing, List.of());
+    }
+    SnapshotMetrics measured = new SnapshotMetrics(situation);
     List<MeasureRecovery.Output> compared = new ArrayList<>();
     for (Signal signal : List.of(Signal.ERRORS, Signal.LATENCY)) {
       for (Workload workload : measured.workloads()) {
@@ -63,7 +72,29 @@ public final class RecoveryCheck {
     }
     // Requests that fail at once are fast.
     Diagnose.Output found = Diagnoser.of(snapshot);
-    return worst.isPresent() && !found.harmed() ? worst.get() : byDiagnosis(snapshot, found);
+    return worst.isPresent() && !found.harmed() ? worst.get() : byDiagnosis(situation, found);
+  }
+
+  /**
+   * The other objects under whose names the subject is measured: the workload of a pod, the only
+   * workload behind a Service, and the Services that lead to nothing else.
+   */
+  public static List<String> aliases(Snapshot snapshot) {
+    Situation situation = new Situation(snapshot);
+    List<Workload> workloads = situation.subject().workloads();
+    List<String> services =
+        situation.subject().services().stream()
+            .filter(service -> situation.services().backends(service).equals(workloads))
+            .map(ApiObject::id)
+            .toList();
+    if (snapshot.asked().of().isEmpty()
+        || workloads.size() != 1
+        || (situation.subject().wide() && services.isEmpty())) {
+      return List.of();
+    }
+    return Stream.concat(Stream.of(workloads.getFirst().toString()), services.stream())
+        .filter(object -> !object.equals(snapshot.asked().of()))
+        .toList();
   }
 
   private static Optional<MeasureRecovery.Output> compare(
@@ -115,7 +146,8 @@ public final class RecoveryCheck {
             kept));
   }
 
-  private static MeasureRecovery.Output byDiagnosis(Snapshot snapshot, Diagnose.Output found) {
+  private static MeasureRecovery.Output byDiagnosis(Situation situation, Diagnose.Output found) {
+    Snapshot snapshot = situation.cluster().snapshot();
     Optional<Cause> cause =
         found.causes().stream()
             .filter(one -> one.related() && !hasPassed(snapshot, one))
@@ -135,10 +167,16 @@ public final class RecoveryCheck {
             .toList();
     Text summary =
         unread.isEmpty()
-            ? Text.of("recovery.no-cause")
+            ? Phrases.sentences(Text.of("recovery.no-cause"), untried(situation))
             : Text.of("recovery.unread", Phrases.some(unread));
     return new MeasureRecovery.Output(
         unread.isEmpty(), false, "diagnosis", "", "", Bilingual.of(summary), List.of());
+  }
+
+  private static Text untried(Situation situation) {
+    List<String> routes =
+        situation.path().stream().flatMap(situation.traffic()::untried).distinct().toList();
+    return routes.isEmpty() ? Text.EMPTY : Text.of("recovery.untried", Phrases.some(routes));
   }
 
   /** A diagnosis names a kill or an eviction for an hour, also when all pods are Ready again. */

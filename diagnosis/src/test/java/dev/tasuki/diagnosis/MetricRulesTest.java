@@ -357,6 +357,30 @@ final class MetricRulesTest {
   }
 
   @Test
+  void aWorkloadThatHasVanishedHasNotRecovered() {
+    Snapshot snapshot = Recordings.about(Recordings.software("shop-healthy"), "Deployment/car");
+
+    MeasureRecovery.Output result = RecoveryCheck.of(snapshot, snapshot.at());
+
+    assertThat(result.gone()).isFalse();
+    assertThat(result.summary().en()).contains("Deployment/car does not exist");
+  }
+
+  @Test
+  void aServiceStandsForAWorkloadOnlyIfItLeadsToNoOther() {
+    Snapshot web = Recordings.about(Recordings.of("dependency-crashes.healthy"), "Deployment/web");
+    String labels = "/spec/template/metadata/labels";
+
+    assertThat(RecoveryCheck.aliases(web)).containsExactly("Service/web");
+    assertThat(RecoveryCheck.aliases(Recordings.about(web, "Service/web")))
+        .containsExactly("Deployment/web");
+    assertThat(
+            RecoveryCheck.aliases(
+                Recordings.setting(web, "Deployment/db", labels, "{'app':'web'}")))
+        .isEmpty();
+  }
+
+  @Test
   void fastAnswersThatFailAreNoRecovery() {
     Snapshot snapshot =
         new MeasuredShop(1)
@@ -399,6 +423,8 @@ final class MetricRulesTest {
    { signal: latency, histogram: 'x or secrets{namespace="other"}' }|is not the name of a metric
    { signal: requests, rate: 'x{path=~"("}' }|is not the name of a metric
    { signal: cpu, rate: x }|must name the label
+   { signal: errors, rate: 'x{a="1"}', or: 'x{b="1"}', per: x }|
+   { signal: errors, rate: 'x{a="1"}', or: y, per: x }|must name the same metric
    { signal: requests }|exactly one of
    { signal: slowness, rate: x }|sources.1.rows.1.signal
    """)

@@ -1,9 +1,11 @@
 package dev.tasuki.activities.diagnosis;
 
+import com.google.common.base.Suppliers;
 import dev.tasuki.activities.diagnosis.metrics.AlertRule;
 import dev.tasuki.activities.diagnosis.metrics.MetricSources;
 import dev.tasuki.activities.diagnosis.metrics.PrometheusApi;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
+import dev.tasuki.activities.outbound.OutsideText;
 import dev.tasuki.activities.outbound.SystemFailure;
 import dev.tasuki.activities.systems.monitoring.MonitoringApis;
 import dev.tasuki.activity.Attempt;
@@ -12,55 +14,78 @@ import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
 import dev.tasuki.catalogue.kubernetes.diagnosis.MeasureRecovery;
 import dev.tasuki.diagnosis.RecoveryCheck;
 import dev.tasuki.diagnosis.snapshot.Snapshot;
+import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runs.signed.AlertOrigin;
+import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.function.Supplier;
 
 /** Asks the alert's rule whether the harm is gone, and where that cannot say, a new snapshot. */
 public record MeasureRecoveryHandler(
     KubernetesClients clients, MonitoringApis monitoring, InstantSource clock)
     implements ReadingHandler<MeasureRecovery.Input, MeasureRecovery.Output> {
-  private static final Logger LOG = LoggerFactory.getLogger(MeasureRecoveryHandler.class);
   private static final Duration RECENT = Duration.ofHours(2);
 
   @Override
   public MeasureRecovery.Output read(MeasureRecovery.Input input, Attempt attempt) {
-    Optional<MeasureRecovery.Output> byAlert = byAlert(input, attempt);
-    if (byAlert.isPresent()) {
-      return byAlert.get();
+    Supplier<Snapshot> snapshot = Suppliers.memoize(() -> gather(input, attempt));
+    try {
+      return rule(input, attempt)
+          .flatMap(rule -> byAlert(rule, input, snapshot))
+          .orElseGet(() -> RecoveryCheck.of(snapshot.get(), input.since()));
+    } catch (SystemFailure e) {
+      // Not every server shows its rules, so the other measures still count.
+      String reason = OutsideText.line(e.how().message(), 300);
+      return withNote(
+          RecoveryCheck.of(snapshot.get(), input.since()),
+          e.is(RunbookError.TARGET_DENIED)
+              ? Text.of("recovery.rule-denied", reason)
+              : Text.of("recovery.rule-unread", reason));
     }
-    KubernetesClient client = clients.reading(attempt.call());
-    Snapshot snapshot =
-        new Gatherer(client, clock, MetricSources.configured(monitoring, attempt, client))
-            .gather(new Diagnose.Input(input.namespace(), input.of(), RECENT));
-    return RecoveryCheck.of(snapshot, input.since());
   }
 
-  private Optional<MeasureRecovery.Output> byAlert(MeasureRecovery.Input input, Attempt attempt) {
+  /** The cluster is read only if the object's own name gives no verdict. */
+  private Optional<MeasureRecovery.Output> byAlert(
+      AlertRule rule, MeasureRecovery.Input input, Supplier<Snapshot> snapshot) {
+    Optional<MeasureRecovery.Output> byName = rule.compare(input.since(), clock.instant());
+    if (byName.isPresent()) {
+      return byName;
+    }
+    List<String> aliases = RecoveryCheck.aliases(snapshot.get());
+    return aliases.isEmpty()
+        ? Optional.empty()
+        : rule.withAliases(aliases).compare(input.since(), clock.instant());
+  }
+
+  private Snapshot gather(MeasureRecovery.Input input, Attempt attempt) {
+    KubernetesClient client = clients.reading(attempt.call());
+    return new Gatherer(client, clock, MetricSources.configured(monitoring, attempt, client))
+        .gather(new Diagnose.Input(input.namespace(), input.of(), RECENT));
+  }
+
+  private Optional<AlertRule> rule(MeasureRecovery.Input input, Attempt attempt) {
     // The run of a schedule has an origin too, without an identity.
     Optional<AlertOrigin> alert = attempt.proven().alert().filter(one -> !one.identity().isEmpty());
     String name = alert.map(AlertOrigin::name).orElse(input.alert());
     Optional<PrometheusApi> prometheus =
         name.isEmpty() ? Optional.empty() : MetricSources.prometheus(monitoring, attempt);
-    if (prometheus.isEmpty()) {
-      return Optional.empty();
-    }
-    try {
-      return new AlertRule(
-              prometheus.get(),
-              name,
-              alert.map(AlertOrigin::since).orElse(input.since()),
-              input.namespace(),
-              input.of())
-          .compare(input.since(), clock.instant());
-    } catch (SystemFailure e) {
-      // Not every server has rules to show. If it is away altogether, the snapshot says so.
-      LOG.info("the rule of the alert could not be evaluated: {}", e.getMessage());
-      return Optional.empty();
-    }
+    Instant fired = alert.map(AlertOrigin::since).orElse(input.since());
+    return prometheus.map(api -> new AlertRule(api, name, fired, input.namespace(), input.of()));
+  }
+
+  private static MeasureRecovery.Output withNote(MeasureRecovery.Output result, Text note) {
+    return new MeasureRecovery.Output(
+        result.gone(),
+        result.remains(),
+        result.by(),
+        result.before(),
+        result.after(),
+        result.summary().followedBy(note),
+        result.series());
   }
 }

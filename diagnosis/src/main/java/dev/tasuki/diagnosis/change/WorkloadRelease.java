@@ -2,6 +2,7 @@ package dev.tasuki.diagnosis.change;
 
 import dev.tasuki.diagnosis.snapshot.Cluster;
 import dev.tasuki.diagnosis.snapshot.Pod;
+import dev.tasuki.diagnosis.snapshot.PodNames;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import java.time.Instant;
 import java.util.List;
@@ -58,7 +59,7 @@ public record WorkloadRelease(
             .anyMatch(
                 event ->
                     event.is("BackOff")
-                        && event.about().startsWith(revision.resource().name() + "-"));
+                        && PodNames.of("ReplicaSet/" + revision.name()).include(event.about()));
   }
 
   /** Pods of the earlier revision are Ready at this moment. */

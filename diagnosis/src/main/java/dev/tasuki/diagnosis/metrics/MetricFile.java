@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,7 @@ record MetricFile(List<Source> sources) {
       @Nullable String gauge,
       @Nullable String rate,
       @Nullable String histogram,
+      @Nullable String or,
       @Nullable String per,
       @Nullable String of,
       @Nullable Double scale) {}
@@ -38,7 +40,7 @@ record MetricFile(List<Source> sources) {
    *
    * @throws RunbookException {@code INPUT_INVALID}
    */
-  static List<MetricRow> rows(String yaml) {
+  static List<MetricRow> rows(String yaml, boolean shipped) {
     List<MetricRow> all = new ArrayList<>();
     for (Source source : TableFile.parse(yaml, MetricFile.class).sources()) {
       if (source.labels().isEmpty()) {
@@ -46,7 +48,7 @@ record MetricFile(List<Source> sources) {
       }
       for (int i = 0; i < source.rows().size(); i++) {
         for (Map<String, String> labels : source.labels()) {
-          all.add(row(source, labels, i));
+          all.add(row(source, labels, i, shipped));
         }
       }
     }
@@ -56,7 +58,8 @@ record MetricFile(List<Source> sources) {
     return all;
   }
 
-  private static MetricRow row(Source source, Map<String, String> labels, int index) {
+  private static MetricRow row(
+      Source source, Map<String, String> labels, int index, boolean shipped) {
     Row row = source.rows().get(index);
     Signal signal = row.signal();
     List<Term> terms = new ArrayList<>();
@@ -73,17 +76,33 @@ record MetricFile(List<Source> sources) {
     if (api == MetricRow.Api.PROMETHEUS && !areUsable(labels, names, signal)) {
       throw TableFile.invalid(Text.of("diagnosis.signals-labels", name(source)));
     }
-    Optional<Term> divisor =
-        term(terms.getFirst().form(), row.per()).or(() -> term(Form.GAUGE, row.of()));
+    if (!names.info().isEmpty() && !isOfTargetInfo(labels)) {
+      throw TableFile.invalid(Text.of("diagnosis.signals-info", name(source)));
+    }
+    Term series = terms.getFirst();
+    Optional<Term> divisor = term(series.form(), row.per()).or(() -> term(Form.GAUGE, row.of()));
+    Optional<MetricSelector> or = term(series.form(), row.or()).map(Term::selector);
+    if (or.isPresent()
+        && !(or.get().name().equals(series.selector().name())
+            && divisor.filter(all -> all.selector().name().equals(or.get().name())).isPresent())) {
+      throw TableFile.invalid(Text.of("diagnosis.signals-or", index + 1, name(source)));
+    }
     return new MetricRow(
         name(source),
         api,
         Objects.requireNonNullElse(source.resource(), ""),
         names,
         signal,
-        terms.getFirst(),
+        new Term(series.form(), series.selector(), or),
         divisor,
-        Objects.requireNonNullElse(row.scale(), 1.0));
+        Objects.requireNonNullElse(row.scale(), 1.0),
+        shipped);
+  }
+
+  /** A join with any other metric could reach the series of other namespaces. */
+  private static boolean isOfTargetInfo(Map<String, String> labels) {
+    return "target_info".equals(labels.get("info"))
+        && labels.keySet().equals(Set.of("namespace", "pod", "info"));
   }
 
   private static boolean areUsable(
@@ -111,7 +130,8 @@ record MetricFile(List<Source> sources) {
                 .orElseThrow(
                     () ->
                         TableFile.invalid(
-                            Text.of("diagnosis.signals-selector", ShortText.of(text, 80))))));
+                            Text.of("diagnosis.signals-selector", ShortText.of(text, 80)))),
+            Optional.empty()));
   }
 
   private static String name(Source source) {

@@ -5,7 +5,11 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** The labels by which a source says what a series belongs to. One that it lacks is empty. */
+/**
+ * The labels by which a source says what a series belongs to. One that it lacks is empty.
+ *
+ * @param info the metric that has the namespace and the pod, if the series themselves do not
+ */
 public record MetricLabelNames(
     String namespace,
     String workload,
@@ -14,9 +18,19 @@ public record MetricLabelNames(
     String container,
     String caller,
     String claim,
-    String node) {
+    String node,
+    String info) {
   static final List<String> KEYS =
-      List.of("namespace", "workload", "pod", "service", "container", "caller", "claim", "node");
+      List.of(
+          "namespace",
+          "workload",
+          "pod",
+          "service",
+          "container",
+          "caller",
+          "claim",
+          "node",
+          "info");
 
   static MetricLabelNames of(Map<String, String> labels) {
     UnaryOperator<String> label = key -> labels.getOrDefault(key, "");
@@ -28,7 +42,8 @@ public record MetricLabelNames(
         label.apply("container"),
         label.apply("caller"),
         label.apply("claim"),
-        label.apply("node"));
+        label.apply("node"),
+        label.apply("info"));
   }
 
   /** The label that names the object of a signal. */

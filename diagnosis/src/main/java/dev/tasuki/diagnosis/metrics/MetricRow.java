@@ -9,6 +9,7 @@ import java.util.Optional;
  * @param resource for CloudWatch, the type of AWS resource; else empty
  * @param divisor by whose sum the sum of the series is divided
  * @param scale turns its values into the unit of the signal
+ * @param shipped false for a row of a team, whose other labels Tasuki does not know
  */
 public record MetricRow(
     String source,
@@ -18,7 +19,8 @@ public record MetricRow(
     Signal signal,
     Term series,
     Optional<Term> divisor,
-    double scale) {
+    double scale,
+    boolean shipped) {
   /** Who is asked. */
   public enum Api {
     @JsonProperty("prometheus")
@@ -38,8 +40,12 @@ public record MetricRow(
     HISTOGRAM
   }
 
-  /** Series, and how they are read. */
-  public record Term(Form form, MetricSelector selector) {}
+  /**
+   * Series, and how they are read.
+   *
+   * @param or selects more series of the same metric; one that both select counts once
+   */
+  public record Term(Form form, MetricSelector selector, Optional<MetricSelector> or) {}
 
   /**
    * Its series are some of the divisor's, so that they count as 0 where the divisor has a value and

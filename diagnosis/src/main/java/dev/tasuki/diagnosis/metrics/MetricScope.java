@@ -1,12 +1,12 @@
 package dev.tasuki.diagnosis.metrics;
 
+import dev.tasuki.diagnosis.snapshot.PodNames;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 
 /**
  * The objects of one namespace whose series are wanted.
@@ -17,15 +17,6 @@ import java.util.regex.Pattern;
  */
 public record MetricScope(
     String namespace, List<String> objects, SortedMap<String, String> nodes, List<String> pods) {
-  /**
-   * What Kubernetes adds to the name of a Deployment, a StatefulSet, or a DaemonSet or ReplicaSet,
-   * as a regular expression.
-   */
-  public static final String POD_SUFFIX =
-      "(?:-[b-df-hj-np-tv-z2-9]{5,10}-?[a-z0-9]{5}|-[0-9]+|-[b-df-hj-np-tv-z2-9]{5})?";
-
-  private static final Pattern SUFFIX = Pattern.compile(POD_SUFFIX);
-
   public MetricScope {
     objects = List.copyOf(objects);
     nodes = Collections.unmodifiableSortedMap(new TreeMap<>(nodes));
@@ -75,11 +66,7 @@ public record MetricScope(
         .filter(
             object ->
                 !object.startsWith("Service/") && !object.startsWith("PersistentVolumeClaim/"))
-        .filter(
-            object -> {
-              String name = object.substring(object.indexOf('/') + 1);
-              return pod.startsWith(name) && SUFFIX.matcher(pod.substring(name.length())).matches();
-            })
+        .filter(object -> PodNames.of(object).include(pod))
         .max(Comparator.comparingInt(object -> object.length() - object.indexOf('/')));
   }
 }

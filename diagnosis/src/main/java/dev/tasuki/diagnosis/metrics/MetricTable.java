@@ -19,7 +19,9 @@ public record MetricTable(List<MetricRow> rows) {
 
   private static final class Shipped {
     static final MetricTable TABLE =
-        new MetricTable(MetricFile.rows(ResourceText.of(MetricTable.class, "signals.yaml")));
+        new MetricTable(
+            MetricFile.rows(
+                ResourceText.of(MetricTable.class, "signals.yaml"), /* shipped= */ true));
   }
 
   public static MetricTable shipped() {
@@ -32,7 +34,7 @@ public record MetricTable(List<MetricRow> rows) {
    * @throws RunbookException {@code INPUT_INVALID}
    */
   public MetricTable with(String yaml) {
-    List<MetricRow> own = MetricFile.rows(yaml);
+    List<MetricRow> own = MetricFile.rows(yaml, /* shipped= */ false);
     if (own.stream().anyMatch(row -> row.api() != MetricRow.Api.PROMETHEUS)
         || own.size() + rows.size() > shipped().rows().size() + MOST_OWN_ROWS) {
       throw TableFile.invalid(Text.of("diagnosis.signals-own", MOST_OWN_ROWS));

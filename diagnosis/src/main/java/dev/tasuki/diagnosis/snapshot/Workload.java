@@ -109,16 +109,11 @@ public record Workload(ApiObject resource, List<Pod> pods) {
 
   /** Whether a pod of this name, which may be gone, is or was one of its own. */
   public boolean named(String pod) {
-    String suffix =
-        switch (resource.kind()) {
-          case "Deployment", "Rollout" -> "-[b-df-hj-np-tv-z2-9]{5,10}-?[a-z0-9]{5}";
-          case "StatefulSet" -> "-[0-9]+";
-          case "Pod" -> "";
-          default -> "(-[0-9]+)?-[a-z0-9]{5}";
-        };
-    return pods.stream().anyMatch(one -> one.name().equals(pod))
-        || (pod.startsWith(resource.name())
-            && pod.substring(resource.name().length()).matches(suffix));
+    PodNames names =
+        resource.text("/spec/completionMode").equals("Indexed")
+            ? PodNames.numbered(resource.name())
+            : PodNames.of(resource.id());
+    return pods.stream().anyMatch(one -> one.name().equals(pod)) || names.include(pod);
   }
 
   @Override

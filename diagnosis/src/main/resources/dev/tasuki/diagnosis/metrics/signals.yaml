@@ -7,7 +7,10 @@ sources:
     rows:
       - { signal: requests, rate: 'istio_requests_total{reporter!="source"}' }
       - { signal: calls, rate: 'istio_requests_total{reporter!="source",source_workload!=""}' }
-      - { signal: errors, rate: 'istio_requests_total{reporter!="source",response_code=~"5.."}', per: 'istio_requests_total{reporter!="source"}' }
+      # A failed gRPC call has HTTP status 200. The server is at fault for UNKNOWN, DEADLINE_EXCEEDED, UNIMPLEMENTED,
+      # INTERNAL, UNAVAILABLE and DATA_LOSS.
+      - { signal: errors, rate: 'istio_requests_total{reporter!="source",response_code=~"5.."}',
+          or: 'istio_requests_total{reporter!="source",grpc_response_status=~"2|4|12|13|14|15"}', per: 'istio_requests_total{reporter!="source"}' }
       - { signal: latency, histogram: 'istio_request_duration_milliseconds_bucket{reporter!="source"}', scale: 0.001 }
   # For a workload without a sidecar, or where only the callers report.
   - name: Istio
@@ -16,7 +19,8 @@ sources:
     rows:
       - { signal: requests, rate: 'istio_requests_total{reporter="source"}' }
       - { signal: calls, rate: 'istio_requests_total{reporter="source",source_workload!=""}' }
-      - { signal: errors, rate: 'istio_requests_total{reporter="source",response_code=~"5..|0"}', per: 'istio_requests_total{reporter="source"}' }
+      - { signal: errors, rate: 'istio_requests_total{reporter="source",response_code=~"5..|0"}',
+          or: 'istio_requests_total{reporter="source",grpc_response_status=~"2|4|12|13|14|15"}', per: 'istio_requests_total{reporter="source"}' }
       - { signal: latency, histogram: 'istio_request_duration_milliseconds_bucket{reporter="source"}', scale: 0.001 }
   - name: Linkerd
     labels:
@@ -35,6 +39,8 @@ sources:
     labels:
       - { namespace: namespace, pod: pod }
       - { namespace: k8s_namespace_name, pod: k8s_pod_name }
+      # By default, the attributes of a resource are only on target_info.
+      - { namespace: k8s_namespace_name, pod: k8s_pod_name, info: target_info }
     rows:
       - { signal: requests, rate: http_server_request_duration_seconds_count }
       - { signal: errors, rate: 'http_server_request_duration_seconds_count{http_response_status_code=~"5.."}', per: http_server_request_duration_seconds_count }

@@ -153,6 +153,21 @@ final class PrometheusReadsIT {
   }
 
   @Test
+  void singlePodsAreMeasuredOnceHoweverOftenTheyAreScraped() {
+    MetricScope scope =
+        new MetricScope(
+            "shop",
+            List.of(),
+            new TreeMap<>(Map.of("n1", "10.0.0.1")),
+            List.of("plain" + POD_SUFFIX));
+
+    assertThat(read(MetricTable.shipped(), scope))
+        .containsExactlyInAnyOrder(
+            "cAdvisor cpu Pod/web" + POD_SUFFIX + ":n1 0.5",
+            "OpenTelemetry latency Pod/plain" + POD_SUFFIX + " 0.45");
+  }
+
+  @Test
   void aPrometheusThatIsDownIsNamed() {
     List<Unread> unchecked = diagnose("shop", Ports.free()).unchecked();
 
@@ -220,9 +235,11 @@ final class PrometheusReadsIT {
             .toList();
     SortedMap<String, String> nodes =
         new TreeMap<>(Map.of("n1", "10.0.0.1", "n2", "10.0.0.2", "n3", "10.0.0.3"));
-    MetricSource.Found found =
-        source(PORT)
-            .read(new Read.Metrics(new MetricScope("shop", objects, nodes, List.of())), table, NOW);
+    return read(table, new MetricScope("shop", objects, nodes, List.of()));
+  }
+
+  private List<String> read(MetricTable table, MetricScope scope) {
+    MetricSource.Found found = source(PORT).read(new Read.Metrics(scope), table, NOW);
     assertThat(found.unchecked()).isEmpty();
     return found.series().stream()
         .map(

@@ -2,22 +2,30 @@ package dev.tasuki.activities.tests.systems;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.activities.diagnosis.MeasureRecoveryHandler;
 import dev.tasuki.activities.diagnosis.metrics.AlertRule;
 import dev.tasuki.activities.diagnosis.metrics.MetricSources;
 import dev.tasuki.catalogue.kubernetes.diagnosis.KeptSeries;
 import dev.tasuki.catalogue.kubernetes.diagnosis.MeasureRecovery;
 import dev.tasuki.configuration.installation.Ports;
+import dev.tasuki.sandbox.fake.LoopbackHttp.Response;
 import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.sandbox.process.Http;
 import dev.tasuki.sandbox.tools.NeededTool;
 import dev.tasuki.sandbox.tools.PrometheusPrograms;
 import dev.tasuki.sandbox.tools.ToolsCache;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.ConfigBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -39,8 +47,30 @@ final class AlertRuleIT {
          - { alert: Slow, expr: 'max by (namespace, pod) (seconds) > 0.5' }
          - { alert: Mesh, expr: 'mesh_errors > 5' }
          - { alert: Quick, expr: 'max by (namespace, pod) (seconds{pod=~"few-.*|x and y"}) < 1' }
+         - { alert: Errors, expr: 'errors > 5' }
+         - { alert: Jobs, expr: 'job_errors > 5' }
          - { alert: Both, expr: 'seconds > 0.5 and seconds < 9' }
    """;
+
+  /** Series with their values before and after the change. */
+  private static final String NEIGHBOURS =
+      """
+      errors{deployment="api",pod="kube-state-metrics-0"} 40 1
+      errors{deployment="api-gateway",app="api"} 30 30
+      errors{statefulset="api"} 31 31
+      errors{pod="api-v2-88fcbf7d7-lzg9h",service="api"} 32 32
+      errors{pod="api-db-0"} 33 33
+      errors{namespace="shop",destination_workload_namespace="other",destination_workload="api"} 34 34
+      errors{deployment="cart"} 40 -
+      errors{deployment="cart-gateway"} 1 1
+      errors{pod="cart-v2-88fcbf7d7-lzg9h"} 1 1
+      errors{queue="mail"} 1 1
+      errors{service="web-http"} 20 10
+      job_errors{job="api"} 40 1
+      job_errors{job="api-gateway"} 30 30
+      job_errors{job="cart"} 40 -
+      job_errors{job="cart-gateway"} 1 1
+      """;
 
   private static Instant before;
   private static Instant after;
@@ -56,22 +86,23 @@ final class AlertRuleIT {
     String samples =
         String.join(
             "",
-            sample("shop", "fixed-a", 2, before),
-            sample("shop", "fixed-b", 0.1, after),
-            sample("shop", "slow-a", 2, before),
-            sample("shop", "slow-a", 1.5, after),
-            sample("shop", "silent-a", 2, before),
-            sample("shop", "well-a", 0.1, before),
-            sample("shop", "well-a", 0.1, after),
-            sample("shop", "few-a", 0.4, before),
-            sample("shop", "few-a", 3, after),
-            sample("shop", "few-b", 0.2, before),
-            sample("shop", "few-b", 2, after),
-            sample("other", "fixed-a", 3, after),
+            sample("shop", "fixed-784df774cd-dvjj5", 2, before),
+            sample("shop", "fixed-784df774cd-dvjjb", 0.1, after),
+            sample("shop", "slow-784df774cd-dvjj5", 2, before),
+            sample("shop", "slow-784df774cd-dvjj5", 1.5, after),
+            sample("shop", "silent-784df774cd-dvjj5", 2, before),
+            sample("shop", "well-784df774cd-dvjj5", 0.1, before),
+            sample("shop", "well-784df774cd-dvjj5", 0.1, after),
+            sample("shop", "few-784df774cd-dvjj5", 0.4, before),
+            sample("shop", "few-784df774cd-dvjj5", 3, after),
+            sample("shop", "few-784df774cd-dvjjb", 0.2, before),
+            sample("shop", "few-784df774cd-dvjjb", 2, after),
+            sample("other", "fixed-784df774cd-dvjj5", 3, after),
             meshSample("shop", "api", 20, before),
             meshSample("shop", "api", 1, after),
             meshSample("shop", "cart", 30, after),
             meshSample("other", "api", 40, after),
+            neighbours(),
             "# EOF\n");
     String data = folder.resolve("data").toString();
     assertThat(
@@ -100,6 +131,18 @@ final class AlertRuleIT {
             .awaitReady(Duration.ofMinutes(1), () -> Http.ok("http://" + ADDRESS + "/-/ready"));
   }
 
+  private static String neighbours() {
+    StringBuilder samples = new StringBuilder();
+    for (String line : NEIGHBOURS.lines().toList()) {
+      String[] parts = line.split(" ", -1);
+      samples.append("%s %s %d\n".formatted(parts[0], parts[1], before.getEpochSecond()));
+      if (!parts[2].equals("-")) {
+        samples.append("%s %s %d\n".formatted(parts[0], parts[2], after.getEpochSecond()));
+      }
+    }
+    return samples.toString();
+  }
+
   private static String sample(String namespace, String pod, double value, Instant at) {
     return "seconds{namespace=\"%s\",pod=\"%s\"} %s %d\n"
         .formatted(namespace, pod, value, at.getEpochSecond());
@@ -121,6 +164,14 @@ final class AlertRuleIT {
     "Slow, Deployment/well, unknown",
     "Mesh, Service/api, gone 20 1",
     "Mesh, '', remains 20 30",
+    "Errors, Deployment/api, gone 40 1",
+    "Errors, Deployment/api-gateway, remains 30 30",
+    "Errors, StatefulSet/api-db, remains 33 33",
+    "Errors, Service/api, remains 40 32",
+    "Errors, Deployment/cart, unknown",
+    "Errors, Deployment/web, unknown",
+    "Jobs, Deployment/api, gone 40 1",
+    "Jobs, Deployment/cart, unknown",
     "Other, Deployment/fixed, unknown"
   })
   void anExpressionCountsAsFalseOnlyIfItHeldForTheObjectAndStillHasData(
@@ -158,6 +209,51 @@ final class AlertRuleIT {
   @Test
   void anExpressionOfSeveralConditionsHasNoSeries() {
     assertThat(compare("Both", "Deployment/slow").orElseThrow().series()).isEmpty();
+  }
+
+  @Test
+  void theAlertOfAServiceWithAnotherNameCountsForItsWorkload() {
+    on.configure(on.played.url() + "/metrics", "http://" + ADDRESS);
+
+    assertThat(measureWeb())
+        .extracting("by", "remains", "after")
+        .containsExactly("alert", true, "10");
+  }
+
+  @Test
+  void aRuleThatMayNotBeReadIsNamedInTheResult() {
+    MeasureRecovery.Output result = measureWeb();
+
+    assertThat(result.by()).isEqualTo("diagnosis");
+    assertThat(result.summary().en()).contains("was denied", "aps:ListRules");
+  }
+
+  /** The fake is a cluster with one workload and its Service, and a Prometheus that denies all. */
+  private MeasureRecovery.Output measureWeb() {
+    Map<String, String> items =
+        Map.of(
+            "/apis/apps/v1/namespaces/shop/deployments",
+            """
+            {"kind": "Deployment", "metadata": {"name": "web", "namespace": "shop"},
+             "spec": {"template": {"metadata": {"labels": {"app": "web"}}}}}""",
+            "/api/v1/namespaces/shop/services",
+            """
+            {"kind": "Service", "metadata": {"name": "web-http", "namespace": "shop"},
+             "spec": {"selector": {"app": "web"}}}""");
+    on.played.inject(
+        (request, _) ->
+            Optional.of(
+                request.path().startsWith("/metrics")
+                    ? Response.text(403, "Forbidden")
+                    : Response.text(
+                        200,
+                        "{\"metadata\": {}, \"items\": [%s]}"
+                            .formatted(items.getOrDefault(request.path(), "")))));
+    Config config = new ConfigBuilder(Config.empty()).withMasterUrl(on.played.url()).build();
+    try (KubernetesClient client = new KubernetesClientBuilder().withConfig(config).build()) {
+      return new MeasureRecoveryHandler((_, _) -> client, on.apis(), InstantSource.fixed(after))
+          .read(new MeasureRecovery.Input("shop", "Deployment/web", before, "Errors"), on.attempt);
+    }
   }
 
   private Optional<MeasureRecovery.Output> compare(String name, String of) {

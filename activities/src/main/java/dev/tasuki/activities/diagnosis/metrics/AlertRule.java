@@ -33,36 +33,29 @@ import org.slf4j.LoggerFactory;
  * @param alert the alert's name
  * @param fired when it began firing, as far as known
  * @param of kind and name of the object being fixed; empty for the whole namespace
+ * @param aliases other objects whose series are its own, such as the Service of a workload
  */
 public record AlertRule(
-    PrometheusApi api, String alert, Instant fired, String namespace, String of) {
+    PrometheusApi api,
+    String alert,
+    Instant fired,
+    String namespace,
+    String of,
+    List<String> aliases) {
   private static final Logger LOG = LoggerFactory.getLogger(AlertRule.class);
 
-  private static final List<String> NAMESPACE_LABELS =
-      List.of(
-          "namespace",
-          "exported_namespace",
-          "destination_workload_namespace",
-          "destination_service_namespace",
-          "k8s_namespace_name");
-  private static final List<String> OBJECT_LABELS =
-      List.of(
-          "pod",
-          "deployment",
-          "statefulset",
-          "daemonset",
-          "workload",
-          "destination_workload",
-          "destination_service_name",
-          "service",
-          "exported_service",
-          "ingress",
-          "app",
-          "k8s_pod_name");
   private static final int RULES = 3;
   private static final int STEPS = 39;
   private static final Duration BEFORE = Duration.ofMinutes(5);
   private static final Duration FURTHEST_BACK = Duration.ofMinutes(30);
+
+  public AlertRule(PrometheusApi api, String alert, Instant fired, String namespace, String of) {
+    this(api, alert, fired, namespace, of, List.of());
+  }
+
+  public AlertRule withAliases(List<String> objects) {
+    return new AlertRule(api, alert, fired, namespace, of, List.copyOf(objects));
+  }
 
   /**
    * Absent if Prometheus has no such rule, the rule did not hold for this object before the change,
@@ -71,9 +64,9 @@ public record AlertRule(
   public Optional<MeasureRecovery.Output> compare(Instant since, Instant now) {
     List<MeasureRecovery.Output> results = new ArrayList<>();
     for (String expression : expressions()) {
-      List<SystemAnswer> before = own(expression, since);
+      List<SystemAnswer> before = alerted(expression, since);
       if (before.isEmpty()) {
-        before = own(expression, fired);
+        before = alerted(expression, fired);
       }
       if (!before.isEmpty()) {
         compare(expression, before, since, now).ifPresent(results::add);
@@ -85,12 +78,14 @@ public record AlertRule(
   private Optional<MeasureRecovery.Output> compare(
       String expression, List<SystemAnswer> before, Instant since, Instant now) {
     Optional<AlertThreshold> threshold = AlertThreshold.in(expression);
-    List<SystemAnswer> holding = own(expression, now);
+    List<SystemAnswer> holding = own(at(expression, now), before);
     boolean gone = holding.isEmpty();
     // An expression is false without data too, so its left side has to show a value.
     List<SystemAnswer> after =
         gone
-            ? threshold.map(it -> successors(before, own(it.value(), now))).orElse(List.of())
+            ? threshold
+                .map(it -> successors(before, own(at(it.value(), now), before)))
+                .orElse(List.of())
             : holding;
     if (after.isEmpty()) {
       return Optional.empty();
@@ -114,13 +109,18 @@ public record AlertRule(
   }
 
   /**
-   * New pods have series of their own; where the object is not named, only the same series count.
+   * New pods have series of their own, which must name the object. Otherwise, every series that
+   * alerted must still have a value.
    */
   private List<SystemAnswer> successors(List<SystemAnswer> before, List<SystemAnswer> values) {
     Set<SortedMap<String, String>> alerted = labelsOf(before);
     List<SystemAnswer> same =
         values.stream().filter(one -> alerted.contains(one.texts("/metric"))).toList();
-    return same.isEmpty() && !of.isEmpty() ? values : same;
+    if (labelsOf(same).equals(alerted)) {
+      return same;
+    }
+    AlertSubject subject = subject();
+    return values.stream().filter(one -> subject.isNamedBy(one.texts("/metric"))).toList();
   }
 
   /** The worst value at each time, from before the alert until now. A verdict stands without it. */
@@ -136,12 +136,13 @@ public record AlertRule(
         Duration.ofSeconds(
             Math.max(
                 1, Math.ceilDiv(Duration.between(onset.minus(BEFORE), now).toSeconds(), STEPS)));
+    AlertSubject subject = subject();
     SortedMap<Long, Double> worst = new TreeMap<>();
     try {
       for (SystemAnswer series :
           api.over(threshold.value(), now.minus(step.multipliedBy(STEPS)), now, step)) {
         SortedMap<String, String> labels = series.texts("/metric");
-        if (of.isEmpty() ? compared.contains(labels) : isOwn(labels)) {
+        if (compared.contains(labels) || (subject.isNamedBy(labels) && isOwn(labels, subject))) {
           SortedMap<Long, Double> points = PrometheusApi.points(series);
           points.values().removeIf(value -> !Double.isFinite(value));
           points.forEach((time, value) -> worst.merge(time, value, threshold::worse));
@@ -188,32 +189,34 @@ public record AlertRule(
         .toList();
   }
 
-  private List<SystemAnswer> own(String expression, Instant time) {
+  private List<SystemAnswer> alerted(String expression, Instant time) {
+    List<SystemAnswer> holding = at(expression, time);
+    return own(holding, holding);
+  }
+
+  private List<SystemAnswer> at(String expression, Instant time) {
+    AlertSubject subject = subject();
     return api.at(expression, time).stream()
-        .filter(
-            series ->
-                Double.isFinite(PrometheusApi.number(series.at("/value")))
-                    && isOwn(series.texts("/metric")))
+        .filter(series -> Double.isFinite(PrometheusApi.number(series.at("/value"))))
+        .filter(series -> isOwn(series.texts("/metric"), subject))
         .toList();
   }
 
-  /** Whether the labels match the object being checked. One alert rule covers many objects. */
-  private boolean isOwn(Map<String, String> labels) {
-    String name = of.substring(of.indexOf('/') + 1);
-    return fits(labels, NAMESPACE_LABELS, namespace::equals)
-        && fits(
-            labels,
-            OBJECT_LABELS,
-            value -> name.isEmpty() || value.equals(name) || value.startsWith(name + "-"))
-        && api.labels().entrySet().stream()
-            .allMatch(label -> fits(labels, List.of(label.getKey()), label.getValue()::equals));
+  private List<SystemAnswer> own(List<SystemAnswer> series, List<SystemAnswer> alerted) {
+    Predicate<Map<String, String>> hinted = subject().hintedBy(labelsOf(alerted));
+    return series.stream().filter(one -> hinted.test(one.texts("/metric"))).toList();
   }
 
-  /** Whether none of the named labels is present, or one of them has a matching value. */
-  private static boolean fits(
-      Map<String, String> labels, List<String> names, Predicate<String> value) {
-    List<String> values = names.stream().filter(labels::containsKey).map(labels::get).toList();
-    return values.isEmpty() || values.stream().anyMatch(value);
+  private AlertSubject subject() {
+    return new AlertSubject(
+        namespace,
+        of.isEmpty() ? List.of() : Stream.concat(Stream.of(of), aliases.stream()).toList());
+  }
+
+  private boolean isOwn(Map<String, String> labels, AlertSubject subject) {
+    return subject.includes(labels)
+        && api.labels().entrySet().stream()
+            .allMatch(it -> labels.getOrDefault(it.getKey(), it.getValue()).equals(it.getValue()));
   }
 
   private static String worst(List<SystemAnswer> series, Optional<AlertThreshold> threshold) {

@@ -63,7 +63,7 @@ public record PrometheusSource(PrometheusApi api) implements MetricSource {
   public Found read(Read.Metrics read, MetricTable table, Instant now) {
     List<RowQuery> rows =
         table.rows(MetricRow.Api.PROMETHEUS).stream()
-            .map(row -> new RowQuery(row, read.scope(), api.labels()))
+            .map(row -> new RowQuery(row, read.scope(), api.labels(), List.of()))
             .filter(RowQuery::applies)
             .toList();
     BoundedCalls calls = new BoundedCalls(BoundedCalls.ALL);
@@ -92,7 +92,7 @@ public record PrometheusSource(PrometheusApi api) implements MetricSource {
   }
 
   private Found read(Read.Metrics read, List<RowQuery> rows, BoundedCalls calls, Instant now) {
-    Future<List<Present>> probed = calls.one(() -> present(rows, now));
+    Future<List<Present>> probed = calls.one(() -> present(withJobs(rows, now), now));
     if (probed.state() != Future.State.SUCCESS) {
       return new Found(List.of(), List.of(ReadFailures.unread(read.key(), probed)));
     }
@@ -129,6 +129,21 @@ public record PrometheusSource(PrometheusApi api) implements MetricSource {
                 .series(series.labels(), wanted.get(series.row()).window(), all)
                 .ifPresent(found::add));
     return new Found(found, unchecked);
+  }
+
+  /** A row that needs {@link TargetInfo} is left out if the namespace has no such target. */
+  private List<RowQuery> withJobs(List<RowQuery> rows, Instant now) {
+    Map<String, List<String>> jobs = new HashMap<>();
+    rows.stream()
+        .filter(RowQuery::isJoined)
+        .map(RowQuery::targets)
+        .distinct()
+        .forEach(targets -> jobs.put(targets, TargetInfo.jobs(api, targets, now)));
+    return rows.stream()
+        .map(
+            row -> row.isJoined() ? row.withJobs(jobs.getOrDefault(row.targets(), List.of())) : row)
+        .filter(row -> !row.isJoined() || !row.jobs().isEmpty())
+        .toList();
   }
 
   /** Rows that would be asked the same way are asked once. */

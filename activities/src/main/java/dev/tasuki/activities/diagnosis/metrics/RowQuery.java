@@ -3,15 +3,19 @@ package dev.tasuki.activities.diagnosis.metrics;
 import dev.tasuki.activities.systems.monitoring.MetricLabels;
 import dev.tasuki.diagnosis.metrics.MetricRow;
 import dev.tasuki.diagnosis.metrics.MetricScope;
+import dev.tasuki.diagnosis.metrics.MetricSelector;
 import dev.tasuki.diagnosis.metrics.Series;
 import dev.tasuki.diagnosis.metrics.Signal;
+import dev.tasuki.diagnosis.snapshot.PodNames;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -20,9 +24,17 @@ import java.util.stream.Stream;
  * not grow with them.
  *
  * @param cluster the labels of the cluster's series
+ * @param jobs those of the namespace, if the row finds its pods through {@link TargetInfo}
  */
-record RowQuery(MetricRow row, MetricScope scope, Map<String, String> cluster) {
+record RowQuery(MetricRow row, MetricScope scope, Map<String, String> cluster, List<String> jobs) {
   private static final String NAME = "tasuki_name";
+  private static final String HOST = "tasuki_host";
+
+  /** The labels that tell the copies of a series apart if its target is scraped more than once. */
+  private static final String SCRAPE = "job,metrics_path,prometheus,prometheus_replica";
+
+  /** These do so too, but a team's own metric may use them for something else. */
+  private static final String USUALLY_SCRAPE = "service,endpoint,replica";
 
   private static final int BUSIEST = 3;
 
@@ -42,7 +54,31 @@ record RowQuery(MetricRow row, MetricScope scope, Map<String, String> cluster) {
 
   /** All the series that it may read. It has no names of workloads, and so stays short. */
   String input() {
-    return row.needed().with(place());
+    return row.needed().with(isJoined() ? ofJobs() : place());
+  }
+
+  boolean isJoined() {
+    return !row.labels().info().isEmpty();
+  }
+
+  /** The series that name the pods of the namespace, for a row that is joined with them. */
+  String targets() {
+    return targets(place());
+  }
+
+  private String targets(List<String> matchers) {
+    return new MetricSelector(row.labels().info(), "").with(matchers);
+  }
+
+  RowQuery withJobs(List<String> found) {
+    return new RowQuery(row, scope, cluster, found);
+  }
+
+  private List<String> ofJobs() {
+    List<String> matchers = new ArrayList<>(MetricLabels.matchers(cluster));
+    matchers.add(TargetInfo.matcher(jobs));
+    matchers.add(row.labels().pod() + "=\"\"");
+    return matchers;
   }
 
   private List<String> place() {
@@ -80,52 +116,92 @@ record RowQuery(MetricRow row, MetricScope scope, Map<String, String> cluster) {
   private String grouped(MetricRow.Term term, long window) {
     String label =
         scope.isOfSinglePods() ? row.labels().pod() : row.labels().ofObject(row.signal());
+    List<String> forms = names(label);
+    String names = String.join("|", forms);
     List<String> matchers = place();
     if (row.signal().subject() != Signal.Subject.NODE) {
-      matchers.add("%s=~\"%s\"".formatted(label, names(label)));
+      matchers.add("%s=~\"%s\"".formatted(label, names));
     }
-    String selected = term.selector().with(matchers);
     String values =
-        term.form() == MetricRow.Form.GAUGE
-            ? selected
-            : "rate(%s[%ds])".formatted(selected, window);
+        isJoined()
+            ? TargetInfo.join(values(term, ofJobs(), window), targets(matchers), label)
+            : values(term, matchers, window);
+    // Only the group of the form that matches is not empty.
+    String name =
+        IntStream.rangeClosed(1, forms.size()).mapToObj(i -> "$" + i).collect(Collectors.joining());
+    String named = relabelled(values, NAME, name, label, names);
     boolean adds =
         row.signal().isTotal()
             || row.divisor().isPresent()
             || term.form() == MetricRow.Form.HISTOGRAM
             || isOfNeighbours();
-    Stream<String> by =
+    String by =
         Stream.of(
-            NAME,
-            partLabel(),
-            isOfNeighbours() ? row.labels().namespace() : "",
-            term.form() == MetricRow.Form.HISTOGRAM ? "le" : "");
-    return "%s by (%s) (label_replace(%s, \"%s\", \"$1\", \"%s\", \"%s\"))"
-        .formatted(
-            adds ? "sum" : "max",
-            by.filter(one -> !one.isEmpty()).collect(Collectors.joining(",")),
-            values,
-            NAME,
-            label,
-            names(label));
+                NAME,
+                partLabel(),
+                isOfNeighbours() ? row.labels().namespace() : "",
+                term.form() == MetricRow.Form.HISTOGRAM ? "le" : "")
+            .filter(one -> !one.isEmpty())
+            .collect(Collectors.joining(","));
+    return adds ? sumWithoutCopies(named, by, label) : "max by (%s) (%s)".formatted(by, named);
+  }
+
+  private static String values(MetricRow.Term term, List<String> matchers, long window) {
+    return Stream.concat(Stream.of(term.selector()), term.or().stream())
+        .map(selector -> selector.with(matchers))
+        .map(
+            one ->
+                term.form() == MetricRow.Form.GAUGE ? one : "rate(%s[%ds])".formatted(one, window))
+        .collect(Collectors.joining(" or "));
+  }
+
+  /**
+   * Adds up what each scrape has of a pod, node or proxy, and takes one scrape for each of them.
+   * The copies cannot be matched series by series, because each job adds labels of its own.
+   */
+  private String sumWithoutCopies(String values, String by, String label) {
+    String origin = by;
+    String series = values;
+    if (label.equals(row.labels().pod())) {
+      origin += "," + label;
+    } else if (row.signal().subject() != Signal.Subject.NODE) {
+      // Two jobs may reach one proxy at different ports.
+      origin += "," + HOST;
+      series = relabelled(values, HOST, "$1", "instance", "(.*?)(?::[0-9]+)?");
+    }
+    String scrape = row.shipped() ? SCRAPE + "," + USUALLY_SCRAPE : SCRAPE;
+    return "sum by (%s) (max by (%s) (sum by (%s,%s) (%s)))"
+        .formatted(by, origin, origin, scrape, series);
+  }
+
+  private static String relabelled(
+      String series, String label, String value, String from, String pattern) {
+    return "label_replace(%s, \"%s\", \"%s\", \"%s\", \"%s\")"
+        .formatted(series, label, value, from, pattern);
   }
 
   private String partLabel() {
     return isOfNeighbours() ? row.labels().node() : row.labels().ofPart(row.signal());
   }
 
-  /**
-   * A regular expression for the values of the label, whose first group is the name of the object.
-   */
-  private String names(String label) {
+  /** Regular expressions for the values of the label. The one group of each is an object's name. */
+  private List<String> names(String label) {
     if (scope.isOfSinglePods()) {
-      return isOfNeighbours() ? "(.+)" : anyOf(scope.pods().stream());
+      return List.of(isOfNeighbours() ? "(.+)" : anyOf(scope.pods().stream()));
     }
     if (row.signal().subject() == Signal.Subject.NODE) {
-      return nodes();
+      return List.of(nodes());
     }
-    return anyOf(scope.objectsOf(row).keySet().stream())
-        + (label.equals(row.labels().pod()) ? MetricScope.POD_SUFFIX : "");
+    if (!label.equals(row.labels().pod())) {
+      return List.of(anyOf(scope.objectsOf(row).keySet().stream()));
+    }
+    return scope.objectsOf(row).values().stream()
+        .map(PodNames::of)
+        .collect(Collectors.groupingBy(PodNames::suffix, TreeMap::new, Collectors.toList()))
+        .entrySet()
+        .stream()
+        .map(form -> anyOf(form.getValue().stream().map(PodNames::stem)) + form.getKey())
+        .toList();
   }
 
   /** The longest first, since one name may begin with another. */

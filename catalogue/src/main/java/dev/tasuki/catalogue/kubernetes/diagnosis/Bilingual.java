@@ -23,4 +23,10 @@ public record Bilingual(
         ShortText.of(line.english(), MOST),
         ShortText.of(line.in(Locale.JAPANESE).replace("。 ", "。"), MOST));
   }
+
+  public Bilingual followedBy(Text sentence) {
+    Bilingual next = of(sentence);
+    return new Bilingual(
+        ShortText.of(en + " " + next.en(), MOST), ShortText.of(ja + next.ja(), MOST));
+  }
 }

@@ -123,7 +123,9 @@ public final class WrongPort implements CallRule {
   /** In place of a missing NAME_PORT, Kubernetes sets one that begins with tcp://. */
   private static boolean hasPort(ErrorLine error, List<String> ports) {
     return !error.text().contains(":tcp://")
-        && ports.stream().anyMatch(port -> error.text().contains(":" + port));
+        && ports.stream()
+            .anyMatch(
+                port -> error.text().matches("(?s).*:" + Pattern.quote(port) + "(?![0-9]).*"));
   }
 
   /**
