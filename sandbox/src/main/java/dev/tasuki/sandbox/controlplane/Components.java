@@ -25,6 +25,7 @@ final class Components {
   private final int etcdPeerPort = Ports.free();
   private final int apiPort = Ports.free();
   private final int kubeletPort = Ports.free();
+  private final int forwardedPort = Ports.free();
   private final boolean openContainers;
 
   /**
@@ -46,6 +47,7 @@ final class Components {
       Files.writeString(
           folder.resolve(file),
           KwokTemplates.fill(ResourceText.of(Components.class, file))
+              .replace("FORWARDED_PORT", String.valueOf(forwardedPort))
               .replace("FOLDER", folder.toString()));
     }
     Files.writeString(containerLog(), "");
@@ -54,6 +56,10 @@ final class Components {
   /** What every container has written, as a container runtime would have put it down. */
   Path containerLog() {
     return folder.resolve("container.log");
+  }
+
+  int forwardedPort() {
+    return forwardedPort;
   }
 
   String url() {

@@ -87,6 +87,11 @@ public final class ControlPlane implements AutoCloseable {
     return components.containerLog();
   }
 
+  /** With open containers, forwarding to port 9093 of any pod leads to this loopback port. */
+  public int forwardedPort() {
+    return components.forwardedPort();
+  }
+
   /** The administrator's credentials. */
   public ApiAccess admin() {
     return admin;

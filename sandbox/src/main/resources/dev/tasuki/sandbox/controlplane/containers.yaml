@@ -7,3 +7,12 @@ spec:
   execs:
   - local:
       workDir: "FOLDER"
+---
+apiVersion: kwok.x-k8s.io/v1alpha1
+kind: ClusterPortForward
+metadata:
+  name: here
+spec:
+  forwards:
+  - ports: [9093]
+    target: { address: 127.0.0.1, port: FORWARDED_PORT }

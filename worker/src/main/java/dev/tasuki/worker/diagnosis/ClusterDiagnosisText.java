@@ -63,14 +63,22 @@ final class ClusterDiagnosisText {
     if (!found.unread().isEmpty()) {
       line(1, "- " + texts.text("unread.failed", few(found.unread())));
     }
-    List<String> unchecked =
+    List<Unread> unchecked =
         found.namespaces().stream()
             .flatMap(one -> one.diagnosis().unchecked().stream())
             .filter(Read.Metrics::isOf)
-            .map(Unread::what)
             .toList();
-    if (!unchecked.isEmpty()) {
-      line(1, "- " + texts.text("unread.failed", few(unchecked)));
+    for (Unread.Why why : Unread.Why.values()) {
+      List<Unread> these = unchecked.stream().filter(one -> one.why() == why).toList();
+      if (!these.isEmpty()) {
+        String key = "unread." + why.name().toLowerCase(Locale.ROOT);
+        line(1, "- " + texts.text(key, few(these.stream().map(Unread::what).distinct().toList())));
+        these.stream()
+            .map(Unread::message)
+            .filter(message -> !message.isEmpty())
+            .findFirst()
+            .ifPresent(message -> line(2, message));
+      }
     }
     if (found.namespaces().stream()
         .allMatch(one -> one.diagnosis().missingSignals().contains(Signal.CPU.word()))) {

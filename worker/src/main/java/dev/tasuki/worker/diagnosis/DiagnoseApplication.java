@@ -192,7 +192,8 @@ public final class DiagnoseApplication {
           new Gatherer(
               client,
               InstantSource.system(),
-              MetricSources.named(request.prometheus(), request.labels(), client, environment));
+              MetricSources.named(
+                  request.prometheus(), request.labels(), client, environment, texts.language()));
       try (ProgressLines _ =
           new ProgressLines(
               seconds -> {

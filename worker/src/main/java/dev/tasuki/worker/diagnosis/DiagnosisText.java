@@ -182,9 +182,13 @@ final class DiagnosisText {
       if (!these.isEmpty()) {
         String key = "unread." + why.name().toLowerCase(Locale.ROOT);
         line(1, "- " + texts.text(key, few(these.stream().map(Unread::what).toList())));
-        if (!these.getFirst().message().isEmpty()) {
-          line(2, these.getFirst().message());
-        }
+        // The reasons about metrics say what to do, so another failed read must not hide them.
+        Stream.concat(Stream.of(these.getFirst()), these.stream().filter(Read.Metrics::isOf))
+            .map(Unread::message)
+            .filter(message -> !message.isEmpty())
+            .distinct()
+            .limit(LISTED)
+            .forEach(message -> line(2, message));
       }
     }
   }

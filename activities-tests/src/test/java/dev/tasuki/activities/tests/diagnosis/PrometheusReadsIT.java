@@ -9,14 +9,18 @@ import com.sun.net.httpserver.HttpServer;
 import dev.tasuki.activities.diagnosis.Gatherer;
 import dev.tasuki.activities.diagnosis.metrics.MetricSource;
 import dev.tasuki.activities.diagnosis.metrics.MetricSources;
+import dev.tasuki.activities.outbound.AddressGuard;
+import dev.tasuki.activities.systems.service.JsonEndpoint;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Unread;
 import dev.tasuki.configuration.installation.Ports;
+import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.diagnosis.Diagnoser;
 import dev.tasuki.diagnosis.metrics.MetricRow;
 import dev.tasuki.diagnosis.metrics.MetricScope;
 import dev.tasuki.diagnosis.metrics.MetricTable;
 import dev.tasuki.diagnosis.snapshot.Read;
+import dev.tasuki.sandbox.fake.LoopbackHttp;
 import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.sandbox.process.MonitoringServers;
 import dev.tasuki.sandbox.tools.NeededTool;
@@ -39,6 +43,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -183,7 +188,11 @@ final class PrometheusReadsIT {
   void aUrlWithTheWrongPathIsNamed() {
     MetricSource wrong =
         MetricSources.named(
-            Optional.of("http://127.0.0.1:" + PORT + "/api/v1"), Map.of(), client, Map.of());
+            Optional.of("http://127.0.0.1:" + PORT + "/api/v1"),
+            Map.of(),
+            client,
+            Map.of(),
+            Locale.ENGLISH);
 
     assertThat(diagnose("shop", wrong).unchecked())
         .extracting(Unread::message)
@@ -211,8 +220,59 @@ final class PrometheusReadsIT {
     assertThat(output.missingSignals()).contains("cpu").doesNotContain("memory");
   }
 
+  @Test
+  void ofSeveralServersTheOneThatWasReadAndTheOthersAreNamed() {
+    assertThat(discovered("monitoring").unchecked()).isEmpty();
+
+    MetricSource.Found found = discovered("dev", "monitoring");
+    assertThat(found.series()).isNotEmpty();
+    assertThat(found.unchecked())
+        .extracting(Unread::message)
+        .singleElement()
+        .asString()
+        .contains(
+            "--prometheus", "monitoring/prometheus:9090 was asked, but not dev/prometheus:9090");
+  }
+
+  /** Reads through an API server whose Services in these namespaces lead to the real Prometheus. */
+  private static MetricSource.Found discovered(String... namespaces) {
+    JsonEndpoint real =
+        JsonEndpoint.at("http://127.0.0.1:" + PORT, new AddressGuard(true, Outbound.UNSET));
+    List<?> services =
+        Stream.of(namespaces)
+            .map(
+                one ->
+                    Map.of(
+                        "metadata",
+                        Map.of("namespace", one, "name", "prometheus"),
+                        "spec",
+                        Map.of("ports", List.of(Map.of("port", 9090)))))
+            .toList();
+    LoopbackHttp.Handler answers =
+        request ->
+            Optional.of(
+                LoopbackHttp.Response.json(
+                    200,
+                    request.path().endsWith("/services")
+                        ? Map.of("items", services)
+                        : real.get(
+                            request.path().replaceFirst(".*/proxy", "") + "?" + request.query())));
+    try (LoopbackHttp api = LoopbackHttp.start(0, answers);
+        KubernetesClient proxying =
+            new KubernetesClientBuilder()
+                .withConfig(new ConfigBuilder(Config.empty()).withMasterUrl(api.url()).build())
+                .build()) {
+      MetricScope scope =
+          new MetricScope(
+              "shop", List.of("Pod/web"), new TreeMap<>(Map.of("n1", "10.0.0.1")), List.of());
+      return MetricSources.named(Optional.empty(), Map.of(), proxying, Map.of(), Locale.ENGLISH)
+          .read(new Read.Metrics(scope), MetricTable.shipped(), NOW);
+    }
+  }
+
   private MetricSource source(int port) {
-    return MetricSources.named(Optional.of("http://127.0.0.1:" + port), Map.of(), client, Map.of());
+    return MetricSources.named(
+        Optional.of("http://127.0.0.1:" + port), Map.of(), client, Map.of(), Locale.ENGLISH);
   }
 
   private Diagnose.Output diagnose(String namespace, int port) {

@@ -29,14 +29,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Reads answers while they come: the client's own words hold the whole of a list. */
-final class ApiCalls {
+public final class ApiCalls {
   private static final int ERROR_BYTES = 64 * 1024;
 
   private ApiCalls() {}
 
   /** Reads an answer while it comes. */
   @FunctionalInterface
-  interface Reader<T> {
+  public interface Reader<T> {
     T read(InputStream body) throws IOException;
   }
 
@@ -48,7 +48,7 @@ final class ApiCalls {
    *     the answer does not come or breaks off
    * @throws RunbookException {@code TARGET_INVALID} for what nothing can read
    */
-  static <T> T get(KubernetesClient client, String path, Reader<T> reader) {
+  public static <T> T get(KubernetesClient client, String path, Reader<T> reader) {
     return get(client, path, "application/json", reader);
   }
 
@@ -84,7 +84,7 @@ final class ApiCalls {
     }
   }
 
-  private static URI uri(KubernetesClient client, String path) {
+  public static URI uri(KubernetesClient client, String path) {
     String server = client.getMasterUrl().toString();
     return URI.create(
         (server.endsWith("/") ? server.substring(0, server.length() - 1) : server) + path);
