@@ -15,6 +15,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -56,6 +57,46 @@ final class AlertsTest {
         .extracting(answer -> run(answer).path("state").asText())
         .containsOnlyOnce("started");
     assertThat(starter.openRuns()).isEqualTo(before + 1);
+  }
+
+  /** Each alert began a second before the one that stands before it. */
+  private static JsonNode runsOfCopies(String node, String label, String... values) {
+    AlertPost alerts = new AlertPost();
+    for (int i = 0; i < values.length; i++) {
+      alerts =
+          alerts.with(
+              "firing",
+              Map.of(
+                  "alertname",
+                  "KubeNodeNotReady",
+                  "cluster",
+                  "prod-a",
+                  "severity",
+                  "critical",
+                  "node",
+                  node,
+                  label,
+                  values[i]),
+              Map.of(),
+              "2026-11-22T11:00:0" + (9 - i) + "Z");
+    }
+    return StarterFixture.json(post("am", alerts.body())).path("runs");
+  }
+
+  @Test
+  void replicasOfAnAlertAreOneRunWhicheverComesFirst() {
+    assertThat(runsOfCopies("node-both", "prometheus_replica", "a", "b")).hasSize(1);
+
+    JsonNode first = runsOfCopies("node-later", "replica", "b").get(0).get("id");
+    assertThat(runsOfCopies("node-later", "replica", "b", "a"))
+        .extracting(run -> run.get("id"))
+        .containsExactly(first);
+  }
+
+  @Test
+  void alertsAreNoReplicasIfAnotherLabelDiffersOrTheRunIsAboutTheReplica() {
+    assertThat(runsOfCopies("node-teams", "team", "a", "b")).hasSize(2);
+    assertThat(runsOfCopies("node-db", "replica", "node-db", "other")).hasSize(2);
   }
 
   @Test

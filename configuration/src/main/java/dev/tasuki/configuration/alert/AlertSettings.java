@@ -31,7 +31,8 @@ public record AlertSettings(
     Optional<Duration> window,
     int criticalReserve,
     Optional<Heartbeat> heartbeat,
-    Optional<Poll> poll) {
+    Optional<Poll> poll,
+    ReplicaLabels replicaLabels) {
   /** What an integration's {@code source} can be. The starter has a class for each. */
   public static final List<String> SOURCES =
       List.of(
@@ -64,7 +65,8 @@ public record AlertSettings(
           Optional.empty(),
           0,
           Optional.empty(),
-          Optional.empty());
+          Optional.empty(),
+          ReplicaLabels.USUAL);
 
   public AlertSettings {
     topics = List.copyOf(topics);
@@ -95,11 +97,16 @@ public record AlertSettings(
   public record SqsQueue(String url, String account, Optional<String> starter) {}
 
   /**
-   * An Alertmanager that workers read through the API server of a cluster.
+   * An Alertmanager that the workers of a cluster read.
    *
    * @param service as {@code NAMESPACE/NAME:PORT}, with any route prefix; absent to look for one
+   * @param url its base URL, in place of a Service
    * @param starter base URL at which workers reach the starter; absent for {@code links.starter}
    */
   public record Poll(
-      String cluster, Optional<String> service, Duration every, Optional<String> starter) {}
+      String cluster,
+      Optional<String> service,
+      Optional<String> url,
+      Duration every,
+      Optional<String> starter) {}
 }

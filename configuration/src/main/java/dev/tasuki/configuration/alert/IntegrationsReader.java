@@ -95,7 +95,10 @@ public final class IntegrationsReader {
         reader.equals("generic") || reader.equals("falco") ? window(in) : Optional.empty(),
         in.yaml().whole("critical-reserve", 0, 100).orElse(0L).intValue(),
         in.optional("heartbeat", IntegrationsReader::heartbeat),
-        source.equals("alertmanager") ? poll(in) : Optional.empty());
+        source.equals("alertmanager") ? poll(in) : Optional.empty(),
+        (reader.equals("alertmanager") || reader.equals("grafana")) && in.has("replica-labels")
+            ? new ReplicaLabels(in.texts("replica-labels"))
+            : ReplicaLabels.USUAL);
   }
 
   private static Optional<AlertSettings.Poll> poll(Binder in) {
@@ -108,9 +111,23 @@ public final class IntegrationsReader {
             new AlertSettings.Poll(
                 poll.required("cluster", Kind.CLUSTER).orElse(""),
                 poll.value("service", SERVICE),
+                pollUrl(poll),
                 StormsReader.duration(poll, "every", Duration.ofSeconds(1))
                     .orElse(Duration.ofSeconds(15)),
                 poll.value("starter", ValueForms::baseUrl)));
+  }
+
+  private static Optional<String> pollUrl(Binder poll) {
+    Optional<String> url = poll.value("url", ValueForms::baseUrl);
+    if (url.isPresent() && poll.has("service")) {
+      poll.refuse("url", Text.of("integration.poll-twice"), Text.of("integration.poll-twice.hint"));
+    } else if (url.filter(one -> one.matches(".*([?#].*|/api/v[12](/alerts)?)")).isPresent()) {
+      poll.refuse(
+          "url",
+          Text.of("integration.poll-url"),
+          Text.of("write.example", "http://alertmanager.monitoring.svc:9093"));
+    }
+    return url;
   }
 
   private static AlertSettings.Heartbeat heartbeat(Binder in) {

@@ -2,6 +2,7 @@ package dev.tasuki.starter.alert;
 
 import com.google.common.util.concurrent.Striped;
 import dev.tasuki.configuration.alert.Integration;
+import dev.tasuki.configuration.alert.ReplicaLabels;
 import dev.tasuki.problem.ErrorCategory;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.StartAnswer;
@@ -69,21 +70,29 @@ final class Alerts {
    * CompletionException}.
    */
   void take(Integration integration, List<Alert> alerts, AlertOutcomes outcomes) {
-    List<WantedRun> starts = new ArrayList<>();
+    List<ReplicaRuns> starts = new ArrayList<>();
     List<Alert> over = new ArrayList<>();
-    for (Alert sent : alerts.stream().sorted(Comparator.comparing(Alert::severity)).toList()) {
-      Alert alert = wantedRuns.placed(integration, sent);
-      switch (alert.status()) {
-        case IGNORED -> outcomes.noRun(alert, "ignored");
-        case RESOLVED -> over.add(alert);
-        case FIRING -> {
-          if (alert.episodes().size() > 1) {
-            startAlone(integration, alert, outcomes);
-          } else {
-            starts.addAll(wanted(integration, alert, outcomes));
+    ReplicaLabels labels = integration.settings().replicaLabels();
+    List<Alert> sorted = alerts.stream().sorted(Comparator.comparing(Alert::severity)).toList();
+    // Only Alertmanager and Grafana have replicas that send the same alert.
+    for (List<Alert> replicas :
+        labels.group(sorted, one -> one.repeats() ? one.labels() : Map.of())) {
+      List<WantedRun> wanted = new ArrayList<>();
+      for (Alert sent : replicas) {
+        Alert alert = wantedRuns.placed(integration, sent);
+        switch (alert.status()) {
+          case IGNORED -> outcomes.noRun(alert, "ignored");
+          case RESOLVED -> over.add(alert);
+          case FIRING -> {
+            if (alert.episodes().size() > 1) {
+              startAlone(integration, alert, outcomes);
+            } else {
+              wanted.addAll(wanted(integration, alert, outcomes));
+            }
           }
         }
       }
+      starts.addAll(ReplicaRuns.of(wanted, labels));
       if (starts.size() >= RulingQueue.AT_ONCE) {
         start(integration, starts, outcomes);
         starts.clear();
@@ -107,17 +116,24 @@ final class Alerts {
     Lock lock = identities.get(alert.identity());
     lock.lock();
     try {
-      start(integration, wanted(integration, alert, outcomes), outcomes);
+      start(
+          integration,
+          ReplicaRuns.of(
+              wanted(integration, alert, outcomes), integration.settings().replicaLabels()),
+          outcomes);
     } finally {
       lock.unlock();
     }
   }
 
-  private void start(Integration integration, List<WantedRun> all, AlertOutcomes outcomes) {
+  private void start(Integration integration, List<ReplicaRuns> all, AlertOutcomes outcomes) {
     // One that had its run is joined, whatever else is held back.
     List<WantedRun> fresh = new ArrayList<>();
     for (Choice choice :
-        all.stream().gather(Gatherers.mapConcurrent(LOOKUPS_AT_ONCE, existing::of)).toList()) {
+        all.stream()
+            .gather(
+                Gatherers.mapConcurrent(LOOKUPS_AT_ONCE, (ReplicaRuns one) -> one.choose(existing)))
+            .toList()) {
       switch (choice) {
         case Choice.Join join -> outcomes.run(join.wanted(), join.run(), true);
         case Choice.Start start -> fresh.add(start.wanted());
