@@ -58,6 +58,8 @@ class AlertingApi(Api):
         file.write_text(file.read_text().replace('"server": "http', secured))
 
     def answer(self, url: str) -> tuple[int, Object | str]:
+        if "/proxy/api/v2/status" in url:
+            return 200, json.dumps({"config": {"original": "route:\n  receiver: people\n"}})
         return (200, json.dumps([ALERT])) if "/proxy/api/v2/alerts" in url else super().answer(url)
 
 

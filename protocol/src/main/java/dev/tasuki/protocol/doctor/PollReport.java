@@ -13,7 +13,7 @@ import java.util.Optional;
  * What a worker last found when it read the Alertmanager of an integration. Starters read it from
  * the payload store.
  *
- * @param problem why no alerts came; absent if they did
+ * @param problem why no alerts came, or why they may be the wrong ones
  */
 public record PollReport(Instant at, Optional<Text> problem) {
   /** A worker writes its report again after so long, also if nothing has changed. */

@@ -4,15 +4,19 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Lists;
 import dev.tasuki.activities.kubernetes.access.ConfiguredClusters;
 import dev.tasuki.activities.kubernetes.access.Identity;
-import dev.tasuki.activities.systems.monitoring.AlertmanagerInCluster;
+import dev.tasuki.activities.systems.monitoring.PolledAlertmanager;
+import dev.tasuki.activities.systems.service.ServiceConnector;
 import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.WorkerSettings;
 import dev.tasuki.configuration.alert.AlertSettings;
 import dev.tasuki.configuration.alert.AlertSettings.Poll;
 import dev.tasuki.configuration.alert.Integration;
+import dev.tasuki.configuration.alert.ReplicaLabels;
+import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.journal.store.PayloadStores;
+import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.protocol.doctor.PollReport;
 import dev.tasuki.runs.payload.SharedStore;
@@ -41,12 +45,14 @@ public final class AlertmanagerRelay {
   private static final int IN_ONE_POST = 100;
 
   /** Without the tokens, so that their rotation does not forget which alerts were sent. */
-  private record Source(String integration, Poll poll, Optional<String> heartbeat) {}
+  private record Source(
+      String integration, Poll poll, Optional<String> heartbeat, ReplicaLabels replicas) {}
 
   private final TasukiConfiguration configuration;
   private final ConfiguredClusters clusters;
   private final Optional<SharedStore> store;
   private final AlertPosts posts;
+  private final Outbound outbound;
   private final RepeatedReads<Source> readers =
       new RepeatedReads<>(Reader::new, source -> source.poll().every());
   private final Map<Source, Text> problems = new ConcurrentHashMap<>();
@@ -59,6 +65,7 @@ public final class AlertmanagerRelay {
     this.configuration = configuration;
     this.clusters = clusters;
     this.store = payloads.store();
+    this.outbound = Outbound.of(configuration, secrets);
     this.posts = new AlertPosts(configuration, secrets);
   }
 
@@ -77,7 +84,14 @@ public final class AlertmanagerRelay {
           .settings()
           .poll()
           .filter(this::isServedHere)
-          .ifPresent(poll -> wanted.add(new Source(integration.name(), poll, heartbeat)));
+          .ifPresent(
+              poll ->
+                  wanted.add(
+                      new Source(
+                          integration.name(),
+                          poll,
+                          heartbeat,
+                          integration.settings().replicaLabels())));
     }
     readers.keepOnly(wanted);
   }
@@ -105,15 +119,20 @@ public final class AlertmanagerRelay {
     private final Source source;
     private final Poll poll;
     private final PolledAlerts alerts;
-    private Optional<String> service;
+    private final PolledAlertmanager alertmanager;
     private String said = "";
     private Instant written = Instant.EPOCH;
 
     Reader(Source source) {
       this.source = source;
       this.poll = source.poll();
-      this.alerts = new PolledAlerts(source.heartbeat());
-      this.service = poll.service();
+      this.alerts = new PolledAlerts(source.heartbeat(), source.replicas());
+      this.alertmanager =
+          new PolledAlertmanager(
+              poll,
+              () ->
+                  ServiceConnector.of(clusters.of(poll.cluster(), Identity.READ), System.getenv()),
+              outbound);
     }
 
     @Override
@@ -121,33 +140,27 @@ public final class AlertmanagerRelay {
       Optional<Text> problem;
       try {
         problem = read();
+      } catch (RunbookException e) {
+        problem = Optional.of(e.text());
       } catch (RuntimeException e) {
         String why = ShortText.of(Masks.over(String.valueOf(e.getMessage())), 300);
         problem =
-            Optional.of(
-                service
-                    .map(one -> Text.of("poll.unreadable", one, poll.cluster(), why))
-                    .orElseGet(() -> Text.of("poll.no-services", poll.cluster(), why)));
-        // It may have been renamed or moved.
-        service = poll.service();
+            Optional.of(Text.of("poll.unreadable", alertmanager.address(), poll.cluster(), why));
       }
       if (readers.isWanted(source)) {
         report(problem);
       }
     }
 
-    /** Says why no alerts came. */
+    /** Returns what health should warn of. */
     private Optional<Text> read() {
-      AlertmanagerInCluster alertmanager =
-          new AlertmanagerInCluster(clusters.of(poll.cluster(), Identity.READ));
-      service = service.or(alertmanager::find);
-      if (service.isEmpty()) {
-        return Optional.of(Text.of("poll.none", poll.cluster()));
-      }
-      List<ObjectNode> due = alerts.due(alertmanager.alerts(service.get()), Instant.now());
-      for (List<ObjectNode> some : Lists.partition(due, IN_ONE_POST)) {
+      PolledAlertmanager.Listing listing = alertmanager.read(Instant.now());
+      List<PolledAlerts.Notification> due =
+          alerts.due(listing.alerts(), listing.muted(), Instant.now());
+      for (List<PolledAlerts.Notification> some : Lists.partition(due, IN_ONE_POST)) {
         Integration integration = configuration.alerts().get(source.integration());
-        String body = Json.write(Map.of("version", "4", "alerts", some));
+        List<ObjectNode> members = some.stream().flatMap(one -> one.alerts().stream()).toList();
+        String body = Json.write(Map.of("version", "4", "alerts", members));
         if (integration == null
             || !AlertPosts.isFinal(
                 posts.post(integration, poll.starter(), body, "alerts will be sent again"))) {
@@ -155,7 +168,7 @@ public final class AlertmanagerRelay {
         }
         alerts.delivered(some, Instant.now());
       }
-      return Optional.empty();
+      return listing.warnings().stream().findFirst();
     }
 
     private void report(Optional<Text> problem) {
@@ -166,7 +179,7 @@ public final class AlertmanagerRelay {
               .orElseGet(
                   () ->
                       "reads the Alertmanager %s of %s"
-                          .formatted(service.orElse(""), poll.cluster()));
+                          .formatted(alertmanager.address(), poll.cluster()));
       if (!state.equals(said)) {
         LOG.atLevel(problem.isPresent() ? Level.WARN : Level.INFO)
             .log(source.integration() + ": " + state);

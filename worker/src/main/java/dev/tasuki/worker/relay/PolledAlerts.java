@@ -2,16 +2,21 @@ package dev.tasuki.worker.relay;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tasuki.configuration.alert.ReplicaLabels;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Turns the lists that an Alertmanager gives into the notifications that it would have sent. */
 final class PolledAlerts {
@@ -24,63 +29,118 @@ final class PolledAlerts {
   private static final Duration HEARTBEAT = Duration.ofMinutes(1);
   private static final Set<String> NO_FAILURES = Set.of("Watchdog", "InfoInhibitor");
 
-  private record Sent(ObjectNode alert, Instant at, Instant ends) {}
+  /** Bounds what is kept of a replica that restarts again and again. */
+  private static final int MOST_KEPT = 16;
 
-  private final Map<String, Sent> sent = new HashMap<>();
+  /** One alert from its first replica's start to its last replica's end. */
+  static final class Episode {
+    private final Map<String, ObjectNode> sent = new LinkedHashMap<>();
+    private Instant sentAt = Instant.EPOCH;
+    private Instant ends = Instant.EPOCH;
+  }
+
+  /** The replicas of one alert. They go into one post, so that the starter gives them one run. */
+  record Notification(Episode episode, List<ObjectNode> alerts, boolean resolved) {}
+
+  private final Set<Episode> episodes = new LinkedHashSet<>();
   private final Optional<String> heartbeat;
+  private final ReplicaLabels replicaLabels;
 
   /** The heartbeat is the name of an alert that always fires, if the integration expects one. */
-  PolledAlerts(Optional<String> heartbeat) {
+  PolledAlerts(Optional<String> heartbeat, ReplicaLabels replicaLabels) {
     this.heartbeat = heartbeat;
+    this.replicaLabels = replicaLabels;
   }
 
   /**
    * What is to be sent now. An alert that has left the list counts as resolved only once its own
    * end has passed, since an Alertmanager that restarts forgets all alerts for a while.
+   *
+   * @param muted the fingerprints of the alerts that a time interval mutes
    */
-  List<ObjectNode> due(List<JsonNode> listed, Instant now) {
-    List<ObjectNode> due = new ArrayList<>();
-    Set<String> present = new HashSet<>();
-    for (JsonNode alert : listed) {
-      present.add(key(alert));
-      sent.computeIfPresent(
-          key(alert), (_, earlier) -> new Sent(earlier.alert(), earlier.at(), endOf(alert)));
-      if (alert.at("/status/state").asText().equals("active") && isDue(alert, now)) {
-        due.add(firing(alert));
+  List<Notification> due(List<JsonNode> listed, Set<String> muted, Instant now) {
+    Map<String, Episode> known = new HashMap<>();
+    episodes.forEach(one -> one.sent.keySet().forEach(key -> known.put(key, one)));
+    Set<Episode> gone = new LinkedHashSet<>(episodes);
+    List<Notification> due = new ArrayList<>();
+    for (List<JsonNode> replicas : byAlert(listed)) {
+      List<Episode> going =
+          replicas.stream().flatMap(one -> Stream.ofNullable(known.get(key(one)))).toList();
+      going.forEach(gone::remove);
+      Episode episode = going.isEmpty() ? new Episode() : going.getFirst();
+      episode.ends = Collections.max(replicas.stream().map(PolledAlerts::endOf).toList());
+      List<JsonNode> wanted = replicas.stream().filter(one -> isWanted(one, muted)).toList();
+      if (wanted.stream().anyMatch(one -> isDue(one, episode, now))) {
+        due.add(notification(episode, wanted));
       }
     }
-    sent.forEach(
-        (key, one) -> {
-          if (!present.contains(key) && !now.isBefore(one.ends())) {
-            due.add(
-                one.alert()
-                    .deepCopy()
-                    .put("status", "resolved")
-                    .put("endsAt", one.ends().toString()));
-          }
-        });
+    gone.stream().filter(one -> !now.isBefore(one.ends)).forEach(one -> due.add(resolution(one)));
     return due;
   }
 
   /** Notes that the starter has answered these. */
-  void delivered(List<ObjectNode> alerts, Instant now) {
-    for (ObjectNode alert : alerts) {
-      if (alert.path("status").asText().equals("resolved")) {
-        sent.remove(key(alert));
+  void delivered(List<Notification> notifications, Instant now) {
+    for (Notification one : notifications) {
+      Episode episode = one.episode();
+      if (one.resolved()) {
+        episodes.remove(episode);
       } else {
-        sent.put(key(alert), new Sent(alert, now, endOf(alert)));
+        episode.sent.clear();
+        one.alerts().forEach(alert -> episode.sent.put(key(alert), alert));
+        episode.sentAt = now;
+        episodes.add(episode);
       }
     }
   }
 
-  private boolean isDue(JsonNode alert, Instant now) {
-    String name = alert.at("/labels/alertname").asText();
-    boolean isHeartbeat = heartbeat.equals(Optional.of(name));
-    if (NO_FAILURES.contains(name) && !isHeartbeat) {
+  private List<List<JsonNode>> byAlert(List<JsonNode> listed) {
+    return replicaLabels.group(
+        listed,
+        alert ->
+            alert
+                .path("labels")
+                .propertyStream()
+                .collect(Collectors.toMap(Map.Entry::getKey, label -> label.getValue().asText())));
+  }
+
+  /** A heartbeat is wanted even if its route to responders is muted. */
+  private boolean isWanted(JsonNode alert, Set<String> muted) {
+    if (!alert.at("/status/state").asText().equals("active")) {
       return false;
     }
-    Sent earlier = sent.get(key(alert));
-    return earlier == null || !now.isBefore(earlier.at().plus(isHeartbeat ? HEARTBEAT : REPEAT));
+    return isHeartbeat(alert)
+        || (!NO_FAILURES.contains(alert.at("/labels/alertname").asText())
+            && !muted.contains(alert.path("fingerprint").asText()));
+  }
+
+  private boolean isDue(JsonNode alert, Episode episode, Instant now) {
+    return !episode.sent.containsKey(key(alert))
+        || !now.isBefore(episode.sentAt.plus(isHeartbeat(alert) ? HEARTBEAT : REPEAT));
+  }
+
+  private boolean isHeartbeat(JsonNode alert) {
+    return heartbeat.equals(Optional.of(alert.at("/labels/alertname").asText()));
+  }
+
+  /** A replica that has left is still sent, because the run may be its own. */
+  private static Notification notification(Episode episode, List<JsonNode> replicas) {
+    Map<String, ObjectNode> all = new LinkedHashMap<>();
+    Stream.concat(
+            episode.sent.values().stream().limit(MOST_KEPT),
+            replicas.stream().map(PolledAlerts::firing))
+        .forEach(one -> all.put(key(one), one));
+    return new Notification(episode, List.copyOf(all.values()), false);
+  }
+
+  private static Notification resolution(Episode episode) {
+    return new Notification(
+        episode,
+        episode.sent.values().stream()
+            .map(
+                one ->
+                    one.deepCopy().put("status", "resolved").put("endsAt", episode.ends.toString()))
+            .toList(),
+        true);
   }
 
   private static ObjectNode firing(JsonNode alert) {

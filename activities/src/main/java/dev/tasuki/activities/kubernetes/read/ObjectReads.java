@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.google.common.io.ByteStreams;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.json.Json;
@@ -178,11 +177,5 @@ public final class ObjectReads {
       }
       throw e;
     }
-  }
-
-  /** The answer of a server behind the API server's proxy, up to 8 MiB. */
-  public JsonNode json(String path) {
-    return ApiCalls.get(
-        client, path, body -> Json.mapper().readTree(ByteStreams.limit(body, 8L << 20)));
   }
 }
