@@ -1,6 +1,8 @@
 # With no value but the image, this is the trial. With your own Temporal, begin with examples/small.yaml or examples/production.yaml.
 # No secret stands here: passwords, tokens and keys are in Secrets that exist already, and are named below by "secrets".
 
+fullnameOverride: ""            # names all objects; needed only if a parent chart has this chart twice. Never change it later
+
 image:
   repository: ""                # where your CI pushed the image, such as registry.example.com/ops/tasuki
   tag: ""                       # left out: the chart's appVersion
@@ -16,6 +18,9 @@ trial:                          # one pod with its own Temporal, while "config" 
   cluster: here                 # this cluster's name; if your alerts have the label "cluster", its value
   user: admin                   # the first member
   allow: []                     # shipped runbooks that may make changes after an approval, such as [workload-diagnose]
+  alertmanager: ""              # a Service such as monitoring/alertmanager:9093, or a URL; left out: the cluster's only Alertmanager
+  prometheus: ""                # a URL such as http://prometheus.monitoring.svc:9090, for metrics in diagnoses
+  alertSecret: ""               # an existing Secret whose key "token" senders of alerts present; left out: the pod makes a token
   temporal: {}                  # moves the trial to your own Temporal, written as in tasuki.yml (docs/operate/moving.md)
   resources:
     requests: { cpu: 100m, memory: 768Mi }
@@ -47,6 +52,11 @@ pods:                           # of the starter and every worker, unless these 
   nodeSelector: {}
   tolerations: []
   priorityClassName: ""
+  securityContext:              # one user for all pods, since payloads are readable by their owner only
+    runAsUser: 10001
+    runAsGroup: 10001
+    fsGroup: 10001
+  assignedUser: false           # true: leaves these three ids out, for a platform that assigns them, such as OpenShift
 
 starter:
   replicas: 1

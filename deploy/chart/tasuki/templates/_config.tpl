@@ -47,3 +47,18 @@
 {{- define "tasuki.proxyPort" -}}
 {{- include "tasuki.proxy" . | trimSuffix "/" | regexFind ":[0-9]+$" | trimPrefix ":" | default "80" -}}
 {{- end -}}
+
+{{- define "tasuki.urlPort" -}}
+{{- (urlParse .).host | regexFind ":[0-9]+$" | trimPrefix ":" | default (ternary 443 80 (hasPrefix "https:" .)) -}}
+{{- end -}}
+
+{{/* The variable that keeps connections within the cluster away from the proxy. Takes [root, the pod's variables]. */}}
+{{- define "tasuki.noProxy" -}}
+{{- $config := (index . 0).Values.config -}}
+{{- $env := default dict (index . 1) -}}
+{{- if and (dig "outbound" "proxy" "" $config) (not (or $env.NO_PROXY $env.no_proxy $env.TASUKI_OUTBOUND_NO_PROXY)) -}}
+# What is in this cluster is reached directly. The kubelet fills in the API server's address.
+- name: TASUKI_OUTBOUND_NO_PROXY
+  value: {{ concat (dig "outbound" "no-proxy" list $config) (list ".svc" ".cluster.local" "$(KUBERNETES_SERVICE_HOST)") | join "," | quote }}
+{{- end -}}
+{{- end -}}

@@ -1,15 +1,22 @@
 {{- define "tasuki.name" -}}
-{{- if contains "tasuki" .Release.Name -}}
+{{- if .Values.fullnameOverride -}}
+{{- .Values.fullnameOverride -}}
+{{- else if contains "tasuki" .Release.Name -}}
 {{- .Release.Name | trunc 35 | trimSuffix "-" -}}
 {{- else -}}
 {{- printf "%s-tasuki" (.Release.Name | trunc 28 | trimSuffix "-") -}}
 {{- end -}}
 {{- end -}}
 
+{{/* Tells apart the copies of this chart, also those in one release. */}}
+{{- define "tasuki.instance" -}}
+{{- default .Release.Name .Values.fullnameOverride | quote -}}
+{{- end -}}
+
 {{/* What a Service, a budget or a policy finds pods by. Takes [root, component]. */}}
 {{- define "tasuki.selector" -}}
 app.kubernetes.io/name: tasuki
-app.kubernetes.io/instance: {{ (index . 0).Release.Name }}
+app.kubernetes.io/instance: {{ include "tasuki.instance" (index . 0) }}
 app.kubernetes.io/component: {{ index . 1 }}
 {{- end -}}
 

@@ -26,13 +26,7 @@ spec:
   # A worker gives its action handlers 10 s to finish; what they had begun is settled by the next worker.
   terminationGracePeriodSeconds: 45
   securityContext:
-    runAsNonRoot: true
-    # One user for all, since payloads are readable by their owner only.
-    runAsUser: 10001
-    runAsGroup: 10001
-    fsGroup: 10001
-    fsGroupChangePolicy: OnRootMismatch
-    seccompProfile: { type: RuntimeDefault }
+    {{- include "tasuki.securityContext" .root | nindent 4 }}
   {{- with .root.Values.image.pullSecrets }}
   imagePullSecrets:
     {{- range . }}
@@ -73,11 +67,7 @@ spec:
           value: {{ join "," . | quote }}
         {{- end }}
         {{- $env := merge (deepCopy (default dict $own.env)) $all.env }}
-        {{- if and (dig "outbound" "proxy" "" .root.Values.config) (not (or $env.NO_PROXY $env.no_proxy $env.TASUKI_OUTBOUND_NO_PROXY)) }}
-        # What is in this cluster is reached directly. The kubelet fills in the API server's address.
-        - name: TASUKI_OUTBOUND_NO_PROXY
-          value: {{ concat (dig "outbound" "no-proxy" list .root.Values.config) (list ".svc" ".cluster.local" "$(KUBERNETES_SERVICE_HOST)") | join "," | quote }}
-        {{- end }}
+        {{- include "tasuki.noProxy" (list .root $env) | nindent 8 }}
         - name: JDK_JAVA_OPTIONS
           value: {{ default $all.javaOptions $own.javaOptions | quote }}
         {{- with .own.tlsSecret }}
@@ -176,4 +166,21 @@ spec:
     - name: changes
       secret: { secretName: {{ include "tasuki.name" .root }}-changes, defaultMode: 0440 }
     {{- end }}
+{{- end -}}
+
+{{/* The security context of every pod. */}}
+{{- define "tasuki.securityContext" -}}
+{{- $pods := .Values.pods -}}
+{{- $context := dict "runAsNonRoot" true "fsGroupChangePolicy" "OnRootMismatch" "seccompProfile" (dict "type" "RuntimeDefault") -}}
+{{- /* An upgrade with --reuse-values has the defaults of release 0.4, which lack the ids and these two keys. */ -}}
+{{- if not (and (hasKey .Values "fullnameOverride") (hasKey $pods "assignedUser")) -}}
+{{- $context = merge $context (dict "runAsUser" 10001 "runAsGroup" 10001 "fsGroup" 10001) -}}
+{{- end -}}
+{{- range $key, $value := $pods.securityContext -}}
+{{- $context = ternary (omit $context $key) (set $context $key $value) (kindIs "invalid" $value) -}}
+{{- end -}}
+{{- if $pods.assignedUser -}}
+{{- $context = omit $context "runAsUser" "runAsGroup" "fsGroup" -}}
+{{- end -}}
+{{- toYaml $context -}}
 {{- end -}}

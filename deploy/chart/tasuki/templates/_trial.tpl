@@ -3,6 +3,26 @@
 {{- if not (or .Values.config.temporal .Values.config.keys) }}yes{{ end -}}
 {{- end -}}
 
+{{/* The token in the Secret that release 0.4 made, in base64; empty if there is none. */}}
+{{- define "tasuki.earlierAlertToken" -}}
+{{- $secret := lookup "v1" "Secret" .Release.Namespace (printf "%s-alerts" (include "tasuki.name" .)) -}}
+{{- if eq (dig "metadata" "annotations" "meta.helm.sh/release-name" "" $secret) .Release.Name -}}
+{{- dig "data" "token" "" $secret -}}
+{{- end -}}
+{{- end -}}
+
+{{/*
+The Secret with the token for alerts. Without one, "tasuki init" makes a token on the volume.
+The chart makes none, because Argo CD renders it without "lookup" and would get a new one each time.
+*/}}
+{{- define "tasuki.alertSecret" -}}
+{{- if .Values.trial.alertSecret -}}
+{{- .Values.trial.alertSecret -}}
+{{- else if include "tasuki.earlierAlertToken" . -}}
+{{- include "tasuki.name" . }}-alerts
+{{- end -}}
+{{- end -}}
+
 {{/* What "tasuki init" adds its keys to. The values under "config" count over these. */}}
 {{- define "tasuki.trialConfig" -}}
 {{- $trial := .Values.trial -}}
@@ -12,8 +32,12 @@
 {{- $_ := set $cluster "change" (dict "token-file" "/run/secrets/changes/token") -}}
 {{- $may = append $may (dict "verbs" (list "execute") "runbooks" $trial.allow "who" (list "@team")) -}}
 {{- end -}}
-{{- $alerts := dict "source" "alertmanager" "targets" (list $trial.cluster) "tokens" (list "file:/run/secrets/alerts/token")
-      "poll" (dict "cluster" $trial.cluster "starter" "http://127.0.0.1:8080") -}}
+{{- $poll := dict "cluster" $trial.cluster "starter" "http://127.0.0.1:8080" -}}
+{{- with $trial.alertmanager -}}
+{{- $_ := set $poll (contains "://" . | ternary "url" "service") . -}}
+{{- end -}}
+{{- $token := empty (include "tasuki.alertSecret" .) | ternary "/var/lib/tasuki/secrets/alerts.main.token" "/run/secrets/alerts/token" -}}
+{{- $alerts := dict "source" "alertmanager" "targets" (list $trial.cluster) "tokens" (list (print "file:" $token)) "poll" $poll -}}
 {{- $usual := dict
       "temporal" (default (dict "address" "127.0.0.1:7233" "namespace" "default" "database" "data/temporal.db") $trial.temporal)
       "console" (dict "enabled" true)
@@ -27,6 +51,9 @@
       "worker" (dict "host" "0.0.0.0") -}}
 {{- if .Values.runbooks.configMap -}}
 {{- $_ := set $usual "runbooks" (list "/etc/tasuki/runbooks") -}}
+{{- end -}}
+{{- with $trial.prometheus -}}
+{{- $_ := set $usual "systems" (dict "prometheus" (dict "kind" "prometheus" "url" . "targets" (list $trial.cluster))) -}}
 {{- end -}}
 {{- mustMergeOverwrite $usual (deepCopy .Values.config) | toYaml -}}
 {{- end -}}
@@ -43,6 +70,13 @@
 {{- $read = concat $read (get $rights.runbooks .).read -}}
 {{- $change = concat $change (get $rights.runbooks .).change -}}
 {{- end -}}
+{{- /* The pod calls Alertmanager directly. It may use the API server's proxy only for a Service that the values name. */ -}}
+{{- range (include "tasuki.trialConfig" . | fromYaml).alerts -}}
+{{- if and (.poll).service (eq (toString (.poll).cluster) $.Values.trial.cluster) -}}
+{{- $read = append $read (dict "apiGroups" (list "") "resources" (list "services/proxy") "verbs" (list "get")
+      "resourceNames" (list (regexFind "[-a-z0-9]+:[0-9]+" .poll.service))) -}}
+{{- end -}}
+{{- end -}}
 {{- dict "read" (uniq $read) "change" (uniq $change) | toJson -}}
 {{- end -}}
 
@@ -54,6 +88,7 @@ env:
   - { name: TASUKI_CONFIG, value: /var/lib/tasuki/tasuki.yml }
   # Where commands in this pod find the user's token.
   - { name: XDG_CONFIG_HOME, value: /var/lib/tasuki/user }
+  {{- include "tasuki.noProxy" (list . .Values.pods.env) | nindent 2 }}
   {{- range $name, $value := .Values.pods.env }}
   - { name: {{ $name }}, value: {{ $value | quote }} }
   {{- end }}
@@ -66,7 +101,9 @@ securityContext:
 volumeMounts:
   - { name: data, mountPath: /var/lib/tasuki }
   - { name: config, mountPath: /etc/tasuki/chart, readOnly: true }
+  {{- if include "tasuki.alertSecret" . }}
   - { name: alerts, mountPath: /run/secrets/alerts, readOnly: true }
+  {{- end }}
   - { name: tmp, mountPath: /tmp }
   {{- if .Values.trial.allow }}
   - { name: changes, mountPath: /run/secrets/changes, readOnly: true }

@@ -14,7 +14,7 @@ metadata:
     {{- toYaml $labels | nindent 4 }}
 spec:
   selector:
-    matchLabels: { app.kubernetes.io/name: tasuki, app.kubernetes.io/instance: {{ .Release.Name | quote }} }
+    matchLabels: { app.kubernetes.io/name: tasuki, app.kubernetes.io/instance: {{ include "tasuki.instance" . }} }
   podMetricsEndpoints:
     - { port: management, path: /metrics }
     {{- if include "tasuki.trial" . }}

@@ -11,7 +11,7 @@ metadata:
     {{- include "tasuki.labels" (list $ "network") | nindent 4 }}
 spec:
   podSelector:
-    matchLabels: { app.kubernetes.io/name: tasuki, app.kubernetes.io/instance: {{ $.Release.Name }} }
+    matchLabels: { app.kubernetes.io/name: tasuki, app.kubernetes.io/instance: {{ include "tasuki.instance" $ }} }
   policyTypes: [Ingress, Egress]
   {{- with .managementFrom }}
   ingress:
@@ -36,7 +36,7 @@ spec:
     {{- end }}
     {{- with dig "telemetry" "traces" "endpoint" "" $.Values.config }}
     # The collector of traces.
-    - ports: [{ port: {{ (urlParse .).host | regexFind ":[0-9]+$" | trimPrefix ":" | default (ternary 443 80 (hasPrefix "https:" .)) }} }]
+    - ports: [{ port: {{ include "tasuki.urlPort" . }} }]
     {{- end }}
     {{- if .podIdentity }}
     # The EKS Pod Identity Agent.
@@ -73,7 +73,7 @@ metadata:
     {{- include "tasuki.labels" (list $ "network") | nindent 4 }}
 spec:
   podSelector:
-    matchLabels: { app.kubernetes.io/name: tasuki, app.kubernetes.io/instance: {{ $.Release.Name }} }
+    matchLabels: { app.kubernetes.io/name: tasuki, app.kubernetes.io/instance: {{ include "tasuki.instance" $ }} }
     matchExpressions:
       - { key: app.kubernetes.io/component, operator: NotIn, values: [starter] }
   policyTypes: [Egress]
@@ -83,6 +83,17 @@ spec:
       to:
         {{- toYaml . | nindent 8 }}
       {{- end }}
+    {{- range $.Values.config.alerts }}
+    {{- with .poll }}
+    # An Alertmanager that is polled.
+    {{- if .url }}
+    - ports: [{ port: {{ include "tasuki.urlPort" .url }} }]
+    {{- else }}
+    - ports: [{ port: 9093 }{{ with default "" .service | regexFind ":[0-9]+" | trimPrefix ":" }}{{ if ne . "9093" }}, { port: {{ . }} }{{ end }}{{ end }}]
+      to: [{ namespaceSelector: { {{- with .service }} matchLabels: { kubernetes.io/metadata.name: {{ splitList "/" . | first | quote }} } {{ end -}} } }]
+    {{- end }}
+    {{- end }}
+    {{- end }}
 {{- end -}}
 {{- end -}}
 {{- end }}

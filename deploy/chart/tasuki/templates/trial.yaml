@@ -12,8 +12,9 @@ metadata:
 data:
   tasuki.yml: |
     {{- include "tasuki.trialConfig" . | nindent 4 }}
+{{- with include "tasuki.earlierAlertToken" . }}
 ---
-# What a sender of alerts presents. An upgrade keeps it.
+# An earlier release made this token, and senders of alerts may have it.
 apiVersion: v1
 kind: Secret
 metadata:
@@ -21,7 +22,8 @@ metadata:
   labels:
     {{- $labels | nindent 4 }}
 data:
-  token: {{ dig "data" "token" (randAlphaNum 43 | b64enc) (lookup "v1" "Secret" .Release.Namespace (printf "%s-alerts" $name)) }}
+  token: {{ . }}
+{{- end }}
 {{- if not .Values.payloads.claim }}
 ---
 apiVersion: v1
@@ -72,12 +74,7 @@ spec:
       enableServiceLinks: false
       terminationGracePeriodSeconds: 45
       securityContext:
-        runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
-        fsGroup: 10001
-        fsGroupChangePolicy: OnRootMismatch
-        seccompProfile: { type: RuntimeDefault }
+        {{- include "tasuki.securityContext" . | nindent 8 }}
       {{- with .Values.image.pullSecrets }}
       imagePullSecrets:
         {{- range . }}
@@ -109,7 +106,9 @@ spec:
       volumes:
         - { name: data, persistentVolumeClaim: { claimName: {{ default (printf "%s-trial" $name) .Values.payloads.claim }} } }
         - { name: config, configMap: { name: {{ $name }} } }
-        - { name: alerts, secret: { secretName: {{ $name }}-alerts, defaultMode: 0440 } }
+        {{- with include "tasuki.alertSecret" . }}
+        - { name: alerts, secret: { secretName: {{ . }}, defaultMode: 0440 } }
+        {{- end }}
         - { name: tmp, emptyDir: { sizeLimit: 256Mi } }
         {{- if .Values.trial.allow }}
         - { name: changes, secret: { secretName: {{ $name }}-changes, defaultMode: 0440 } }

@@ -28,6 +28,7 @@ public enum ShownConfiguration {
   WORKLOAD_ANNOTATIONS("docs/reference/logs.md", "yaml", "tasuki.dev/normal-lines"),
   ERROR_ROWS("docs/reference/logs.md", "yaml", "tasuki.dev/errors"),
   SIGNAL_ROWS("docs/reference/metrics.md", "yaml", "tasuki.dev/signals"),
+  PARENT_CHART_VALUES("deploy/README.md", "yaml", "assignedUser:"),
   HELM_VALUES("deploy/README.md", "yaml", "in-cluster:");
 
   private final String page;

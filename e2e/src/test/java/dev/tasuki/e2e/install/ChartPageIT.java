@@ -10,6 +10,7 @@ import dev.tasuki.e2e.documents.OtherPrograms;
 import dev.tasuki.e2e.documents.ShownConfiguration;
 import dev.tasuki.harness.TestTools;
 import dev.tasuki.sandbox.controlplane.ControlPlane;
+import dev.tasuki.sandbox.process.ProgramOutput;
 import dev.tasuki.sandbox.tools.KubernetesPrograms;
 import dev.tasuki.sandbox.tools.ToolsCache;
 import dev.tasuki.testing.MarkdownPage;
@@ -58,6 +59,28 @@ final class ChartPageIT {
       assertThat(mayPatch(machine, "deployments")).isEqualTo("yes");
       assertThat(mayPatch(machine, "clusterroles")).isEqualTo("no");
     }
+  }
+
+  @Test
+  void aParentChartTakesTheValuesOfThePage() throws IOException {
+    Files.createSymbolicLink(
+        Files.createDirectory(folder.resolve("charts")).resolve("tasuki"),
+        MarkdownPage.CHECKOUT.resolve("deploy/chart/tasuki"));
+    Files.writeString(
+        folder.resolve("Chart.yaml"),
+        """
+        apiVersion: v2
+        name: platform
+        version: 1.0.0
+        dependencies: [{ name: tasuki, version: "*", condition: tasuki.enabled }]
+        """);
+    Files.writeString(folder.resolve("values.yaml"), ShownConfiguration.PARENT_CHART_VALUES.text());
+    String helm = OtherPrograms.fetch(TestTools::fetchHelm).toString();
+
+    assertThat(
+            ProgramOutput.of(List.of(helm, "template", "platform", folder.toString())).ofSuccess())
+        .contains("secretName: alert-token", "runAsNonRoot: true")
+        .doesNotContain("runAsUser");
   }
 
   private static ObjectNode values(Machine machine) throws IOException {

@@ -209,4 +209,38 @@ class ChartIT {
         .contains("port: management, path", "ports: [{ port: 4318 }]")
         .doesNotContain("port: worker");
   }
+
+  @Test
+  void anUpgradeKeepsTheTokenThatAnEarlierReleaseMadeButAdoptsNoOtherSecret() {
+    shop.create(
+        """
+        apiVersion: v1
+        kind: Secret
+        metadata:
+          name: old-tasuki-alerts
+          labels: { app.kubernetes.io/managed-by: Helm }
+          annotations: { meta.helm.sh/release-name: old, meta.helm.sh/release-namespace: %s }
+        data: { token: b2xk }
+        """
+            .formatted(shop.namespace()));
+
+    assertThat(renderedInCluster("old"))
+        .contains("token: b2xk", "secretName: old-tasuki-alerts", "file:/run/secrets/alerts/token");
+    assertThat(renderedInCluster("old-tasuki")).doesNotContain("old-tasuki-alerts");
+  }
+
+  private String renderedInCluster(String release) {
+    return new HelmChart(folder)
+        .helm(
+            List.of(
+                "install",
+                release,
+                HelmChart.CHART.toString(),
+                "--dry-run=server",
+                "--disable-openapi-validation",
+                "--set=image.repository=registry.example/tasuki",
+                "--namespace=" + shop.namespace(),
+                "--kubeconfig=" + Kubectl.of(shop.plane(), folder).kubeconfig()))
+        .ofSuccess();
+  }
 }

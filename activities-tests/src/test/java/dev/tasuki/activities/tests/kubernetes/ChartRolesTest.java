@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The roles that the chart gives where its values name no others. */
@@ -26,9 +25,6 @@ class ChartRolesTest {
       # What node-replace needs, without Karpenter. Written by a test; this writes it anew:
       # mvn -q -pl activities-tests -am test -Dtest=ChartRolesTest -Dsurefire.failIfNoSpecifiedTests=false -Dtasuki.write-docs=true
       """;
-
-  private static final Permission.Rbac ALERTMANAGER =
-      new Permission.Rbac("", "services/proxy", List.of("get"));
 
   /** An upgrade of the chart must not widen them by itself. */
   static final ClusterRoles DEFAULT =
@@ -65,9 +61,8 @@ class ChartRolesTest {
     needs.values().removeIf(roles -> roles.read().isEmpty());
     List<Permission.Rbac> read =
         ClusterRoles.split(
-                Stream.concat(
-                        needs.values().stream().flatMap(roles -> roles.read().stream()),
-                        Stream.of(ALERTMANAGER))
+                needs.values().stream()
+                    .flatMap(roles -> roles.read().stream())
                     .filter(rule -> !isSensitive(rule))
                     .toList())
             .read();
@@ -92,6 +87,7 @@ class ChartRolesTest {
     }
 
     assertThat(file).as("write it anew with -Dtasuki.write-docs=true").hasContent(expected);
+    assertThat(expected).doesNotContain("services/proxy", "portforward");
     assertThat(read)
         .filteredOn(rule -> !rule.resource().equals("selfsubjectaccessreviews"))
         .flatExtracting(Permission.Rbac::verbs)
