@@ -10,8 +10,9 @@ given:
       recoveryPoints:
         - { recoveryPointArn: damaged, status: COMPLETED, creationDate: "2026-01-05T08:30:00Z" }
         - { recoveryPointArn: partial, status: PARTIAL, creationDate: "2026-01-05T07:00:00Z" }
-        - { recoveryPointArn: good, status: COMPLETED, creationDate: "2026-01-05T05:00:00Z" }
-        - { recoveryPointArn: older, status: COMPLETED, creationDate: "2026-01-04T05:00:00Z" }
+        - { recoveryPointArn: good, backupVaultName: aws/efs/automatic-backup-vault, status: COMPLETED, creationDate: "2026-01-05T05:00:00Z" }
+        - { recoveryPointArn: older, backupVaultName: weekly, status: COMPLETED, creationDate: "2026-01-04T05:00:00Z" }
+    vault/policy: { error: not-found }
     claim-bound/latest: { phase: Bound }
     job: { restoreJobId: j1 }
     restored: { status: COMPLETED }
@@ -87,6 +88,18 @@ cases:
     responders:
       - { at: access, by: hanako, approve: true }
     expect: { outcome: refused, ran: [access] }
+  - name: the first policy of the vault of automatic backups is reported before any approval
+    answers:
+      vault/policy:
+        policy: >-
+          {"Version": "2012-10-17", "Statement": [{"Effect": "Deny", "Principal": {"AWS": "*"}, "Resource": "*",
+          "Action": ["backup:DeleteBackupVault", "backup:DeleteBackupVaultAccessPolicy", "backup:DeleteRecoveryPoint",
+          "backup:StartCopyJob", "backup:StartRestoreJob", "backup:UpdateRecoveryPointLifecycle"]}]}
+    expect: { outcome: refused, ran: [], message: "aws/efs/automatic-backup-vault denies backup:StartRestoreJob to everyone" }
+  - name: a policy that cannot be read is a warning
+    mode: diagnose
+    answers: { vault/policy: { error: denied } }
+    expect: { outcome: done, message: could not be read }
   - name: without an earlier backup nothing is restored
     params: { time: "2026-01-01T00:00:00Z" }
     expect: { outcome: refused, ran: [] }

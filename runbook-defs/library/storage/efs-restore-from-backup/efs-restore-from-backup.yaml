@@ -8,6 +8,7 @@ summary: >-
   folder, stops the Deployments and StatefulSets that use the claim, switches the claim, and starts them. With "appUrl" it ends by testing
   the application. The old files stay, and an undo returns to them. The new claim has none of the old one's labels and annotations.
   A deleted file system, its other clients, policies that name the access point, and pods of finished Jobs that keep the claim need manual work.
+  The vault of EFS's automatic backups denies restores until you edit its access policy. The run checks that before it asks for approval.
 symptoms: [files on EFS were deleted or encrypted, restore a shared file system from AWS Backup]
 target: cluster
 max-duration: 24h
@@ -34,11 +35,23 @@ preflight:
       last: >-
         max([""] + result.recoveryPoints.filter(p, p.status == "COMPLETED" && p.creationDate <= params.time)
         .map(p, string(p.creationDate) + " " + p.recoveryPointArn))
+      vault: >-
+        max(["0|"] + result.recoveryPoints.filter(p, p.status == "COMPLETED" && p.creationDate <= params.time)
+        .map(p, string(p.creationDate) + " " + p.recoveryPointArn + "|" + p.backupVaultName)).split("|")[1]
+  - id: vault
+    when: steps.backups.last != "" && !params.folder.hasValue()
+    action: aws.backup.restore-access
+    with: { vault: "${steps.backups.vault}", recoveryPoint: '${steps.backups.last.split(" ")[1]}' }
+    keep: { denied: result.access == "denied", en: result.advice.en, ja: result.advice.ja }
 
 decide:
   - id: backedUp
     assert: steps.backups.last != "" || params.folder.hasValue()
     message: AWS Backup has no complete backup of ${steps.files.fileSystem} from before ${params.time}. Check other regions and accounts.
+  - id: restorable
+    title: The vault does not deny the restore
+    assert: "!steps.vault.denied.orValue(false)"
+    message: AWS Backup would refuse the restore. ${steps.vault.en.orValue("")}
   - set:
       taken: steps.backups.last.split(" ")[0]
       place: steps.files.fileSystem + ":" + listed(steps.files.path, "/")
@@ -49,7 +62,7 @@ decide:
       outcome: done
       message: >-
         ${params.claim} is ${vars.place}. It would restore the backup of ${vars.taken} beside it. A backup takes a while, so check that
-        it ended before the damage began.
+        it ended before the damage began. ${steps.vault.en.orValue("")}
 
 act:
   - id: copy
@@ -60,7 +73,7 @@ act:
         title: Start the restore
         gate: >-
           Restore ${vars.place} as of ${vars.taken} into a new folder of that file system? Nothing is overwritten. It can take hours, and
-          you pay for the copy until you delete it.
+          you pay for the copy until you delete it. ${steps.vault.en.orValue("")}
         action: aws.call
         with:
           service: backup

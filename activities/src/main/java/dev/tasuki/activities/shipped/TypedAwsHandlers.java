@@ -49,6 +49,7 @@ public final class TypedAwsHandlers {
         new ComposedReadHandler<>(ComposedRead.RULE_DRIFT, aws, clock),
         new ComposedReadHandler<>(ComposedRead.RECENT_INSTANCES, aws, clock),
         new ComposedReadHandler<>(ComposedRead.LAUNCH_FAILURE, aws, clock),
+        new ComposedReadHandler<>(ComposedRead.RESTORE_ACCESS, aws, clock),
         new ComposedReadHandler<>(ComposedRead.RULE_FIX, aws, clock),
         new ContainPrincipalHandler(steps),
         new CopyAccessPointHandler(steps),

@@ -138,4 +138,18 @@ final class WholeLibraryTest {
   private static Stream<String> actions(IdentityRights role) {
     return role.direct().stream().flatMap(statement -> statement.actions().stream());
   }
+
+  @Test
+  void everyRunbookThatRestoresFromAwsBackupChecksTheVault() {
+    Permission restore = new Permission.Iam("backup:StartRestoreJob");
+
+    assertThat(SHIPPED.values())
+        .filteredOn(
+            one -> one.calls().stream().anyMatch(call -> call.permissions().contains(restore)))
+        .isNotEmpty()
+        .allMatch(
+            one ->
+                one.calls().stream()
+                    .anyMatch(call -> call.action().equals("aws.backup.restore-access")));
+  }
 }

@@ -6,6 +6,10 @@ aws:                                      # moto restores no backup
   resources:
     points:
       fsap-0000000a: { AccessPointId: fsap-0000000a, FileSystemId: fs-0123abcd, RootDirectory: { Path: /media }, PosixUser: { Uid: 1000, Gid: 1000 } }
+    vaults:
+      automatic:                          # it denies restores until its first policy is replaced
+        Edited: false
+        Policy: '{"Statement":[{"Effect":"Deny","Principal":{"AWS":"*"},"Action":["backup:DeleteRecoveryPoint","backup:StartRestoreJob"],"Resource":"*"}]}'
   answers:
     - operation: efs:DescribeFileSystems
       answer: { FileSystems: [{ FileSystemArn: "arn:aws:elasticfilesystem:ap-northeast-1:123456789012:file-system/fs-0123abcd" }] }
@@ -19,7 +23,15 @@ aws:                                      # moto restores no backup
     - operation: backup:ListRecoveryPointsByResource
       answer:
         RecoveryPoints:
-          - { RecoveryPointArn: "arn:aws:backup:ap-northeast-1:123456789012:recovery-point:1", Status: COMPLETED, CreationDate: "2026-01-05T05:00:00Z" }
+          - { RecoveryPointArn: "arn:aws:backup:ap-northeast-1:123456789012:recovery-point:1", Status: COMPLETED, CreationDate: "2026-01-05T05:00:00Z",
+              BackupVaultName: aws/efs/automatic-backup-vault }
+    - operation: backup:GetBackupVaultAccessPolicy
+      when: { BackupVaultName: aws/efs/automatic-backup-vault }
+      resource: vaults/automatic
+      answer: { Policy: "${resource.Policy}" }
+    - { operation: "backup:PutBackupVaultAccessPolicy", resource: vaults/automatic, set: { Policy: "${request.Policy}", Edited: true } }
+    - { operation: "backup:StartRestoreJob", resource: vaults/automatic, while: { Edited: false }, error: AccessDeniedException, status: 403,
+        message: Insufficient privileges to perform this action. }
     - operation: backup:StartRestoreJob
       when: { Metadata: { newFileSystem: "false", ItemsToRestore: '["/media"]' } }
       answer: { RestoreJobId: restore-1 }
@@ -30,6 +42,10 @@ watch:
   volumes: /api/v1/persistentvolumes
   point: { resource: points/fsap-0000000b }
 arrange:
+  - operation: backup:PutBackupVaultAccessPolicy
+    with:
+      BackupVaultName: aws/efs/automatic-backup-vault
+      Policy: '{"Statement":[{"Effect":"Deny","Principal":{"AWS":"*"},"Action":["backup:DeleteRecoveryPoint"],"Resource":"*"}]}'
   - apply:
       apiVersion: v1
       kind: PersistentVolume

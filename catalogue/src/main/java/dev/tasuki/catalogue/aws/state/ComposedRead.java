@@ -35,6 +35,11 @@ public record ComposedRead<I extends Record, O>(
           new ComposedRead<>(
               ReadLaunchFailure.CONTRACT, LaunchFailure.REQUESTS, LaunchFailure::read);
 
+  public static final ComposedRead<ReadRestoreAccess.Input, ReadRestoreAccess.Output>
+      RESTORE_ACCESS =
+          new ComposedRead<>(
+              ReadRestoreAccess.CONTRACT, RestoreAccess.REQUESTS, RestoreAccess::read);
+
   public ComposedRead {
     requests = List.copyOf(requests);
   }
@@ -42,7 +47,13 @@ public record ComposedRead<I extends Record, O>(
   /** Empty for any other kind of action. */
   public static Optional<ComposedRead<?, ?>> of(String action) {
     return Stream.<ComposedRead<?, ?>>of(
-            AUDIT_RECORDING, DATABASE, RULE_DRIFT, RULE_FIX, RECENT_INSTANCES, LAUNCH_FAILURE)
+            AUDIT_RECORDING,
+            DATABASE,
+            RULE_DRIFT,
+            RULE_FIX,
+            RECENT_INSTANCES,
+            LAUNCH_FAILURE,
+            RESTORE_ACCESS)
         .filter(one -> one.contract().name().equals(action))
         .findFirst();
   }

@@ -247,4 +247,29 @@ final class ComposedReadTest implements AwsReads {
     assertThat(found.cause()).isEqualTo(cause);
     assertThat(found.error()).isEqualTo(message);
   }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          denied|"Effect":"Deny","Principal":"*","Action":"backup:start*","Resource":"arn:aws:backup:*"
+          denied|"Effect":"Deny","Principal":{"AWS":["*"]},"NotAction":"backup:Get*","Resource":["*"]
+          unknown|"Effect":"Deny","Principal":{"AWS":"111122223333"},"Action":"*","Resource":"*"
+          unknown|"Effect":"Deny","NotPrincipal":{"AWS":"111122223333"},"Action":"*","Resource":"*"
+          unknown|"Effect":"Deny","Principal":"*","Action":"*","Resource":"*","Condition":{"Bool":{"aws:SecureTransport":"false"}}
+          unknown|"Effect":
+          not-denied|"Effect":"Deny","Principal":"*","Action":"*","Resource":"arn:aws:ec2:*::snapshot/*"
+          not-denied|"Effect":"Deny","Principal":"*","Action":["backup:StartCopyJob"],"Resource":"*"
+          not-denied|"Effect":"Allow","Principal":"*","Action":"backup:StartRestoreJob","Resource":"*"
+          """)
+  void aRestoreIsDeniedOnlyByAStatementThatSurelyApplies(String access, String statement) {
+    answers.put("policy", Json.write(Map.of("policy", "{\"Statement\":{" + statement + "}}")));
+    ReadRestoreAccess.Input input =
+        new ReadRestoreAccess.Input(
+            "daily", "arn:aws:backup:eu-west-1:111122223333:recovery-point:1", "eu-west-1");
+
+    assertThat(ComposedRead.RESTORE_ACCESS.read(input, this).access()).isEqualTo(access);
+  }
 }
