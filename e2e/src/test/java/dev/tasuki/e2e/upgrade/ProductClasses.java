@@ -6,12 +6,15 @@ import java.lang.annotation.Annotation;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
+import java.lang.classfile.constantpool.MemberRefEntry;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 /**
  * Finds classes of the product, wherever they are and whether they are public or not. It reads only
@@ -28,6 +31,18 @@ final class ProductClasses {
             type.findAttribute(Attributes.runtimeVisibleAnnotations()).stream()
                 .flatMap(attribute -> attribute.annotations().stream())
                 .anyMatch(it -> it.className().equalsString(annotation.descriptorString())));
+  }
+
+  /** The classes that use a field or method whose name matches. */
+  static List<Class<?>> using(String member) {
+    Pattern wanted = Pattern.compile(member);
+    return that(
+        type ->
+            StreamSupport.stream(type.constantPool().spliterator(), false)
+                .anyMatch(
+                    entry ->
+                        entry instanceof MemberRefEntry used
+                            && wanted.matcher(used.name().stringValue()).matches()));
   }
 
   /** By its name within its package, such as {@code Outer.Inner}. */

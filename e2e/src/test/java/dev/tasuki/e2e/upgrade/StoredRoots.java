@@ -43,6 +43,7 @@ import dev.tasuki.protocol.notice.SentPages;
 import dev.tasuki.protocol.pause.SwitchWait;
 import dev.tasuki.protocol.pause.SwitchWaits;
 import dev.tasuki.record.Target;
+import dev.tasuki.runbook.copy.Origin;
 import dev.tasuki.runs.pause.Switchboard;
 import dev.tasuki.runs.signed.ApprovalReference;
 import dev.tasuki.runs.signed.BrokenGate;
@@ -87,7 +88,24 @@ final class StoredRoots {
     Arrays.stream(Kind.values()).forEach(kind -> all.add("kind " + kind.word(), kind.flat()));
     all.untypedActivities();
     all.others();
+    all.roots.putAll(files());
     return all.roots;
+  }
+
+  /** Those that are kept in files. */
+  static SortedMap<String, JavaType> files() {
+    StoredRoots files = new StoredRoots();
+    files.add("journal line", named("StoredEntry"));
+    files.add("journal spool", named("SpooledEntry"));
+    files.add("journal head", named("SignedHead.Head"));
+    files.add("journal switches", Switchboard.class);
+    files.add("doctor report", CheckupReport.class);
+    files.add("alert list", named("AlertEntry"));
+    files.add("alert ends", named("RecentAlerts.AlertEnd"));
+    files.add("alert poll", named("PollReport"));
+    files.add("snapshot", named("Snapshot"));
+    files.add("origin of a copy", Origin.class);
+    return files.roots;
   }
 
   private void add(String name, Type type) {
@@ -185,12 +203,7 @@ final class StoredRoots {
     add("memo " + LockMemo.KEY, LockMemo.class);
     add("payload label", named("ProofLabel"));
     add("payload reference", named("StoredPayload"));
-    add("journal line", named("StoredEntry"));
-    add("journal spool", named("SpooledEntry"));
-    add("journal head", named("SignedHead.Head"));
-    add("journal switches", Switchboard.class);
     add("session", named("SessionTokens.Session"));
-    add("doctor report", CheckupReport.class);
     add("slack start offer", StartOffer.class);
     add("slack start plan", named("StartDialog.Shown"));
     add("slack step", StepReference.class);

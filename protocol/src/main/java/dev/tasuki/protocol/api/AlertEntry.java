@@ -3,6 +3,8 @@ package dev.tasuki.protocol.api;
 import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * A group of alerts with the same name and outcome.
@@ -13,6 +15,7 @@ import java.time.Instant;
 public record AlertEntry(
     Case what, long count, Instant first, Instant last, String message, @Beside Text messageText) {
   public AlertEntry {
+    Stream.of(what, first, last, message).forEach(Objects::requireNonNull);
     messageText = Text.beside(message, messageText);
   }
 
@@ -32,7 +35,12 @@ public record AlertEntry(
       String outcome,
       String runbook,
       String target,
-      String run) {}
+      String run) {
+    public Case {
+      Stream.of(integration, alert, severity, outcome, runbook, target, run)
+          .forEach(Objects::requireNonNull);
+    }
+  }
 
   /** Both as one. */
   public AlertEntry plus(AlertEntry other) {

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.BinaryOperator;
@@ -29,7 +30,12 @@ public final class RecentAlerts implements AutoCloseable {
   private static final Duration KEPT = Duration.ofDays(7);
 
   /** The last end of the alert whose identity has this digest. */
-  private record AlertEnd(String digest, Instant at) {}
+  private record AlertEnd(String digest, Instant at) {
+    AlertEnd {
+      Objects.requireNonNull(digest);
+      Objects.requireNonNull(at);
+    }
+  }
 
   private final SequencedMap<AlertEntry.Case, AlertEntry> entries = new LinkedHashMap<>();
   private final SequencedMap<String, AlertEnd> ends = new LinkedHashMap<>();

@@ -1,6 +1,5 @@
 package dev.tasuki.starter.alert;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import dev.tasuki.runs.payload.SharedStore;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.problem.CauseText;
@@ -82,11 +81,7 @@ final class StarterFiles<T> implements AutoCloseable {
       Optional<byte[]> content = in.read(other);
       return content.isEmpty()
           ? Stream.empty()
-          : Json.mapper()
-              .readerForListOf(type)
-              .with(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
-              .<List<T>>readValue(content.get())
-              .stream();
+          : Json.mapper().readerForListOf(type).<List<T>>readValue(content.get()).stream();
     } catch (IOException e) {
       LOG.warn("the alerts in {} are not listed: {}", other, CauseText.ofFile(e));
       return Stream.empty();

@@ -10,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -37,6 +39,25 @@ final class RecentAlertsTest {
           .first()
           .extracting("count", "message")
           .containsExactly(3L, "new");
+    }
+  }
+
+  @Test
+  void alertsWithoutAMessageSurviveARestartAndAnUpgrade(@TempDir Path folder) throws IOException {
+    Clock clock = Clock.fixed(Instant.parse("2026-01-05T09:00:00Z"), ZoneOffset.UTC);
+    Files.writeString(
+        Files.createDirectory(folder.resolve("alerts")).resolve("of-0-4-0.json"),
+        """
+        [{"what":{"integration":"main","alert":"a","severity":"low","outcome":"unmatched","runbook":"","target":"","run":""},
+          "count":2,"first":"2026-01-05T08:00:00Z","last":"2026-01-05T08:00:00Z","message":""}]""");
+    try (RecentAlerts earlier = new RecentAlerts(Optional.of(new PayloadFolder(folder)), clock)) {
+      earlier.add(named("a"), 1, Text.EMPTY);
+      earlier.resolved("a");
+    }
+
+    try (RecentAlerts later = new RecentAlerts(Optional.of(new PayloadFolder(folder)), clock)) {
+      assertThat(later.list()).extracting(AlertEntry::count).containsExactly(3L);
+      assertThat(later.resolved()).hasSize(1);
     }
   }
 }
