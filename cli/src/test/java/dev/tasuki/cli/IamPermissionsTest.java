@@ -154,6 +154,7 @@ class IamPermissionsTest {
     assertThat(rights("/audit/read"))
         .contains(
             "Allow cloudtrail:LookupEvents *",
+            "Allow aps:ListRules arn:aws:aps:eu-west-1:999999999999:workspace/ws-1",
             "Allow aps:QueryMetrics arn:aws:aps:eu-west-1:999999999999:workspace/ws-1");
     assertThat(rights("/audit/change")).isEmpty();
   }
@@ -188,6 +189,24 @@ class IamPermissionsTest {
         .singleElement()
         .asString()
         .contains("arn:aws:iam::123456789012:role/*", "iam:PassedToService", "eks.amazonaws.com");
+  }
+
+  @Test
+  void aDiagnosisAloneReadsManagedPrometheus() throws IOException {
+    CommandRun run =
+        shipped(
+            """
+
+            systems:
+              metrics: { kind: prometheus, url: "https://aps.example/workspaces/ws-1", account: shop }
+            """,
+            "workload-diagnose");
+
+    assertThat(rights(run, "/shop/read"))
+        .filteredOn(line -> line.contains(" aps:"))
+        .containsOnly(
+            "Allow aps:ListRules arn:aws:aps:*:123456789012:workspace/ws-1",
+            "Allow aps:QueryMetrics arn:aws:aps:*:123456789012:workspace/ws-1");
   }
 
   @Test

@@ -56,12 +56,7 @@ public record SystemCheckup(NamedSystem system, MonitoringApis apis, Locale lang
   private List<?> read(SystemClient client) {
     return switch (system.kind()) {
       case ALERTMANAGER -> List.of(apis.request(client, "GET", "/api/v2/silences").read().list(""));
-      case PROMETHEUS ->
-          List.of(
-              apis.request(client, "GET", "/api/v1/query")
-                  .query("query", 1)
-                  .read()
-                  .list("/data/result"));
+      case PROMETHEUS -> readPrometheus(client);
       case DATADOG ->
           List.of(
               MonitoringApis.datadog(client, "avg:system.load.1{*}", Duration.ofMinutes(1))
@@ -104,6 +99,21 @@ public record SystemCheckup(NamedSystem system, MonitoringApis apis, Locale lang
       }
       case CODEPIPELINE, SES, CONNECT -> List.of();
     };
+  }
+
+  /** Amazon's service needs a right of its own for the rules, by which fixes are verified. */
+  private List<?> readPrometheus(SystemClient client) {
+    List<?> series =
+        apis.request(client, "GET", "/api/v1/query").query("query", 1).read().list("/data/result");
+    if (!system.has("account")) {
+      return List.of(series);
+    }
+    return List.of(
+        series,
+        apis.request(client, "GET", "/api/v1/rules")
+            .query("type", "alert")
+            .read()
+            .listOrEmpty("/data/groups"));
   }
 
   private List<String> eachProject(UnaryOperator<String> read) {

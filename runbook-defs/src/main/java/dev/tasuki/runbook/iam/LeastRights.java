@@ -59,6 +59,7 @@ public final class LeastRights {
         }
       }
     }
+    systems.addOutsideRunbooks();
     allowRings(configuration);
     for (String action : change.actions()) {
       LimitReads.before(action, account.limits())

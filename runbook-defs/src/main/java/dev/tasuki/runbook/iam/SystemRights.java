@@ -6,6 +6,7 @@ import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.systems.NamedSystem;
 import dev.tasuki.configuration.systems.SystemKind;
 import dev.tasuki.configuration.targets.Account;
+import dev.tasuki.configuration.targets.Ring;
 import dev.tasuki.configuration.targets.Wildcards;
 import dev.tasuki.runbook.iam.AccountCalls.WrittenCall;
 import java.util.List;
@@ -16,12 +17,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** What calls need of the systems and secrets that {@code tasuki.yml} keeps in one account. */
-record SystemRights(
+public record SystemRights(
     TasukiConfiguration configuration,
     Account account,
     IdentityRights read,
     IdentityRights change) {
   private static final String SECRET = "secret:aws-secretsmanager/";
+  private static final Splitter WORDS = Splitter.on(' ').omitEmptyStrings();
 
   /** Names of actions, with spaces between. */
   private record SystemUse(SystemKind kind, String prefix, String reads, String changes) {}
@@ -41,39 +43,63 @@ record SystemRights(
               + " GetAlertManagerSilence PutAlertManagerSilences DeleteAlertManagerSilence",
           "");
 
+  private static final SystemUse METRICS =
+      new SystemUse(SystemKind.PROMETHEUS, "aps", "QueryMetrics", "");
+  private static final SystemUse RULES =
+      new SystemUse(SystemKind.PROMETHEUS, "aps", "QueryMetrics ListRules", "");
+  private static final SystemUse SILENCE_LIST =
+      new SystemUse(SystemKind.ALERTMANAGER, "aps", "ListAlertManagerSilences", "");
+  private static final SystemUse PHONE =
+      new SystemUse(
+          SystemKind.CONNECT,
+          "connect",
+          "DescribeContact GetContactAttributes",
+          "StartOutboundVoiceContact");
+  private static final SystemUse PIPELINE =
+      new SystemUse(
+          SystemKind.CODEPIPELINE,
+          "codepipeline",
+          "GetPipeline GetPipelineExecution GetPipelineState",
+          "StartPipelineExecution RetryStageExecution");
+
   private static final Map<String, SystemUse> USES =
-      Map.of(
-          "mail.send",
-          MAIL,
-          "phone.call",
-          new SystemUse(
-              SystemKind.CONNECT,
-              "connect",
-              "DescribeContact GetContactAttributes",
-              "StartOutboundVoiceContact"),
-          "prometheus.query",
-          new SystemUse(SystemKind.PROMETHEUS, "aps", "QueryMetrics", ""),
-          "alert.state",
-          ALERTS,
-          "alertmanager.query",
-          ALERTS,
-          "alertmanager.silence",
-          SILENCES,
-          "alertmanager.unsilence",
-          SILENCES,
-          "codepipeline.execution",
-          new SystemUse(
-              SystemKind.CODEPIPELINE,
-              "codepipeline",
-              "GetPipeline GetPipelineExecution GetPipelineState",
-              "StartPipelineExecution RetryStageExecution"));
+      Map.ofEntries(
+          Map.entry("mail.send", MAIL),
+          Map.entry("phone.call", PHONE),
+          Map.entry("prometheus.query", METRICS),
+          Map.entry("kubernetes.diagnose", METRICS),
+          Map.entry("kubernetes.recovery", RULES),
+          Map.entry("alert.state", ALERTS),
+          Map.entry("alertmanager.query", ALERTS),
+          Map.entry("alertmanager.silences", SILENCE_LIST),
+          Map.entry("alertmanager.silence", SILENCES),
+          Map.entry("alertmanager.unsilence", SILENCES),
+          Map.entry("codepipeline.execution", PIPELINE));
+
+  /** The IAM actions, without their prefix, that an action is granted on its system. */
+  public static List<String> operationsOf(String action) {
+    SystemUse use = USES.get(action);
+    return use == null ? List.of() : WORDS.splitToList(use.reads() + " " + use.changes());
+  }
 
   void add(WrittenCall call, String runbook) {
     secrets(call).forEach(reference -> secret(reference, runbook));
     SystemUse use = USES.get(call.facts().action());
-    if (use == null) {
-      return;
+    if (use != null) {
+      allow(use, runbook);
     }
+  }
+
+  /** Adds what the doctor and rings need, whichever runbooks are loaded. */
+  void addOutsideRunbooks() {
+    allow(RULES, LeastRights.DOCTOR);
+    allow(SILENCE_LIST, LeastRights.DOCTOR);
+    configuration.rings().values().stream()
+        .filter(Ring::watch)
+        .forEach(ring -> allow(ALERTS, "ring " + ring.name()));
+  }
+
+  private void allow(SystemUse use, String runbook) {
     for (NamedSystem system : configuration.systems().of(use.kind())) {
       if (system.setting("account").equals(Optional.of(account.name()))) {
         String service =
@@ -84,11 +110,10 @@ record SystemRights(
                     system.setting("region").orElse("*"),
                     account.id());
         List<String> arns = resources(system).map(service::concat).toList();
-        Splitter words = Splitter.on(' ').omitEmptyStrings();
-        words
+        WORDS
             .split(use.reads())
             .forEach(action -> read.allow(use.prefix() + ":" + action, arns, runbook));
-        words
+        WORDS
             .split(use.changes())
             .forEach(action -> change.allow(use.prefix() + ":" + action, arns, runbook));
       }

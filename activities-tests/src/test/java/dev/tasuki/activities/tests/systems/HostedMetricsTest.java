@@ -6,14 +6,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tasuki.activities.diagnosis.metrics.MetricSource;
 import dev.tasuki.activities.diagnosis.metrics.MetricSources;
+import dev.tasuki.activities.shipped.SystemCheckup;
 import dev.tasuki.catalogue.alert.QueryDatadog;
 import dev.tasuki.catalogue.alert.QueryPrometheus;
+import dev.tasuki.configuration.systems.SystemKind;
 import dev.tasuki.diagnosis.metrics.MetricScope;
 import dev.tasuki.diagnosis.metrics.MetricTable;
 import dev.tasuki.diagnosis.metrics.Series;
 import dev.tasuki.diagnosis.metrics.Signal;
 import dev.tasuki.diagnosis.snapshot.Read;
+import dev.tasuki.protocol.doctor.Diagnosis;
+import dev.tasuki.sandbox.fake.Content;
 import dev.tasuki.sandbox.fake.LoopbackHttp.Request;
+import dev.tasuki.sandbox.fake.LoopbackHttp.Response;
 import dev.tasuki.values.json.Json;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
@@ -25,6 +30,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -53,6 +59,30 @@ final class HostedMetricsTest {
                 .warnings())
         .containsExactly("a store is slow");
     return on.played.requests().getLast();
+  }
+
+  @Test
+  void theDoctorReportsARoleThatMayQueryButNotListRules() {
+    on.configure("kind: prometheus", "kind: prometheus, account: prod");
+    SystemCheckup doctor =
+        new SystemCheckup(
+            on.apis().systems().configured().of(SystemKind.PROMETHEUS).getFirst(),
+            on.apis(),
+            Locale.ENGLISH);
+    on.answer(_ -> true, 200, "{'data':{'result':[],'groups':[]}}");
+    assertThat(doctor.look()).noneMatch(Diagnosis::wrong);
+
+    on.played.inject(
+        (request, _) ->
+            Optional.of(
+                request.path().endsWith("/rules")
+                    ? new Response(
+                        403,
+                        "application/json",
+                        Content.of("{\"Message\":\"not authorized to perform: aps:ListRules\"}"))
+                    : new Response(
+                        200, "application/json", Content.of("{\"data\":{\"result\":[]}}"))));
+    assertThat(doctor.look()).anyMatch(one -> one.wrong() && one.text().contains("aps:ListRules"));
   }
 
   @Test
