@@ -27,7 +27,7 @@ form.fields.value: 設定する値
 commit.title: 修正を新しいブランチにコミット
 request.title: プルリクエストを作成
 fix.title: 修正をマージ
-fix.gate: プルリクエスト ${steps.request.url} を ${vars.fix.base} にマージし、${vars.deployer.kind} ${vars.deployer.name} にデプロイさせますか？${vars.reasons.ja}
+fix.gate: プルリクエスト ${steps.request.url} を ${vars.fix.base} にマージし、${vars.deployer.kind} ${vars.deployer.name} にデプロイさせますか？${vars.reasons.ja}${vars.edit}
 soon.title: プルリクエストをマージできるか確認
 soon.status: ${result.summary.ja}
 tell.title: プルリクエストが待っているものをオーナーに通知

@@ -109,11 +109,13 @@ act:
                 body: "${vars.object} in ${vars.home} on ${target.name}, run ${run.id}.\n${steps.trace.origin.en}" }
       - set:
           reasons: translated([vars.cause.summary.en, steps.trace.origin.en, steps.trace.note.en].filter(s, s != "").join(" "))
+          edit: >-                         # the difference hides the value of a variable
+            vars.fix.revert == "" ? " (" + vars.fix.from + " → " + steps.form.value.orValue(vars.fix.to) + ")" : ""
       - id: fix
         title: Merge the fix
         gate: >-
           Merge the pull request ${steps.request.url} into ${vars.fix.base}, for ${vars.deployer.kind} ${vars.deployer.name} to deploy?
-          ${vars.reasons.en}
+          ${vars.reasons.en}${vars.edit}
         guards:
           - memory-fits:
               { limitMi: '${vars.proposed.action == "raise-memory" ? int(quantity(vars.proposed.after)) / 1048576 : 0}', moreMi: 0 }

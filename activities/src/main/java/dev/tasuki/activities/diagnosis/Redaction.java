@@ -7,7 +7,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.activities.kubernetes.view.ChangeMark;
 import dev.tasuki.activities.kubernetes.view.ManagingTools;
 import dev.tasuki.catalogue.answer.Masks;
+import dev.tasuki.catalogue.answer.SettingValues;
 import dev.tasuki.catalogue.kubernetes.ManagedBy;
+import dev.tasuki.catalogue.masking.CredentialNames;
 import dev.tasuki.diagnosis.path.Address;
 import dev.tasuki.diagnosis.path.TeamKnowledge;
 import dev.tasuki.diagnosis.rule.ProposedFix;
@@ -17,7 +19,6 @@ import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.ShortText;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
-import java.net.URL;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +27,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -38,22 +38,14 @@ import java.util.stream.Stream;
  */
 final class Redaction {
   private static final String APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
-  private static final Pattern CREDENTIAL =
-      Pattern.compile(
-          "(?i)pass|pwd?\\b|_pw|secret|token|key|cred|auth(?!\\w*_(host|addr|url|port))|salt|sign|private|cert|pin\\b|seed|licen[sc]e|webhook");
-  private static final Pattern PLAIN =
-      Pattern.compile("(?!.*[A-Za-z0-9]{24})[-a-z0-9.:,/$()_A-Z]{0,200}");
-  private static final Pattern MIXED = Pattern.compile("(?=.*[a-z])(?=.*[A-Z])(?=.*[0-9])[^$]*");
-  private static final Pattern URL =
-      Pattern.compile("([a-z][a-z0-9+:]{0,30}://)(?:\\S*@)?([-a-z0-9.]+(?::[0-9]+)?)(?:[/?;].*)?");
   private static final Pattern KEPT_ANNOTATION =
       Pattern.compile(
           "(deployment\\.kubernetes|rollout\\.argoproj)\\.io/revision|kubernetes\\.io/limit-ranger|.*restarted.*|tasuki\\.dev/.*");
 
-  /** A role or a queue, which a diagnosis asks AWS about. */
-  private static final Pattern AWS_NAME =
+  /** A line about a credential. The word does not count within the host of an address. */
+  private static final Pattern CREDENTIAL_LINE =
       Pattern.compile(
-          "(arn:aws:iam::[0-9]{12}:role|https://sqs\\.[-a-z0-9]{1,30}\\.amazonaws\\.com/[0-9]{12})/[-\\w./]{1,200}");
+          "(?im)^.*(?:passw|secret|token)(?<!://[-a-z0-9.]{1,100})(?![-\\w.]{0,100}(?::[0-9]{2,5}\\b|(?:host|addr|url)\\b)).*$");
 
   private static final int FILE = 8 * 1024;
   private static final int ROWS = 128 * 1024;
@@ -201,15 +193,12 @@ final class Redaction {
     for (String list : List.of("command", "args")) {
       if (object.path(list) instanceof ArrayNode words) {
         for (int i = 0; i < words.size(); i++, at++) {
-          boolean secret = at > 0 && announcesCredential(given.get(at - 1));
+          boolean secret =
+              at > 0 && CredentialNames.announcesCredential(given.get(at - 1), given.get(at));
           words.set(i, secret ? hidden(given.get(at)) : ShortText.of(masked.get(at), MESSAGE));
         }
       }
     }
-  }
-
-  private static boolean announcesCredential(String word) {
-    return word.startsWith("-") && !word.contains("=") && CREDENTIAL.matcher(word).find();
   }
 
   private String entry(String key, String value) {
@@ -217,20 +206,10 @@ final class Redaction {
   }
 
   private String value(String name, String value) {
-    if (AWS_NAME.matcher(value).matches()) {
+    if (SettingValues.isPlain(name, value)) {
       return value;
     }
-    Matcher url = URL.matcher(ShortText.of(value, MESSAGE));
-    if (url.matches()) {
-      String address = url.group(1) + url.group(2);
-      return address.equals(value) ? value : address + " " + hidden(value);
-    }
-    return !CREDENTIAL.matcher(name).find()
-            && PLAIN.matcher(value).matches()
-            && !MIXED.matcher(value).matches()
-            && Masks.over(value).equals(value)
-        ? value
-        : hidden(value);
+    return SettingValues.address(value).map(address -> address + " ").orElse("") + hidden(value);
   }
 
   /** Of a file only the addresses are kept, except that of CoreDNS, which a rule reads. */
@@ -240,9 +219,10 @@ final class Redaction {
     }
     return Stream.concat(
             Address.in(
-                    ShortText.of(text, FILE)
-                        .replaceAll("://[^\\s/]{0,400}@", "://")
-                        .replaceAll("(?im)^.*(passw|secret|token).*$", ""))
+                    CREDENTIAL_LINE
+                        .matcher(ShortText.of(text, FILE).replaceAll("://[^\\s/]{0,400}@", "://"))
+                        .replaceAll("")
+                        .transform(Masks::over))
                 .stream()
                 .limit(20)
                 .map(address -> "tcp://" + address),

@@ -55,8 +55,8 @@ public record TreeDifference(String digest, List<Text> lines) {
         lines.add(Text.of("git.diff-whole", file));
         continue;
       }
-      Side old = new Side(before.get());
-      Side now = new Side(after.get());
+      Side old = new Side(before.get(), MaskedFile.read(copy, from, path));
+      Side now = new Side(after.get(), MaskedFile.read(copy, to, path));
       for (Edit edit : new HistogramDiff().diff(RawTextComparator.DEFAULT, old.text, now.text)) {
         whole.addAll(
             List.of(
@@ -97,18 +97,19 @@ public record TreeDifference(String digest, List<Text> lines) {
   private static final class Side {
     private final RawText text;
     private final List<YamlValue> values;
-    private final String content;
+    private final MaskedFile masked;
 
-    Side(String content) {
-      this.content = content;
+    Side(String content, MaskedFile masked) {
+      this.masked = masked;
       this.text = new RawText(content.getBytes(UTF_8));
       this.values = YamlValues.of(content);
     }
 
     Optional<String> objectAt(int begin, int end) {
       return values.stream()
-          .filter(one -> one.line() > begin && one.line() <= end && !one.object().isEmpty())
-          .map(one -> OutsideText.line(one.object(), 100))
+          .filter(one -> one.line() > begin && one.line() <= end)
+          .map(one -> OutsideText.line(label(one), 100))
+          .filter(label -> !label.isEmpty())
           .findFirst();
     }
 
@@ -118,7 +119,7 @@ public record TreeDifference(String digest, List<Text> lines) {
       }
       String joined =
           IntStream.range(begin, Math.min(end, begin + WIDEST))
-              .mapToObj(this::masked)
+              .mapToObj(masked::line)
               .collect(Collectors.joining(" ↵ "));
       String line = OutsideText.line(joined, WIDEST);
       return joined.length() > WIDEST
@@ -126,26 +127,12 @@ public record TreeDifference(String digest, List<Text> lines) {
           : Text.literal(line);
     }
 
-    /** A template cannot be parsed, so there the line before tells whether a value is a secret. */
-    private String masked(int index) {
-      String line = text.getString(index).strip();
-      boolean secret =
-          values.isEmpty()
-              ? content.contains("kind: Secret")
-                  || (index > 0
-                      && line.startsWith("value:")
-                      && YamlValue.suggestsCredential(text.getString(index - 1)))
-              : values.stream().anyMatch(one -> one.isSecret() && covers(one, index + 1));
-      return secret
-          ? line.replaceFirst("^(-? ?[-\\w.\"]{1,63}: )?.*", "$1" + Masks.MARK)
-          : Masks.over(line);
-    }
-
-    private boolean covers(YamlValue value, int line) {
-      return value.line() <= line
-          && line
-              < value.line()
-                  + Math.max(1, content.substring(value.start(), value.end()).lines().count());
+    /** The line of a variable's value does not say which variable it is. */
+    private static String label(YamlValue value) {
+      List<String> path = value.path();
+      String entry =
+          path.size() > 1 && path.getLast().equals("value") ? path.get(path.size() - 2) : "";
+      return entry.matches("[0-9]*") ? value.object() : value.object() + " " + Masks.over(entry);
     }
   }
 }

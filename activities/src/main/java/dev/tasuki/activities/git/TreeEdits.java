@@ -81,7 +81,8 @@ public record TreeEdits(RepositoryCopy copy) {
       return new NewTree.Made(head.getTree());
     }
     if (!old.value().equals(from)) {
-      return new NewTree.Stuck(Text.of("git.other-value", file, old.line(), old.shown(), from));
+      String shown = MaskedFile.read(copy, head.getTree(), file).shown(old);
+      return new NewTree.Stuck(Text.of("git.other-value", file, old.line(), shown, from));
     }
     Optional<String> edited = YamlValues.replace(text, old, to);
     if (edited.isEmpty()) {

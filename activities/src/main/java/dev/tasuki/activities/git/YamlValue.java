@@ -1,9 +1,6 @@
 package dev.tasuki.activities.git;
 
-import dev.tasuki.activities.outbound.OutsideText;
-import dev.tasuki.catalogue.answer.Masks;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /**
  * One scalar of a YAML or JSON file.
@@ -23,10 +20,6 @@ public record YamlValue(
     int line,
     int start,
     int end) {
-  private static final Pattern CREDENTIAL =
-      Pattern.compile(
-          "(?i)pass|pwd|secret|token|key$|cred|auth(?!\\w*_(host|addr|url|port))|salt|private|dsn|webhook");
-
   public YamlValue {
     path = List.copyOf(path);
   }
@@ -39,20 +32,5 @@ public record YamlValue(
   /** Tells it from the other values of its file, also after lines were added. */
   public String address() {
     return ((namespace.isEmpty() ? "" : namespace + "/") + object + " " + dotted()).strip();
-  }
-
-  /** Whether it stands in a Secret, or under a name that suggests a credential. */
-  public boolean isSecret() {
-    return object.startsWith("Secret/")
-        || path.stream().skip(Math.max(0, path.size() - 2)).anyMatch(YamlValue::suggestsCredential);
-  }
-
-  static boolean suggestsCredential(String name) {
-    return CREDENTIAL.matcher(name.strip()).find();
-  }
-
-  /** Fit for a message. */
-  public String shown() {
-    return isSecret() ? Masks.MARK : OutsideText.line(Masks.over(value), 100);
   }
 }

@@ -32,6 +32,7 @@ public final class YamlValues {
 
   private final String text;
   private final List<YamlValue> values = new ArrayList<>();
+  private final List<Node> documents = new ArrayList<>();
   private final boolean oneCharEach;
   private int visited;
 
@@ -42,6 +43,11 @@ public final class YamlValues {
 
   /** None if it is no YAML, as a template of Helm may not be. */
   public static List<YamlValue> of(String text) {
+    return List.copyOf(parse(text).values);
+  }
+
+  /** The result has no documents if the text is not YAML, or has too many values. */
+  static YamlValues parse(String text) {
     // The parser would not count a byte order mark, and a line break in its place moves nothing
     // else.
     YamlValues reading = new YamlValues(text.replaceFirst("^\uFEFF", "\n"));
@@ -52,9 +58,13 @@ public final class YamlValues {
         reading.document(document, text.startsWith("\uFEFF") ? 0 : 1);
       }
     } catch (YamlEngineException | StackOverflowError e) {
-      return List.of();
+      return new YamlValues(text);
     }
-    return reading.visited > MOST ? List.of() : List.copyOf(reading.values);
+    return reading.visited > MOST ? new YamlValues(text) : reading;
+  }
+
+  List<Node> documents() {
+    return documents;
   }
 
   /**
@@ -87,6 +97,7 @@ public final class YamlValues {
   }
 
   private void document(Node root, int firstLine) {
+    documents.add(root);
     String kind = scalar(root, "kind");
     Optional<Node> metadata = child(root, "metadata");
     String name = metadata.map(node -> scalar(node, "name")).orElse("");
@@ -134,7 +145,7 @@ public final class YamlValues {
   }
 
   /** The parser counts code points. */
-  private int index(Mark mark) {
+  int index(Mark mark) {
     return oneCharEach ? mark.getIndex() : text.offsetByCodePoints(0, mark.getIndex());
   }
 
@@ -142,11 +153,11 @@ public final class YamlValues {
     return Stream.concat(path.stream(), Stream.of(key)).toList();
   }
 
-  private static String scalar(Node node, String key) {
+  static String scalar(Node node, String key) {
     return child(node, key).orElse(null) instanceof ScalarNode scalar ? scalar.getValue() : "";
   }
 
-  private static Optional<Node> child(Node node, String key) {
+  static Optional<Node> child(Node node, String key) {
     return node instanceof MappingNode mapping
         ? mapping.getValue().stream()
             .filter(

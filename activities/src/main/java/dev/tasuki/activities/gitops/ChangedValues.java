@@ -35,8 +35,9 @@ record ChangedValues(
     files = List.copyOf(files);
   }
 
-  /** At least one of the two is present. */
-  record Changed(String file, Optional<YamlValue> before, Optional<YamlValue> after) {
+  /** At least one of the two values is present. The files differ if the object has moved. */
+  record Changed(
+      String file, String fileBefore, Optional<YamlValue> before, Optional<YamlValue> after) {
     YamlValue place() {
       return after.or(() -> before).orElseThrow();
     }
@@ -76,7 +77,12 @@ record ChangedValues(
       Optional<InFile> old = Optional.ofNullable(before.get(key));
       Optional<InFile> now = Optional.ofNullable(after.get(key));
       InFile place = now.or(() -> old).orElseThrow();
-      Changed one = new Changed(place.file(), old.map(InFile::value), now.map(InFile::value));
+      Changed one =
+          new Changed(
+              place.file(),
+              old.orElse(place).file(),
+              old.map(InFile::value),
+              now.map(InFile::value));
       if (inBoth.contains(place.document()) && !one.valueBefore().equals(one.valueAfter())) {
         changed.add(one);
       }

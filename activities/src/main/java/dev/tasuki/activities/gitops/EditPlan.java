@@ -1,5 +1,6 @@
 package dev.tasuki.activities.gitops;
 
+import dev.tasuki.activities.git.MaskedFile;
 import dev.tasuki.activities.git.NewTree;
 import dev.tasuki.activities.git.RepositoryCopy;
 import dev.tasuki.activities.git.TreeEdits;
@@ -56,7 +57,10 @@ record EditPlan(FaultyFields fault, RepositoryCopy copy) {
           ? new GitFinding(
               GitFinding.Way.CORRECTED,
               Text.EMPTY,
-              Text.of("trace.other-in-git", own.getFirst().value().shown(), shown(own)),
+              Text.of(
+                  "trace.other-in-git",
+                  masked(head, own.getFirst()).shown(own.getFirst().value()),
+                  shown(own)),
               TraceFault.GitFix.NONE,
               Optional.empty())
           : GitFinding.nothing(Text.of("trace.no-place", field.dotted(), fault.object()));
@@ -76,7 +80,7 @@ record EditPlan(FaultyFields fault, RepositoryCopy copy) {
                 .at("/spec/chart/spec/reconcileStrategy")
                 .asText()
                 .equals("Revision");
-    if (needsVersion || !old.shown().equals(old.value())) {
+    if (needsVersion || !masked(head, place).isPlain(old)) {
       return GitFinding.nothing(
           needsVersion
               ? Text.of("trace.needs-version", place.shown())
@@ -89,7 +93,7 @@ record EditPlan(FaultyFields fault, RepositoryCopy copy) {
     return new GitFinding(
         GitFinding.Way.FIX,
         Text.EMPTY,
-        Text.of("trace.stands-at", old.shown(), place.shown()),
+        Text.of("trace.stands-at", old.value(), place.shown()),
         new TraceFault.GitFix(
             copy.declared().name(), base, "", place.file(), old.address(), old.value(), wanted),
         Optional.empty());
@@ -117,5 +121,9 @@ record EditPlan(FaultyFields fault, RepositoryCopy copy) {
 
   private static Text shown(List<Place> places) {
     return Text.join(", ", ShortList.ofTexts(places.stream().map(Place::shown).toList(), LISTED));
+  }
+
+  private MaskedFile masked(RevCommit head, Place place) throws IOException {
+    return MaskedFile.read(copy, head.getTree(), place.file());
   }
 }

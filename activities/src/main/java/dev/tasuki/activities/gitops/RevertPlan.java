@@ -1,6 +1,7 @@
 package dev.tasuki.activities.gitops;
 
 import dev.tasuki.activities.git.FixCommits;
+import dev.tasuki.activities.git.MaskedFile;
 import dev.tasuki.activities.git.NewTree;
 import dev.tasuki.activities.git.RemoteRepository;
 import dev.tasuki.activities.git.RepositoryCopy;
@@ -31,6 +32,7 @@ record RevertPlan(
     RepositoryCopy copy,
     CommitSearch.Suspect suspect) {
   private static final int LISTED = 3;
+  private static final int QUOTED = 2;
 
   /**
    * Whether the value before the commit lies where the diagnosis wants it. Reverting a raised limit
@@ -118,9 +120,7 @@ record RevertPlan(
           Text.of(
               "trace.changed",
               named,
-              Text.join(
-                  "; ",
-                  ShortList.ofTexts(suspect.values().stream().map(RevertPlan::shown).toList(), 2)),
+              Text.join("; ", changes()),
               OutsideText.line(first.file(), 200),
               first.place().line()));
     }
@@ -143,16 +143,30 @@ record RevertPlan(
         FixCommits.subject(written));
   }
 
-  private static Text shown(ChangedValues.Changed change) {
+  private List<Text> changes() throws IOException {
+    List<Text> changes = new ArrayList<>();
+    for (ChangedValues.Changed change : suspect.values()) {
+      changes.add(changes.size() <= QUOTED ? shown(change) : Text.literal(field(change)));
+    }
+    return ShortList.ofTexts(changes, QUOTED);
+  }
+
+  private Text shown(ChangedValues.Changed change) throws IOException {
     // Omit multi-line values: once truncated, the old and new ones would look the same.
     if (change.valueBefore().strip().contains("\n") || change.valueAfter().strip().contains("\n")) {
       return Text.literal(field(change));
     }
-    return Text.of("trace.from-to", field(change), shown(change.before()), shown(change.after()));
+    return Text.of(
+        "trace.from-to",
+        field(change),
+        shown(copy.parent(commit()).orElseThrow(), change.fileBefore(), change.before()),
+        shown(commit(), change.file(), change.after()));
   }
 
-  private static Text shown(Optional<YamlValue> value) {
-    return value.map(one -> Text.literal(one.shown())).orElse(Text.of("template.nothing"));
+  private Text shown(RevCommit in, String file, Optional<YamlValue> value) throws IOException {
+    return value.isEmpty()
+        ? Text.of("template.nothing")
+        : Text.literal(MaskedFile.read(copy, in.getTree(), file).shown(value.get()));
   }
 
   private static String field(ChangedValues.Changed change) {

@@ -98,4 +98,29 @@ class RedactionTest {
     assertThat(kept.json().toString()).doesNotContain(ChangeMark.ANNOTATION);
     assertThat(ChangeMark.of("run", secret, List.of("/data/pin"))).isEmpty();
   }
+
+  @Test
+  void theAddressOfAServiceThatIsNamedLikeACredentialStays() {
+    ApiObject map =
+        of(
+            "ConfigMap",
+            """
+            {"metadata":{"name":"api"},"data":{"PASSPORT_HOST":"passport","KEYCLOAK_URL":"keycloak:8080","VAULT_ADDR":"secrets:8200",
+              "app.conf":"proxy_pass http://token-api:80;\\npassword hunter:1234\\n","DB_HOST_PASSWORD":"hunter:1234"}}""");
+
+    assertThat(Json.write(map))
+        .contains("\"passport\"", "keycloak:8080", "secrets:8200", "token-api:80")
+        .doesNotContain("hunter");
+  }
+
+  @Test
+  void aLongWordIsHiddenUnlessItsSettingNamesSomething() {
+    ApiObject map =
+        of(
+            "ConfigMap",
+            """
+            {"metadata":{"name":"api"},"data":{"PAYMENTS":"hunter-horse-battery","DB_HOST":"orders-postgresql-primary"}}""");
+
+    assertThat(Json.write(map)).contains("orders-postgresql-primary").doesNotContain("hunter");
+  }
 }

@@ -72,14 +72,4 @@ class YamlValuesTest {
             .collect(Collectors.joining("", "a0: &a0 [x]\n", ""));
     assertThat(YamlValues.of(laughs)).isEmpty();
   }
-
-  @Test
-  void secretsAreNotShown() {
-    assertThat(
-            YamlValues.of(
-                "kind: Secret\nmetadata: { name: db }\ndata: { url: cG9zdGdyZXM= }\n---\napiKey: abc\nurl: redis://:hunter22@cache\nport: 6379\n"))
-        .extracting(YamlValue::shown)
-        .contains("6379")
-        .noneMatch(shown -> shown.matches(".*(cG9z|abc|hunter).*"));
-  }
 }

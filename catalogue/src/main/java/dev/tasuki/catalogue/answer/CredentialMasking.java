@@ -143,12 +143,15 @@ public final class CredentialMasking {
               String name = field.getKey();
               String at = path + "/" + name;
               boolean hide =
-                  COPY.matcher(name).matches()
-                      || CREDENTIAL_ANNOTATION.matcher(name).matches()
+                  hidesAnnotation(name)
                       || (secret && field.getValue().asText().length() > SECRET_ANNOTATION);
               copy.set(name, hide ? whole(at, field.getValue()) : seen(at, "", field.getValue()));
             });
     return copy;
+  }
+
+  static boolean hidesAnnotation(String name) {
+    return COPY.matcher(name).matches() || CREDENTIAL_ANNOTATION.matcher(name).matches();
   }
 
   /** All of it, leaf by leaf. */

@@ -3,6 +3,7 @@ package dev.tasuki.catalogue.answer;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import dev.tasuki.catalogue.masking.CommandFlags;
+import dev.tasuki.catalogue.masking.EncodedSecrets;
 import dev.tasuki.catalogue.masking.NamedValues;
 import dev.tasuki.catalogue.masking.PersonalData;
 import dev.tasuki.catalogue.masking.SecretSpans;
@@ -88,11 +89,16 @@ public final class Masks {
 
   private static SecretSpans credentials(String text) {
     SecretSpans spans = new SecretSpans(text);
+    findCredentials(spans);
+    EncodedSecrets.find(spans, Masks::findCredentials);
+    return spans;
+  }
+
+  private static void findCredentials(SecretSpans spans) {
     TokenShapes.find(spans);
     UrlSecrets.find(spans);
     NamedValues.find(spans);
     CommandFlags.find(spans);
     ownPatterns.forEach(spans::addAll);
-    return spans;
   }
 }

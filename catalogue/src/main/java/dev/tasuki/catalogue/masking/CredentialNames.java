@@ -101,11 +101,42 @@ public final class CredentialNames {
       Pattern.compile(
           ".*(?:page|paging|pagination|next|prev|previous|continuation|continue|cursor|starting|forward|backward|sync|delta|idempotency|request|change|lock|unexpected)tokens?");
 
+  private static final Pattern SUGGESTIVE =
+      Pattern.compile(
+          "(?i)pass|pwd?\\b|_pw|secret|token|key|cred|auth(?!\\w*_(host|addr|url|port))|salt|sign|private|cert|pin\\b|seed|licen[sc]e|webhook|dsn|(?:\\b|_)sk$");
+
+  /** A name that ends with one of these words holds an address, whatever the service is called. */
+  private static final Set<String> ADDRESS =
+      Set.of("host", "hosts", "hostname", "addr", "address", "port");
+
   private CredentialNames() {}
+
+  /** A wider test than {@link #holdsCredential}, for settings, where a doubt hides the value. */
+  public static boolean suggestsCredential(String name) {
+    return (SUGGESTIVE.matcher(name).find() && !endsWith(name, ADDRESS)) || holdsCredential(name);
+  }
+
+  /** Whether the first word of a command is a flag whose value, the second, may be a credential. */
+  public static boolean announcesCredential(String flag, String next) {
+    return flag.startsWith("-")
+        && !flag.contains("=")
+        && !next.startsWith("--")
+        && suggestsCredential(flag);
+  }
+
+  /** Whether it names a property, as {@code secretName} and {@code TOKEN_HOST} do. */
+  public static boolean onlyDescribes(String name) {
+    return endsWith(name, ABOUT_ONE) || endsWith(name, ADDRESS);
+  }
+
+  private static boolean endsWith(String name, Set<String> endings) {
+    List<String> words = words(name);
+    return !words.isEmpty() && endings.contains(words.getLast());
+  }
 
   public static boolean holdsCredential(String name) {
     List<String> words = words(name);
-    if (words.isEmpty() || ABOUT_ONE.contains(words.getLast()) || isHarmlessToken(name)) {
+    if (onlyDescribes(name) || isHarmlessToken(name)) {
       return false;
     }
     for (int i = 0; i < words.size(); i++) {
@@ -122,7 +153,8 @@ public final class CredentialNames {
     return HARMLESS_TOKEN.matcher(String.join("", words(name))).matches();
   }
 
-  private static List<String> words(String name) {
+  /** The words of a name in any style, in lower case. */
+  public static List<String> words(String name) {
     return BETWEEN_WORDS
         .splitAsStream(name)
         .filter(word -> !word.isEmpty())

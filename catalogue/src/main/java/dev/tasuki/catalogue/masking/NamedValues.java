@@ -173,12 +173,17 @@ public final class NamedValues {
       return value.end(form);
     }
     int end = withoutClosingBrackets(text, start, value.end(form));
-    if (isNoCredential(pair, text.substring(start, end))) {
+    if (isNoCredential(pair, text.substring(start, end)) || namesAnObject(text, pair)) {
       // What is long was searched for nothing, and a name within it would begin that search again.
       return end - start > 200 ? end - 200 : pair.end();
     }
     spans.add(start, end);
     return end;
+  }
+
+  private static boolean namesAnObject(String text, Matcher pair) {
+    return pair.group("sign").strip().equals(":")
+        && ObjectNames.isAt(text, pair.start(), pair.end(), pair.group("quote") != null);
   }
 
   private static int withoutClosingBrackets(String text, int start, int end) {
@@ -191,18 +196,21 @@ public final class NamedValues {
 
   private static boolean isNoCredential(Matcher pair, String value) {
     String name = pair.group("name");
-    boolean spaced = !pair.group("gap").isEmpty() && pair.group("quote") == null;
+    boolean spaced = !pair.group("gap").isEmpty();
     // In "password= user=shop" the value is empty.
-    if (spaced && pair.group("sign").equals("=") && value.matches("\\w+=[^=].*")) {
+    if (spaced
+        && pair.group("quote") == null
+        && pair.group("sign").equals("=")
+        && value.matches("\\w+=[^=].*")) {
       return true;
     }
     if (NO_VALUE.matcher(value).matches() || (name.equals("PWD") && value.startsWith("/"))) {
       return true;
     }
-    if (name.toLowerCase(Locale.ROOT).endsWith("tokens") && value.matches("[0-9]{1,9}")) {
+    if (name.matches("(?i).*tokens|secrets") && value.matches("[0-9]{1,9}")) {
       return true;
     }
-    return spaced && pair.group("sign").equals(":") && PROSE.matcher(value).matches();
+    return spaced && pair.group("sign").strip().equals(":") && PROSE.matcher(value).matches();
   }
 
   private static boolean isUserAndPassword(String base64) {

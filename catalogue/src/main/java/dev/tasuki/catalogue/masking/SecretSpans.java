@@ -63,6 +63,11 @@ public final class SecretSpans {
     }
   }
 
+  /** Adds the secrets of a decoded text, given the position here of each of its characters. */
+  void addDecoded(SecretSpans decoded, int[] origins) {
+    decoded.secret.stream().forEach(at -> secret.set(origins[at], origins[at + 1]));
+  }
+
   /** Whether a secret begins at this position, or includes it. */
   public boolean covers(int position) {
     return secret.get(position);

@@ -76,6 +76,9 @@ class MasksTest {
   sent Basic c2hvcDpodW50ZXIy twice|sent Basic *** twice
   postgres://shop:hunter2@db:5432/shop|postgres://shop:***@db:5432/shop
   mysql -pswordfish -h db; ls|mysql -p*** -h db; ls
+  to=%2Fcb%3Ftoken%3Dabc%26page%3D2|to=%2Fcb%3Ftoken%3D***%26page%3D2
+  "prod/db-password": swordfish was refused|"prod/db-password": *** was refused
+  volume password: swordfish was refused|volume password: *** was refused
   found AKIAIOSFODNN7EXAMPLE here|found *** here
   """)
   void whatStandsBesideASecretStays(String text, String masked) {
@@ -123,7 +126,17 @@ class MasksTest {
   /** A search that began anew at each repetition would not end. */
   @ParameterizedTest
   @ValueSource(
-      strings = {"secret", "a:", "://", "eyJ-", "a@b.", "/hooks/", "--token-", "token: the "})
+      strings = {
+        "secret",
+        "a:",
+        "://",
+        "eyJ-",
+        "a@b.",
+        "/hooks/",
+        "--token-",
+        "token: the ",
+        "%2525"
+      })
   void aLongRepetitionOfOneWordIsRead(String word) {
     String text = word.repeat(150_000 / word.length());
     assertThat(Masks.overLog(text)).isEqualTo(text);

@@ -67,6 +67,47 @@ final class GitActionsIT {
   }
 
   @OnEachServer
+  void anApprovalShowsTheImageAndHidesVariablesAndTheFilesOfGenerators(GitFixture on) {
+    on.team.commit("main", "Add payments", withVariables(1));
+    on.revert(on.team.commit("main", "Tune payments", withVariables(2)), "run-1").act();
+    on.open().act();
+
+    assertThat(String.join("\n", on.merge().approve()))
+        .contains(
+            "image: acme/auth:2 → image: acme/auth:1",
+            "(Pod/auth PAYMENTS): value: *** → value: ***",
+            "settings:1: mail=*** → mail=***",
+            "prod.env:1: mail=*** → mail=***",
+            "in/login:1: *** → ***")
+        .doesNotContain("hunter");
+  }
+
+  private static Map<String, String> withVariables(int release) {
+    return Map.of(
+        "apps/shop/auth.yaml",
+        """
+        kind: Pod
+        metadata: { name: auth }
+        spec:
+          containers:
+            - name: auth
+              image: acme/auth:%d
+              env:
+                - name: PAYMENTS
+                  value: hunter%d
+        """
+            .formatted(release, release),
+        "apps/shop/kustomization.yaml",
+        "secretGenerator: [{ name: a, envs: [settings], files: [a=./in/login] }]",
+        "apps/shop/settings",
+        "mail=hunter" + release,
+        "apps/shop/prod.env",
+        "mail=hunter" + release,
+        "apps/shop/in/login",
+        "hunter" + release);
+  }
+
+  @OnEachServer
   void aPreviewSendsNoChange(GitFixture on) {
     on.revert().approve();
     on.open().approve();

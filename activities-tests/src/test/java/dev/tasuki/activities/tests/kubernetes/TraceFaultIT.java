@@ -40,7 +40,7 @@ class TraceFaultIT {
                   limits:
                     memory: 96Mi # Measured in May.
                 env:
-                  - name: DB_PASSWORD
+                  - name: PAYMENTS
                     value: first-word
       """;
   private static final String BAD = GOOD.replace(":v2", ":v9");
@@ -160,9 +160,7 @@ class TraceFaultIT {
             "Deployment/api spec.replicas",
             "apps/shop/notes.txt",
             "ci/build.sh are outside the declared paths");
-    assertThat(Json.write(found))
-        .contains("DB_PASSWORD")
-        .doesNotContain("first-word", "second-word");
+    assertThat(Json.write(found)).contains("PAYMENTS").doesNotContain("first-word", "second-word");
   }
 
   @Test

@@ -40,7 +40,7 @@ public record OpenPullRequestHandler(GitRepositories repositories)
                 forge.open(
                     input.base(),
                     input.branch(),
-                    OutsideText.line(input.title(), 250),
+                    OutsideText.line(Masks.over(input.title()), 250),
                     quoted(input.body()),
                     attempt),
                 true));
