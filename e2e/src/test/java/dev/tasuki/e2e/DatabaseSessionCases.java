@@ -44,17 +44,18 @@ import org.junit.jupiter.api.Test;
 
 /**
  * What holds for the sessions of every engine. The server has the table stock, with the rows 1 and
- * 2.
+ * 2, both in the declared database and in the database billing.
  */
 abstract class DatabaseSessionCases {
   static final Duration PATIENCE = Duration.ofMinutes(1);
-  private static final String UPDATE = "update stock set note = 'hush' where id = 1";
+  static final String UPDATE = "update stock set note = 'hush' where id = 1";
 
   private final List<Connection> opened = new ArrayList<>();
-  private final DeclaredDatabase database;
+  private DeclaredDatabase database;
   private final String url;
   private final KubernetesClients noClusters = new ConfiguredClusters(new TreeMap<>());
   String user = "probe";
+  String client = "probe";
 
   private record Step(ActionCall call, Runnable beforeEach, Map<String, Object> lastProgress)
       implements Attempt {
@@ -73,20 +74,23 @@ abstract class DatabaseSessionCases {
   }
 
   DatabaseSessionCases(String engine, String driver, int port, String name) {
-    url = "jdbc:%s://127.0.0.1:%d/%s".formatted(driver, port, name);
-    database =
-        new DeclaredDatabase(
-            "orders",
-            engine,
-            "127.0.0.1",
-            port,
-            name,
-            "prod-a",
-            List.of("shop"),
-            "secret:env/DB",
-            Optional.of("secret:env/DB"),
-            Optional.empty(),
-            ProbeSettings.DatabaseTls.NONE);
+    url = "jdbc:%s://127.0.0.1:%d/".formatted(driver, port);
+    database = declared(engine, port, name);
+  }
+
+  private static DeclaredDatabase declared(String engine, int port, String name) {
+    return new DeclaredDatabase(
+        "orders",
+        engine,
+        "127.0.0.1",
+        port,
+        name,
+        "prod-a",
+        List.of("shop"),
+        "secret:env/DB",
+        Optional.of("secret:env/DB"),
+        Optional.empty(),
+        ProbeSettings.DatabaseTls.NONE);
   }
 
   @AfterEach
@@ -95,7 +99,11 @@ abstract class DatabaseSessionCases {
       one.close();
     }
     user = "probe";
-    assertThat(Await.until(PATIENCE, () -> read(Duration.ZERO).holders().en().isEmpty())).isTrue();
+    assertThat(
+            Await.until(
+                PATIENCE,
+                () -> read(Duration.ZERO).summary().en().matches(".* has 0 of .* a session\\.")))
+        .isTrue();
   }
 
   @Test
@@ -107,9 +115,7 @@ abstract class DatabaseSessionCases {
 
     assertThat(found.sessions()).hasSize(1);
     assertThat(read(Duration.ofHours(1)).cause()).as("a short wait is normal").isEmpty();
-    assertThat(ending().look(input(found), step("prod-a", () -> {})).toString())
-        .contains("ends the session")
-        .doesNotContain("hush");
+    assertThat(preview(found)).contains("ends the session").doesNotContain("hush");
 
     assertThat(end(found, () -> {})).isTrue();
 
@@ -198,8 +204,51 @@ abstract class DatabaseSessionCases {
     assertThat(working.isValid(0)).isTrue();
   }
 
+  @Test
+  void aLockInAnotherDatabaseIsNeitherReportedNorEndedEvenByItsId() throws SQLException {
+    String own = database.database();
+    declare("billing");
+    Connection holder = session("begin", UPDATE);
+    var _ = waiting(UPDATE);
+    ReadSessions.Output ofBilling = await("Sessions that wait: 1");
+    declare(own);
+
+    ReadSessions.Output found = read(Duration.ZERO);
+    assertThat(found.cause()).isEmpty();
+    assertThat(found.holders().en()).isEmpty();
+    assertThat(preview(ofBilling)).contains("does not end the session");
+    assertThat(end(ofBilling, () -> {})).isFalse();
+    assertThat(holder.isValid(0)).isTrue();
+  }
+
+  @Test
+  void aServerThatAnotherDatabaseFillsIsReportedWithoutSessionsToEnd() throws SQLException {
+    var _ = session();
+    int limit =
+        Integer.parseInt(
+            await("1 (1 idle").summary().en().replaceFirst(".* of its (\\d+) .*", "$1"));
+    String own = database.database();
+    declare("billing");
+    while (opened.size() < limit * 0.9) {
+      var _ = session();
+    }
+    declare(own);
+
+    assertThat(await("not connected to this database").sessions()).isEmpty();
+  }
+
+  /** New sessions connect to this database, and the handlers take it for the declared one. */
+  void declare(String name) {
+    database = declared(database.engine(), database.port(), name);
+  }
+
+  String preview(ReadSessions.Output found) {
+    return ending().look(input(found), step("prod-a", () -> {})).toString();
+  }
+
   Connection session(String... statements) throws SQLException {
-    Connection connection = DriverManager.getConnection(url, "probe", LocalPostgres.PASSWORD);
+    Connection connection =
+        DriverManager.getConnection(url + database.database(), client, LocalPostgres.PASSWORD);
     opened.add(connection);
     execute(connection, statements);
     return connection;
@@ -234,7 +283,7 @@ abstract class DatabaseSessionCases {
         .read(new ReadSessions.Input("", "shop", olderThan), step("prod-a", () -> {}));
   }
 
-  private boolean end(ReadSessions.Output found, Runnable beforeEach) {
+  boolean end(ReadSessions.Output found, Runnable beforeEach) {
     return ending().act(input(found), step("prod-a", beforeEach)).changed();
   }
 

@@ -14,17 +14,19 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
-/** A real MariaDB with TLS, whose users may do everything. */
+/** A real MariaDB with TLS, whose users may do everything until {@code flush privileges}. */
 final class LocalMariadb implements AutoCloseable {
   final int port = Ports.free();
   private final ChildProcess server;
 
   LocalMariadb(Path folder, String tables) throws Exception {
-    Path tool =
-        TestTools.fetchMariadb(
-            new ToolsCache(
-                SharedSandbox.home(), System.getenv(), System.out::println, Locale.ENGLISH));
+    this(folder, tables, true);
+  }
+
+  LocalMariadb(Path folder, String tables, boolean performanceSchema) throws Exception {
+    Path tool = tool();
     var _ = ServerCertificate.in(folder);
     Path log = folder.resolve("log");
     List<String> command =
@@ -38,7 +40,7 @@ final class LocalMariadb implements AutoCloseable {
             "--bind-address=127.0.0.1",
             "--port=" + port,
             "--skip-grant-tables",
-            "--performance-schema=ON",
+            "--performance-schema=" + (performanceSchema ? "ON" : "OFF"),
             "--performance-schema-instrument=wait/lock/metadata/sql/mdl=ON",
             "--character-set-server=utf8mb4",
             "--innodb-log-file-size=4M",
@@ -49,6 +51,29 @@ final class LocalMariadb implements AutoCloseable {
     server =
         ChildProcess.start(new ChildProcess.Launch("mariadb", command, libraries, log))
             .awaitReady(Duration.ofMinutes(3), () -> serves(log));
+  }
+
+  private static Path tool() {
+    return TestTools.fetchMariadb(
+        new ToolsCache(SharedSandbox.home(), System.getenv(), System.out::println, Locale.ENGLISH));
+  }
+
+  /** The statements that create the server's own tables, and make it check privileges. */
+  static String privileges() throws IOException {
+    Path share = tool().resolve("mariadbd").toRealPath().resolveSibling("../share");
+    Path script =
+        Stream.of(
+                "mysql/mysql_system_tables.sql",
+                "mariadb/mysql_system_tables.sql",
+                "mariadb/mariadb_system_tables.sql")
+            .map(share::resolve)
+            .filter(Files::exists)
+            .findFirst()
+            .orElseThrow(
+                () -> new IOException("the script for the system tables is not in " + share));
+    return "create database mysql;\nuse mysql;\n"
+        + Files.readString(script)
+        + "\nflush privileges;\n";
   }
 
   private static boolean serves(Path log) {

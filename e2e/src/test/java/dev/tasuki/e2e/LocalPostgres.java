@@ -35,9 +35,13 @@ final class LocalPostgres implements AutoCloseable {
   }
 
   void execute(String sql) throws SQLException {
+    execute("postgres", sql);
+  }
+
+  void execute(String database, String sql) throws SQLException {
     try (Connection connection =
             DriverManager.getConnection(
-                "jdbc:postgresql://127.0.0.1:" + port + "/postgres", "probe", PASSWORD);
+                "jdbc:postgresql://127.0.0.1:" + port + "/" + database, "probe", PASSWORD);
         Statement statement = connection.createStatement()) {
       statement.execute(sql);
     }

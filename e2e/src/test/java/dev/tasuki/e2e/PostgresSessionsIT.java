@@ -3,11 +3,13 @@ package dev.tasuki.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.tasuki.catalogue.database.ReadSessions;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -23,8 +25,30 @@ final class PostgresSessionsIT extends DatabaseSessionCases {
   @BeforeAll
   static void start(@TempDir Path folder) throws Exception {
     server = new LocalPostgres(folder);
+    server.execute("create database billing");
+    for (String database : List.of("postgres", "billing")) {
+      server.execute(
+          database,
+          "create table stock (id int primary key, note text); insert into stock values (1, ''), (2, '')");
+    }
+  }
+
+  @Test
+  void aMissingPrivilegeShowsInThePreview() throws SQLException {
     server.execute(
-        "create table stock (id int primary key, note text); insert into stock values (1, ''), (2, '')");
+        "create user app superuser password '%1$s'; create user ender password '%1$s' in role pg_read_all_stats"
+            .formatted(LocalPostgres.PASSWORD));
+    client = "app";
+    var _ = session("begin", UPDATE);
+    var _ = waiting(UPDATE);
+    ReadSessions.Output found = await("Sessions that wait: 1");
+    user = "ender";
+
+    assertThatThrownBy(() -> preview(found)).hasMessageContaining("belongs to a superuser");
+    server.execute("alter user app nosuperuser");
+    assertThatThrownBy(() -> preview(found)).hasMessageContaining("grant it pg_signal_backend");
+    server.execute("grant pg_signal_backend to ender");
+    assertThat(end(found, () -> {})).isTrue();
   }
 
   @Test

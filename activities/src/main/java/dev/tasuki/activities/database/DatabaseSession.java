@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
  * One connection of a client.
  *
  * @param origin tells it from an earlier or later connection with the same id
+ * @param own whether it is connected to the declared database; on MySQL, has it as its default
  * @param since when its transaction began; without one, when it last did something
  * @param idle whether it has neither a statement nor a transaction
  * @param waiting whether it waits for the lock of a table or a row
@@ -19,6 +20,7 @@ import java.util.regex.Pattern;
 record DatabaseSession(
     long id,
     String origin,
+    boolean own,
     String user,
     String address,
     String statement,

@@ -21,7 +21,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Ends those of the named sessions that are still what they were when they were read. */
+/**
+ * Ends those of the named sessions that belong to the database, and are still what they were when
+ * they were read.
+ */
 public record EndSessionsHandler(
     Map<String, DeclaredDatabase> databases,
     DatabaseConnections connections,
@@ -50,11 +53,12 @@ public record EndSessionsHandler(
                     end(SessionServer.of(database, connection, attempt), input, attempt)));
   }
 
+  /** It logs in as the change will, so that a missing privilege shows before anybody approves. */
   private List<Text> effects(DeclaredDatabase database, Input input, Attempt attempt) {
     List<DatabaseSession> sessions =
         connections.with(
             database,
-            database.login(),
+            database.changeLogin().orElseThrow(),
             attempt,
             connection -> unchanged(SessionServer.of(database, connection, attempt), input));
     if (sessions.isEmpty()) {
@@ -65,7 +69,9 @@ public record EndSessionsHandler(
     SortedMap<String, List<String>> idle = new TreeMap<>();
     for (DatabaseSession one : sessions) {
       String id = String.valueOf(one.id());
-      if (one.idle()) {
+      if (!one.own()) {
+        effects.add(Text.of("sessions.spares-foreign", id, database.name()));
+      } else if (one.idle()) {
         idle.computeIfAbsent(clients.nameOf(one), _ -> new ArrayList<>()).add(id);
       } else {
         effects.add(
@@ -85,18 +91,25 @@ public record EndSessionsHandler(
       throws SQLException {
     boolean changed = attempt.sentBefore();
     for (DatabaseSession session : unchanged(server, input)) {
-      attempt.sending();
-      attempt.fence();
-      changed |= server.end(session);
+      if (session.own()) {
+        attempt.sending();
+        attempt.fence();
+        changed |= server.end(session);
+      }
     }
     return new Outcome<>(new Output(changed), changed);
   }
 
+  /** Fails if the login may not end those of them that belong to the database. */
   private static List<DatabaseSession> unchanged(SessionServer server, Input input)
       throws SQLException {
-    return server.list().sessions().stream()
-        .filter(one -> input.sessions().contains(one.key()) && !one.since().isAfter(input.readAt()))
-        .sorted(Comparator.comparingLong(DatabaseSession::id))
-        .toList();
+    List<DatabaseSession> sessions =
+        server.list().sessions().stream()
+            .filter(
+                one -> input.sessions().contains(one.key()) && !one.since().isAfter(input.readAt()))
+            .sorted(Comparator.comparingLong(DatabaseSession::id))
+            .toList();
+    server.checkMayEnd(sessions.stream().filter(DatabaseSession::own).toList());
+    return sessions;
   }
 }

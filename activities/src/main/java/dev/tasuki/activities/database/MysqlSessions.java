@@ -1,6 +1,7 @@
 package dev.tasuki.activities.database;
 
 import dev.tasuki.activity.Attempt;
+import dev.tasuki.values.message.Text;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -26,7 +27,7 @@ record MysqlSessions(Connection connection, Attempt attempt) implements SessionS
       """
       select p.id, concat(p.host, ' ', coalesce(t.trx_started, '')), p.user, p.host, coalesce(left(p.info, 200), ''),
              coalesce(unix_timestamp(t.trx_started), unix_timestamp() - p.time), p.command = 'Sleep' and t.trx_id is null,
-             t.trx_state = 'LOCK WAIT' or p.state like 'Waiting for table % lock'
+             t.trx_state = 'LOCK WAIT' or p.state like 'Waiting for table % lock', cast(p.db as binary) = cast(database() as binary)
       from information_schema.processlist p left join information_schema.innodb_trx t on t.trx_mysql_thread_id = p.id
       where p.id <> connection_id() and p.command in ('Sleep', 'Query', 'Execute', 'Prepare')
         and p.user not in ('system user', 'event_scheduler', 'rdsadmin')
@@ -68,16 +69,29 @@ record MysqlSessions(Connection connection, Attempt attempt) implements SessionS
       statement.execute("set time_zone = 'SYSTEM'");
       Map<Long, List<Long>> blockers = new HashMap<>();
       boolean mariadb = connection.getMetaData().getDatabaseProductVersion().contains("MariaDB");
-      addWaits(
-          statement.executeQuery(mariadb ? ROW_WAITS_OF_MARIADB : ROW_WAITS_OF_MYSQL), blockers);
-      if (number(statement, "@@performance_schema") == 1) {
+      boolean instrumented = number(statement, "@@performance_schema") == 1;
+      if (mariadb || instrumented) {
+        addWaits(
+            statement.executeQuery(mariadb ? ROW_WAITS_OF_MARIADB : ROW_WAITS_OF_MYSQL), blockers);
+      }
+      if (instrumented) {
         addWaits(statement.executeQuery(TABLE_WAITS), blockers);
       }
       List<DatabaseSession> sessions = sessions(statement.executeQuery(SESSIONS), blockers);
       return new Listed(
           Instant.ofEpochSecond(number(statement, "unix_timestamp()")),
           number(statement, "@@max_connections"),
-          sessions);
+          sessions,
+          instrumented ? Text.EMPTY : Text.of("sessions.no-performance-schema"));
+    }
+  }
+
+  @Override
+  public void checkMayEnd(List<DatabaseSession> sessions) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      for (DatabaseSession session : sessions) {
+        var _ = new MysqlKill(statement).sqlFor(session);
+      }
     }
   }
 
@@ -88,14 +102,17 @@ record MysqlSessions(Connection connection, Attempt attempt) implements SessionS
       attempt.pause(UNTIL_RENEWED);
     }
     try (Statement statement = connection.createStatement()) {
+      String kill = new MysqlKill(statement).sqlFor(session);
       // The server counts in whole seconds.
       Instant latest = session.since().plusSeconds(1);
       if (sessions(statement.executeQuery(SESSIONS + " and p.id = " + session.id()), Map.of())
           .stream()
-          .noneMatch(now -> now.key().equals(session.key()) && !now.since().isAfter(latest))) {
+          .noneMatch(
+              now ->
+                  now.own() && now.key().equals(session.key()) && !now.since().isAfter(latest))) {
         return false;
       }
-      statement.execute("kill connection " + session.id());
+      statement.execute(kill);
       return true;
     } catch (SQLException e) {
       if (e.getErrorCode() == UNKNOWN_THREAD) {
@@ -113,6 +130,7 @@ record MysqlSessions(Connection connection, Attempt attempt) implements SessionS
           new DatabaseSession(
               row.getLong(1),
               row.getString(2),
+              row.getBoolean(9),
               row.getString(3),
               row.getString(4).replaceFirst(":\\d+$", ""),
               row.getString(5),

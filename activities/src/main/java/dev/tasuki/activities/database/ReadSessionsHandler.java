@@ -50,20 +50,24 @@ public record ReadSessionsHandler(
                   database.login(),
                   attempt,
                   connection -> SessionServer.of(database, connection, attempt).list());
-          last =
+          Output judged =
               new SessionPressure(
                       database, listed, SessionClients.of(database, clusters), input.olderThan())
                   .judge();
+          // Databases that share a full server all have a cause, but only one has the sessions.
+          if (!judged.sessions().isEmpty()) {
+            return judged;
+          }
+          if (last.cause().isEmpty()) {
+            last = judged;
+          }
         } catch (RunbookException e) {
           failures.add(e);
-        }
-        if (!last.cause().isEmpty()) {
-          return last;
         }
       }
     }
     // One that was not read may have the cause.
-    if (!failures.isEmpty()) {
+    if (last.cause().isEmpty() && !failures.isEmpty()) {
       throw failures.getFirst();
     }
     return last;

@@ -3,14 +3,17 @@ package dev.tasuki.activities.database;
 import dev.tasuki.catalogue.database.ReadSessions;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
 import dev.tasuki.configuration.systems.DeclaredDatabase;
+import dev.tasuki.diagnosis.rule.Phrases;
 import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.DurationText;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -18,6 +21,8 @@ import java.util.stream.Collectors;
 
 /**
  * Judges the sessions of one database. Waiting sessions use up connections, so locks come first.
+ * The sessions of other databases count towards the limit of the server, and are never offered for
+ * ending.
  */
 record SessionPressure(
     DeclaredDatabase database,
@@ -29,11 +34,8 @@ record SessionPressure(
 
   ReadSessions.Output judge() {
     List<DatabaseSession> waiting = those(DatabaseSession::waiting);
-    Set<Long> blocking =
-        waiting.stream().flatMap(one -> one.blockers().stream()).collect(Collectors.toSet());
-    // One that waits itself goes on once the head of its queue has ended.
-    List<DatabaseSession> heads =
-        those(one -> blocking.contains(one.id()) && !one.waiting() && isOld(one));
+    List<DatabaseSession> holders = headsOfQueues(waiting);
+    List<DatabaseSession> heads = those(one -> holders.contains(one) && isOld(one));
     if (!heads.isEmpty()) {
       return answer(
           "locks",
@@ -47,37 +49,78 @@ record SessionPressure(
               waiting.size()),
           heads);
     }
-    boolean holderIsKnown = !those(one -> blocking.contains(one.id()) && !one.waiting()).isEmpty();
-    if (!holderIsKnown && waiting.stream().anyMatch(this::isOld)) {
+    Optional<DatabaseSession> foreign = holders.stream().filter(this::isOld).findFirst();
+    if (foreign.isPresent()) {
       return answer(
-          "locks", Text.of("sessions.locks-unknown", database.name(), waiting.size()), List.of());
+          "locks",
+          Text.of(
+              "sessions.locks-foreign",
+              database.name(),
+              waiting.size(),
+              String.valueOf(foreign.get().id()),
+              clients.nameOf(foreign.get())),
+          List.of());
     }
-    if (listed.sessions().size() >= FULL * listed.limit()) {
-      Map.Entry<String, List<DatabaseSession>> most = byClient().getFirst();
+    if (holders.isEmpty() && waiting.stream().anyMatch(this::isOld)) {
+      return answer(
+          "locks",
+          Phrases.sentences(
+              Text.of("sessions.locks-unknown", database.name(), waiting.size()),
+              listed.blindSpot()),
+          List.of());
+    }
+    return judgeConnections();
+  }
+
+  /** A session that waits itself goes on once the head of its queue has ended. */
+  private List<DatabaseSession> headsOfQueues(List<DatabaseSession> waiting) {
+    Set<Long> ahead = new HashSet<>();
+    List<DatabaseSession> reached = waiting;
+    while (ahead.addAll(reached.stream().flatMap(one -> one.blockers().stream()).toList())) {
+      reached = listed.sessions().stream().filter(one -> ahead.contains(one.id())).toList();
+    }
+    return reached.stream().filter(one -> !one.waiting()).toList();
+  }
+
+  private ReadSessions.Output judgeConnections() {
+    int own = those(_ -> true).size();
+    int foreign = listed.sessions().size() - own;
+    Text others = foreign == 0 ? Text.EMPTY : Text.of("sessions.others", foreign);
+    if (own + foreign < FULL * listed.limit()) {
+      return answer(
+          "",
+          Phrases.sentences(Text.of("sessions.calm", database.name(), own, listed.limit()), others),
+          List.of());
+    }
+    if (foreign >= own) {
       return answer(
           "connections",
-          Text.of(
-              "sessions.full",
-              database.name(),
-              listed.sessions().size(),
-              listed.limit(),
-              most.getKey(),
-              most.getValue().size()),
-          most.getValue().stream().filter(one -> one.idle() && isOld(one)).toList());
+          Text.of("sessions.full-foreign", database.name(), own + foreign, listed.limit(), foreign),
+          List.of());
     }
+    Map.Entry<String, List<DatabaseSession>> most = byClient().getFirst();
+    Text full =
+        Text.of(
+            "sessions.full",
+            database.name(),
+            own,
+            listed.limit(),
+            most.getKey(),
+            most.getValue().size());
     return answer(
-        "",
-        Text.of("sessions.calm", database.name(), listed.sessions().size(), listed.limit()),
-        List.of());
+        "connections",
+        Phrases.sentences(full, others),
+        most.getValue().stream().filter(one -> one.idle() && isOld(one)).toList());
   }
 
   private boolean isOld(DatabaseSession session) {
     return !session.since().plus(olderThan).isAfter(listed.at());
   }
 
-  /** The oldest first. */
+  /** Only sessions of this database, the oldest first. */
   private List<DatabaseSession> those(Predicate<DatabaseSession> wanted) {
     return listed.sessions().stream()
+        .filter(DatabaseSession::own)
         .filter(wanted)
         .sorted(Comparator.comparing(DatabaseSession::since))
         .toList();

@@ -2,6 +2,7 @@ package dev.tasuki.activities.database;
 
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.configuration.systems.DeclaredDatabase;
+import dev.tasuki.values.message.Text;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -10,12 +11,13 @@ import java.util.List;
 /** The statements by which an engine lists and ends sessions. */
 sealed interface SessionServer permits PostgresSessions, MysqlSessions {
   /**
-   * The sessions of other clients.
+   * The sessions of other clients, in all databases of the server.
    *
    * @param at by the server's clock, and not before any of their times
    * @param limit the most connections that the server takes from applications
+   * @param blindSpot names a setting that hides the holders of locks; empty if there is none
    */
-  record Listed(Instant at, long limit, List<DatabaseSession> sessions) {}
+  record Listed(Instant at, long limit, List<DatabaseSession> sessions, Text blindSpot) {}
 
   static SessionServer of(DeclaredDatabase database, Connection connection, Attempt attempt) {
     return database.engine().equals("mysql")
@@ -24,6 +26,9 @@ sealed interface SessionServer permits PostgresSessions, MysqlSessions {
   }
 
   Listed list() throws SQLException;
+
+  /** Fails, and names the missing privilege, unless this login may end them all. It ends none. */
+  void checkMayEnd(List<DatabaseSession> sessions) throws SQLException;
 
   /** False if it has ended or moved on since this connection listed it. */
   boolean end(DatabaseSession session) throws SQLException;

@@ -10,7 +10,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/** {@code sql.sessions}: of several databases, it answers with the first that has a cause. */
+/**
+ * {@code sql.sessions}: of several databases, it answers with the first that has sessions to end,
+ * or else a cause.
+ */
 public final class ReadSessions {
   public static final int MOST_SESSIONS = 50;
 
