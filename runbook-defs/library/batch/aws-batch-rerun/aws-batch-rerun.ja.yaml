@@ -16,6 +16,8 @@ terminate.title: 新しいジョブを終了
 ended.title: 新しいジョブの終了を確認
 succeeded.message: '再び失敗しました: ${steps.ended.why}'
 ended.status: 'ジョブの状態: ${listed(result.status, "-")}。理由: ${listed(result.why, "なし")}'
+sameAgain.cause: バッチジョブ ${steps.old.jobs[0]} は同じ終了コードで繰り返し失敗しました（${steps.old.why}）。
+sameAgain.advice: '再投入しても失敗する可能性が高いため、先に原因を解消してください。ログストリーム: ${listed(steps.old.log, "なし")}。'
 finding.fix: ${steps.old.jobs[0]} を再投入
 finding.cause: バッチジョブ ${steps.old.jobs[0]} が失敗しました（${steps.old.why}）。
 finding.advice: '二重実行に害がないかと、ログストリームを確認してください: ${listed(steps.old.log, "なし")}。'

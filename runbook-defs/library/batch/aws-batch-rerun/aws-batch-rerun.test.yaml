@@ -17,6 +17,32 @@ cases:
     mode: diagnose
     responders: []
     expect: { outcome: done, ran: [], message: Host EC2 terminated }
+  - name: a job that fails the same way each time is not offered again
+    mode: diagnose
+    responders: []
+    answers:
+      old:
+        jobs:
+          - jobName: bill
+            status: FAILED
+            container: { image: bill }
+            attempts:
+              - { statusReason: Essential container in task exited, container: { exitCode: 3 } }
+              - { statusReason: Essential container in task exited, container: { exitCode: 3 } }
+    expect: { outcome: handed-over, ran: [] }
+  - name: a job that lost its host twice is offered again
+    mode: diagnose
+    responders: []
+    answers:
+      old:
+        jobs:
+          - jobName: bill
+            status: FAILED
+            container: { image: bill }
+            attempts:
+              - { statusReason: Host EC2 (instance i-0abc) terminated., container: { exitCode: 137 } }
+              - { statusReason: Host EC2 (instance i-0abc) terminated., container: { exitCode: 137 } }
+    expect: { outcome: done, ran: [] }
   - name: it is submitted with the same parameters
     expect: { outcome: done, ran: [submit], inputs: { submit: { params: { jobDefinition: "bill:3", parameters: { day: "0104" } } } } }
   - name: an undo terminates the new job

@@ -44,11 +44,21 @@ preflight:
       variables: result.jobs[?0].container.environment.orValue([]).map(e, e.name)
       why: result.jobs.map(j, j.statusReason + " " + j.container.reason).join("").trim()
       log: result.jobs[?0].container.logStreamName.orValue("")
+      exits: >-                           # an attempt that lost its host says nothing about the job
+        result.jobs[?0].attempts.orValue([]).map(a, a.statusReason.startsWith("Host EC2") || a.statusReason.contains("Spot") ? 0 : a.container.exitCode)
   - id: plain
     assert: size(steps.old.jobs) == 1
     message: ${params.job} is unknown, has not failed, or is not a single-container job.
 
 decide:
+  - id: sameAgain                         # execute once the cause is fixed
+    when: run.mode == "diagnose" && steps.old.exits.exists(code, code != 0 && size(steps.old.exits.filter(other, other == code)) > 1)
+    finish:
+      outcome: handed-over
+      finding:
+        object: ${steps.old.jobs[0]}
+        cause: 'The batch job ${steps.old.jobs[0]} failed repeatedly with the same exit code: ${steps.old.why}.'
+        advice: 'Another run would probably fail too, so fix the cause first. Its log stream: ${listed(steps.old.log, "none")}.'
   - id: finding
     when: run.mode == "diagnose"
     finish:
