@@ -369,6 +369,11 @@ cases:
       why: { causes: [{ related: true, kind: webhook, fix: { action: set-field, object: ValidatingWebhookConfiguration/rules } }] }
     expect: { outcome: handed-over, states: { webhook: done }, ran: [] }
 
+  - name: an established webhook that is down goes to its runbook too
+    answers:
+      why: { causes: [{ related: true, kind: webhook, reason: unreachable, object: ValidatingWebhookConfiguration/rules, fix: { action: manual } }] }
+    expect: { outcome: handed-over, states: { webhook: done }, ran: [] }
+
   - name: a new policy goes to network-policy-restore
     answers:
       why: { causes: [{ related: true, kind: network-policy, fix: { action: delete, namespace: shop, object: NetworkPolicy/deny } }] }

@@ -162,9 +162,10 @@ decide:
         when: vars.action == "grow-volume"
         finish: { outcome: handed-over, finding: true, message: "${vars.unchecked.en}", next: volume-capacity-iops-recover,
                   with: { volume: "${vars.home}/${vars.name}" } }
-      - id: webhook
-        when: vars.kind == "webhook" && vars.action == "set-field"
-        finish: { outcome: handed-over, finding: true, message: "${vars.unchecked.en}", next: admission-webhook-bypass, with: { bypass: true } }
+      - id: webhook                       # restarted; bypassed only if the workload ran without it just before
+        when: vars.kind == "webhook" && (vars.action == "set-field" || vars.related[0].reason == "unreachable")
+        finish: { outcome: handed-over, finding: true, message: "${vars.unchecked.en}", next: admission-webhook-bypass,
+                  with: { bypass: '${vars.action == "set-field"}' } }
       - id: policy
         when: vars.action == "delete" && vars.object.startsWith("NetworkPolicy/") && vars.tool == ""
         finish: { outcome: handed-over, finding: true, message: "${vars.unchecked.en}", next: network-policy-restore,

@@ -378,4 +378,4 @@ job-restarts-on-failure:
   steps:
     - job: { spec: { backoffLimit: 1 }, pod: { restartPolicy: OnFailure }, first: "echo ERROR: connection to db refused; exit 3" }
     - shows: BackoffLimitExceeded
-  findings: [{ runbook: batch-rerun, says: [BackoffLimitExceeded, Its pods are gone] }]
+  findings: [{ runbook: batch-rerun, ends: handed-over, says: [BackoffLimitExceeded, Its pods are gone], never: [once more] }]

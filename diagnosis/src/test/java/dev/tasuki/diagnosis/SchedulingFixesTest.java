@@ -71,6 +71,15 @@ class SchedulingFixesTest {
     snapshot =
         setting(
             snapshot,
+            "Deployment/",
+            "/status/conditions",
+            """
+        [{'type':'Progressing','status':'True','reason':'NewReplicaSetAvailable','lastUpdateTime':'2026-11-30T10:01:00Z'},
+         {'type':'Available','status':'False','lastTransitionTime':'2026-12-01T09:50:00Z'}]
+        """);
+    snapshot =
+        setting(
+            snapshot,
             "Node/",
             "/spec/taints",
             "[{'key':'%s','effect':'NoSchedule'}]".formatted(key));

@@ -30,6 +30,7 @@ public final class ProposedFix {
   private final String namespace;
   private final String object;
   private Text text;
+  private Optional<Text> ownTitle = Optional.empty();
   private String container = "";
   private long fromRevision;
   private long toRevision;
@@ -86,25 +87,50 @@ public final class ProposedFix {
     JsonNode value = earlier.orElse(suggestion);
     String path = pointer.substring(1).replace('/', '.').replace("~1", "/");
     String shown = ShortText.of(value.toString(), 120);
-    String before = object.at(pointer).toString();
-    if (Stream.of(before, value.toString())
-        .anyMatch(
-            one -> one.contains(HIDDEN) || one.contains(Masks.MARK) || one.length() > LONGEST)) {
+    if (!canBeSet(object, pointer, value)) {
       return manual(Text.of("diagnosis.fix-by-hand", path, object));
     }
     ProposedFix fix =
-        new ProposedFix(
-            Fix.Action.SET_FIELD,
+        ofField(
             object,
+            pointer,
+            value,
             earlier.isPresent()
                 ? Text.of("diagnosis.fix-put-back", path, object, shown)
                 : value.isMissingNode()
                     ? Text.of("diagnosis.fix-remove", path, object)
                     : Text.of("diagnosis.fix-set", path, object, shown));
-    fix.field = pointer;
-    fix.before = before;
-    fix.after = value.toString();
     fix.known = earlier.isPresent();
+    return fix;
+  }
+
+  /**
+   * Suggests a new value, whatever was last applied. Absent if a part of the field is hidden, if it
+   * is too long, or if a controller manages the object: a fix in Git adds no field, and would
+   * revert the commit that brought the safeguard instead.
+   */
+  public static Optional<ProposedFix> suggest(
+      ApiObject object, String pointer, JsonNode value, Text title, Text text) {
+    String tool = object.json().path(ApiObject.MANAGED_BY).path("tool").asText();
+    if (!canBeSet(object, pointer, value) || !(tool.isEmpty() || tool.equals("helm"))) {
+      return Optional.empty();
+    }
+    ProposedFix fix = ofField(object, pointer, value, text);
+    fix.ownTitle = Optional.of(title);
+    return Optional.of(fix);
+  }
+
+  private static boolean canBeSet(ApiObject object, String pointer, JsonNode value) {
+    return Stream.of(object.at(pointer).toString(), value.toString())
+        .noneMatch(
+            one -> one.contains(HIDDEN) || one.contains(Masks.MARK) || one.length() > LONGEST);
+  }
+
+  private static ProposedFix ofField(ApiObject object, String pointer, JsonNode value, Text text) {
+    ProposedFix fix = new ProposedFix(Fix.Action.SET_FIELD, object, text);
+    fix.field = pointer;
+    fix.before = object.at(pointer).toString();
+    fix.after = value.toString();
     return fix;
   }
 
@@ -266,7 +292,7 @@ public final class ProposedFix {
   private Text title() {
     return switch (action) {
       case ROLL_BACK -> Text.of("fix-title.roll-back", object, toRevision);
-      case SET_FIELD -> fieldTitle();
+      case SET_FIELD -> ownTitle.orElseGet(this::fieldTitle);
       case RESTART -> Text.of("fix-title.restart", object);
       case UNCORDON -> Text.of("fix-title.uncordon", String.join(", ", ShortList.of(names, 3)));
       case REMOVE_TAINT -> Text.of("fix-title.remove-taint", field);

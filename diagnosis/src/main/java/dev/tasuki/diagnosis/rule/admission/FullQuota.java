@@ -74,7 +74,7 @@ public final class FullQuota {
     return ApiFields.quantity(volume.text("/spec/capacity/storage"));
   }
 
-  private static double left(ApiObject quota, String resource) {
+  static double left(ApiObject quota, String resource) {
     return ApiFields.quantity(quota.at("/spec/hard").path(resource).asText())
         - ApiFields.quantity(quota.at("/status/used").path(resource).asText());
   }

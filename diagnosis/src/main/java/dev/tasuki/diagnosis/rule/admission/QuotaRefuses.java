@@ -2,19 +2,22 @@ package dev.tasuki.diagnosis.rule.admission;
 
 import static dev.tasuki.diagnosis.change.TemplateFields.RESOURCES;
 
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
+import dev.tasuki.catalogue.kubernetes.diagnosis.Change;
 import dev.tasuki.diagnosis.change.WorkloadRelease;
+import dev.tasuki.diagnosis.change.Writes;
 import dev.tasuki.diagnosis.path.Refusal;
 import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.Phrases;
 import dev.tasuki.diagnosis.rule.ProposedFix;
 import dev.tasuki.diagnosis.rule.Suspect;
+import dev.tasuki.diagnosis.rule.WorkedWithout;
 import dev.tasuki.diagnosis.rule.WorkloadRule;
 import dev.tasuki.diagnosis.snapshot.ApiFields;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -64,16 +67,8 @@ public final class QuotaRefuses implements WorkloadRule {
   private static void propose(
       Situation situation, Workload workload, ApiObject quota, String message, Suspect suspect) {
     suspect.because(Phrases.written(situation, quota));
-    ApiFields.group(DEMANDED, message)
-        .filter(_ -> situation.recent(quota.created()))
-        .ifPresent(
-            resource ->
-                suspect.fix(
-                    ProposedFix.restore(
-                            quota,
-                            "/spec/hard" + ApiFields.step(resource),
-                            MissingNode.getInstance())
-                        .thenRestart(workload)));
+    DemandedResources.of(workload, message)
+        .ifPresent(demanded -> suspect.fix(demanded.fix(situation, quota)));
     Matcher requested = REQUESTED.matcher(message);
     if (requested.find()) {
       String resource = requested.group(1);
@@ -82,7 +77,12 @@ public final class QuotaRefuses implements WorkloadRule {
       double needed =
           ApiFields.quantity(quota.text("/status/used" + ApiFields.step(resource)))
               + pods * ApiFields.quantity(requested.group(2));
-      if (needed > ApiFields.quantity(quota.text("/spec/hard" + ApiFields.step(resource)))) {
+      double hard = ApiFields.quantity(quota.text("/spec/hard" + ApiFields.step(resource)));
+      Instant imposed = Writes.edit(quota, "spec.hard").map(Change::at).orElse(quota.created());
+      // A limit of zero is a ban, which any increase would lift.
+      if (hard == 0 && !new WorkedWithout(situation, imposed).isShownFor(workload)) {
+        suspect.advise(Text.of("diagnosis.quota-forbids", resource, workload));
+      } else if (needed > hard) {
         suspect.fix(
             ProposedFix.raiseQuota(quota, resource, written(resource, needed))
                 .thenRestart(workload));

@@ -7,6 +7,7 @@ import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.Phrases;
 import dev.tasuki.diagnosis.rule.ProposedFix;
 import dev.tasuki.diagnosis.rule.Suspect;
+import dev.tasuki.diagnosis.rule.WorkedWithout;
 import dev.tasuki.diagnosis.rule.WorkloadRule;
 import dev.tasuki.diagnosis.snapshot.ApiFields;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
@@ -49,7 +50,12 @@ public final class WebhookRefuses implements WorkloadRule {
                 .because(Phrases.written(situation, owner))
                 .advise(advice);
         String policy = "/webhooks/" + index + "/failurePolicy";
-        return message.contains("failed calling") && owner.text(policy).equals("Fail")
+        if (!message.contains("failed calling") || !owner.text(policy).equals("Fail")) {
+          return suspect;
+        }
+        suspect.reason("unreachable");
+        // Its edits do not count, because each renewal of its certificate is one.
+        return new WorkedWithout(situation, owner.created()).isShownFor(workload)
             ? suspect.fix(
                 ProposedFix.restore(owner, policy, TextNode.valueOf("Ignore"))
                     .thenRestart(workload))

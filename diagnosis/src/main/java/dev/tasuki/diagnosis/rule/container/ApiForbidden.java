@@ -13,6 +13,7 @@ import dev.tasuki.diagnosis.rule.Failure;
 import dev.tasuki.diagnosis.rule.Phrases;
 import dev.tasuki.diagnosis.rule.ProposedFix;
 import dev.tasuki.diagnosis.rule.Suspect;
+import dev.tasuki.diagnosis.rule.WorkedWithout;
 import dev.tasuki.diagnosis.rule.WorkloadRule;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Workload;
@@ -79,7 +80,10 @@ public final class ApiForbidden implements WorkloadRule {
             .advise(Text.of("diagnosis.api-forbidden-advice"));
     if (edited.isPresent()) {
       ApiObject role = edited.get();
+      WorkedWithout worked =
+          new WorkedWithout(situation, Writes.edit(role, "rules").orElseThrow().at());
       Writes.earlier(role, "/rules")
+          .filter(_ -> worked.isShownFor(workload, List.of(error)))
           .ifPresent(
               rules ->
                   suspect.fix(ProposedFix.restore(role, "/rules", rules).thenRestart(workload)));

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.tasuki.catalogue.kubernetes.QuarantinePods;
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
+import dev.tasuki.catalogue.kubernetes.diagnosis.Change;
 import dev.tasuki.diagnosis.change.Writes;
-import dev.tasuki.diagnosis.log.ErrorKind;
 import dev.tasuki.diagnosis.path.Call;
 import dev.tasuki.diagnosis.path.ClusterNames;
 import dev.tasuki.diagnosis.path.Services;
@@ -14,14 +14,15 @@ import dev.tasuki.diagnosis.rule.CallRule;
 import dev.tasuki.diagnosis.rule.Phrases;
 import dev.tasuki.diagnosis.rule.ProposedFix;
 import dev.tasuki.diagnosis.rule.Suspect;
+import dev.tasuki.diagnosis.rule.WorkedWithout;
 import dev.tasuki.diagnosis.snapshot.ApiFields;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** A NetworkPolicy does not allow a call, or the lookup of its name. */
 public final class PolicyBlocks implements CallRule {
@@ -30,63 +31,10 @@ public final class PolicyBlocks implements CallRule {
 
   @Override
   public Optional<Suspect> check(Situation situation, Call call) {
-    NetworkPolicies policies = new NetworkPolicies(situation.cluster());
-    List<Workload> backends = situation.backends(call);
-    // Whoever gets an answer is not blocked: the cluster does not enforce the policy.
-    if (call.fails()
-        && call.errors().stream()
-            .allMatch(error -> !error.kind().unanswered() && error.kind() != ErrorKind.OTHER)) {
-      return Optional.empty();
-    }
-    Optional<NetworkPolicies.Peer> caller = call.caller().map(NetworkPolicies.Peer::of);
-    Text from =
-        call.caller()
-            .map(one -> Text.literal(one.toString()))
-            .orElseGet(() -> Text.of("diagnosis.anybody"));
-    if (!backends.isEmpty() && !call.ports().isEmpty()) {
-      Workload backend = backends.getFirst();
-      NetworkPolicies.Peer to = NetworkPolicies.Peer.of(backend);
-      Predicate<JsonNode> port =
-          entry -> call.ports().stream().anyMatch(one -> means(entry, one, backend));
-      int number = Services.target(call.ports().getFirst(), backend);
-      Optional<Suspect> found =
-          suspect(
-                  situation,
-                  call,
-                  policies.blocking("Ingress", to, caller, port),
-                  policy -> Text.of("diagnosis.policy-ingress", policy, backend, number, from))
-              .or(
-                  () ->
-                      caller.flatMap(
-                          own ->
-                              suspect(
-                                  situation,
-                                  call,
-                                  policies.blocking("Egress", own, Optional.of(to), port),
-                                  policy ->
-                                      Text.of(
-                                          "diagnosis.policy-egress",
-                                          policy,
-                                          from,
-                                          backend,
-                                          number))));
-      if (found.isPresent()) {
-        return found;
-      }
-    }
-    return caller
-        .filter(_ -> call.service().isPresent() || call.failsWith(ErrorKind.NAME))
-        .flatMap(
-            own ->
-                suspect(
-                    situation,
-                    call,
-                    policies.blocking(
-                        "Egress",
-                        own,
-                        Optional.of(DNS),
-                        entry -> NetworkPolicies.means(entry, 53, List.of("dns"), "UDP")),
-                    policy -> Text.of("diagnosis.policy-dns", policy, from)));
+    return BlockedTraffic.of(situation, call).stream()
+        .filter(blocked -> call.fails() || situation.recent(Writes.written(blocked.policy())))
+        .findFirst()
+        .map(blocked -> suspect(situation, blocked));
   }
 
   static boolean means(JsonNode entry, JsonNode servicePort, Workload backend) {
@@ -100,33 +48,41 @@ public final class PolicyBlocks implements CallRule {
     return NetworkPolicies.means(entry, number, names, servicePort.path("protocol").asText("TCP"));
   }
 
-  private static Optional<Suspect> suspect(
-      Situation situation, Call call, List<ApiObject> blocking, Function<ApiObject, Text> summary) {
-    if (blocking.isEmpty()
-        || (!call.fails() && !situation.recent(Writes.written(blocking.getFirst())))) {
-      return Optional.empty();
-    }
-    ApiObject policy = blocking.getFirst();
-    return Optional.of(
-        new Suspect(CauseKind.NETWORK_POLICY, policy, summary.apply(policy))
-            .because(Phrases.written(situation, policy))
-            .because(call.fails() ? Text.EMPTY : Text.of("diagnosis.policy-unproved"))
-            .fix(fix(situation, policy, blocking.size() == 1)));
+  private static Suspect suspect(Situation situation, BlockedTraffic blocked) {
+    return new Suspect(CauseKind.NETWORK_POLICY, blocked.policy(), blocked.summary())
+        .because(Phrases.written(situation, blocked.policy()))
+        .because(blocked.call().fails() ? Text.EMPTY : Text.of("diagnosis.policy-unproved"))
+        .fix(fix(situation, blocked));
   }
 
-  private static ProposedFix fix(Situation situation, ApiObject policy, boolean blocksAlone) {
-    if (policy.at("/spec/podSelector/matchLabels").has(QuarantinePods.LABEL)) {
+  private static ProposedFix fix(Situation situation, BlockedTraffic blocked) {
+    if (blocked.policies().stream()
+        .anyMatch(one -> one.at("/spec/podSelector/matchLabels").has(QuarantinePods.LABEL))) {
       return ProposedFix.manual(Text.of("diagnosis.policy-quarantine"));
     }
-    if (Writes.earlier(policy, "/spec").isPresent()
-        && !Writes.edits(policy).isEmpty()
-        && !Writes.drift(policy).isEmpty()) {
+    ApiObject policy = blocked.policy();
+    Optional<Change> edit =
+        Writes.edit(policy, "spec").filter(one -> !one.by().equals(Writes.TASUKI));
+    if (edit.isPresent()
+        && Writes.earlier(policy, "/spec").isPresent()
+        && !Writes.drift(policy).isEmpty()
+        && workedUntil(situation, blocked, edit.get().at())) {
       return ProposedFix.restore(policy, "/spec", MissingNode.getInstance());
     }
     // Without a policy that selects all pods, the whole namespace would be open.
     boolean narrow = !policy.at("/spec/podSelector").isEmpty();
-    return blocksAlone && narrow && situation.recent(policy.created())
+    return blocked.policies().size() == 1
+            && narrow
+            && workedUntil(situation, blocked, policy.created())
         ? ProposedFix.delete(policy)
-        : ProposedFix.manual(Text.of("diagnosis.policy-advice"));
+        : new PolicyAllowance(situation, blocked).fix();
+  }
+
+  private static boolean workedUntil(Situation situation, BlockedTraffic blocked, Instant imposed) {
+    WorkedWithout worked = new WorkedWithout(situation, imposed);
+    Call call = blocked.call();
+    return call.service().stream().allMatch(service -> service.created().isBefore(imposed))
+        && Stream.concat(call.caller().stream(), blocked.backend().stream())
+            .allMatch(end -> worked.isShownFor(end, call.errors()));
   }
 }

@@ -50,7 +50,12 @@ public final class NodesCordoned implements SchedulingRule {
     if (fitting.stream().anyMatch(NodeUse::isCordonedOnPurpose)) {
       return Optional.of(suspect.advise(Text.of("diagnosis.cordon-intended")));
     }
-    return Optional.of(suspect.fix(ProposedFix.uncordon(fitting)));
+    List<ApiObject> lately =
+        fitting.stream().filter(node -> !isCordonedForLong(pod, node)).toList();
+    return Optional.of(
+        lately.isEmpty()
+            ? suspect.advise(Text.of("diagnosis.cordon-old", first.name()))
+            : suspect.fix(ProposedFix.uncordon(lately)));
   }
 
   /**

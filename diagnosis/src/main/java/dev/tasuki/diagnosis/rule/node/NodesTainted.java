@@ -11,8 +11,11 @@ import dev.tasuki.diagnosis.rule.Failure;
 import dev.tasuki.diagnosis.rule.Phrases;
 import dev.tasuki.diagnosis.rule.ProposedFix;
 import dev.tasuki.diagnosis.rule.Suspect;
+import dev.tasuki.diagnosis.rule.WorkedWithout;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
+import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
@@ -21,6 +24,8 @@ import java.util.Optional;
 
 /** The nodes that the pod may use have a taint that it does not tolerate. */
 public final class NodesTainted implements SchedulingRule {
+  private static final Duration JOINING = Duration.ofMinutes(10);
+
   @Override
   public Optional<Suspect> check(Unplaced pod) {
     Failure failure = pod.failure();
@@ -68,7 +73,7 @@ public final class NodesTainted implements SchedulingRule {
             .advise(
                 NodeUse.isTaintedOnPurpose(node, taint)
                     ? Text.of("diagnosis.taint-intended")
-                    : Text.of("diagnosis.tainted-advice"));
+                    : tolerate(failure.workload(), taint));
     List<ApiObject> freed =
         alike.stream().filter(one -> wouldAdmitWithout(pod, one, taint)).toList();
     if (!freed.isEmpty()) {
@@ -78,9 +83,29 @@ public final class NodesTainted implements SchedulingRule {
         suspect, edited.isEmpty() ? anyOf(TOLERATIONS, NODE_SELECTION) : TOLERATIONS);
   }
 
-  /** Somebody has set the taint lately, and it is all that keeps the pod from the node. */
+  private static Text tolerate(Workload workload, String taint) {
+    int colon = taint.lastIndexOf(':');
+    return Text.of(
+        "diagnosis.taint-tolerate",
+        workload,
+        taint.substring(0, colon),
+        taint.substring(colon + 1));
+  }
+
+  /** A workload that ran on other nodes says nothing about a node that was tainted as it joined. */
+  private static boolean workedWithoutTaint(Failure failure, ApiObject node) {
+    boolean joinedLater = node.created().isAfter(failure.workload().resource().created());
+    return Writes.edit(node, "spec.taints")
+        .filter(edit -> !joinedLater || edit.at().isAfter(node.created().plus(JOINING)))
+        .filter(
+            edit ->
+                new WorkedWithout(failure.situation(), edit.at()).isShownFor(failure.workload()))
+        .isPresent();
+  }
+
+  /** The workload ran until the taint was set, and that is all that keeps the pod from the node. */
   private static boolean wouldAdmitWithout(Unplaced pod, ApiObject node, String taint) {
-    return !Phrases.edited(pod.failure().situation(), node, "spec.taints").isEmpty()
+    return workedWithoutTaint(pod.failure(), node)
         && !NodeUse.isTaintedOnPurpose(node, taint)
         && pod.taints(node).size() == 1
         && !NodeUse.isCordoned(node)

@@ -13,7 +13,6 @@ import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Pod;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
-import java.util.Comparator;
 import java.util.Optional;
 
 /**
@@ -78,30 +77,18 @@ public final class JobFails implements WorkloadRule {
             : new Suspect(
                 CauseKind.JOB_FAILED, job.resource(), Text.of("diagnosis.job-failed", job, reason));
     // A copy would have the same deadline, and batch-rerun runs none of its own Jobs again.
-    if (job.resource().owner().isEmpty()
-        && !reason.equals("DeadlineExceeded")
-        && !job.resource().name().endsWith("-rerun")) {
-      return suspect.fix(ProposedFix.rerun(job));
-    }
-    if (!job.resource().owner().startsWith("CronJob/")) {
+    boolean canBeCopied =
+        job.resource().owner().isEmpty()
+            && !reason.equals("DeadlineExceeded")
+            && !job.resource().name().endsWith("-rerun");
+    if (!canBeCopied && !job.resource().owner().startsWith("CronJob/")) {
       return suspect.advise(Text.of("diagnosis.job-recreate"));
     }
-    return previousFailedToo(situation, job)
-        ? suspect.advise(Text.of("diagnosis.job-fails-again"))
-        : suspect.fix(ProposedFix.rerun(job));
-  }
-
-  private static boolean previousFailedToo(Situation situation, Workload job) {
-    ApiObject object = job.resource();
-    return situation
-        .cluster()
-        .all("Job", job.namespace())
-        .filter(
-            other ->
-                other.owner().equals(object.owner()) && other.created().isBefore(object.created()))
-        .max(Comparator.comparing(ApiObject::created))
-        .flatMap(previous -> previous.condition("Failed", "True"))
-        .isPresent();
+    return suspect.fix(
+        new RepeatedFailure(situation, job, condition)
+            .advice()
+            .map(ProposedFix::manual)
+            .orElseGet(() -> ProposedFix.rerun(job)));
   }
 
   private static Suspect open(Situation situation, Workload job) {

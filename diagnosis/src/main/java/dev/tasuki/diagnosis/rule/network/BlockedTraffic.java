@@ -1,0 +1,105 @@
+package dev.tasuki.diagnosis.rule.network;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.diagnosis.log.ErrorKind;
+import dev.tasuki.diagnosis.path.Call;
+import dev.tasuki.diagnosis.path.Services;
+import dev.tasuki.diagnosis.path.Situation;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
+import dev.tasuki.diagnosis.snapshot.Workload;
+import dev.tasuki.values.message.Text;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * A connection that a call needs, and that NetworkPolicies do not allow.
+ *
+ * @param direction {@code Ingress} or {@code Egress}
+ * @param backend absent for the lookup of the name
+ * @param policies those that isolate the pods, the latest first
+ */
+record BlockedTraffic(
+    Call call, String direction, Optional<Workload> backend, List<ApiObject> policies) {
+  static List<BlockedTraffic> of(Situation situation, Call call) {
+    // Whoever gets an answer is not blocked: the cluster does not enforce the policy.
+    if (call.fails()
+        && call.errors().stream()
+            .allMatch(error -> !error.kind().unanswered() && error.kind() != ErrorKind.OTHER)) {
+      return List.of();
+    }
+    NetworkPolicies policies = new NetworkPolicies(situation.cluster());
+    Optional<NetworkPolicies.Peer> caller = call.caller().map(NetworkPolicies.Peer::of);
+    Optional<Workload> backend = situation.backends(call).stream().findFirst();
+    List<BlockedTraffic> all = new ArrayList<>();
+    if (backend.isPresent() && !call.ports().isEmpty()) {
+      NetworkPolicies.Peer to = NetworkPolicies.Peer.of(backend.get());
+      Predicate<JsonNode> port =
+          entry ->
+              call.ports().stream().anyMatch(one -> PolicyBlocks.means(entry, one, backend.get()));
+      all.add(
+          new BlockedTraffic(
+              call, "Ingress", backend, policies.blocking("Ingress", to, caller, port)));
+      caller.ifPresent(
+          own ->
+              all.add(
+                  new BlockedTraffic(
+                      call,
+                      "Egress",
+                      backend,
+                      policies.blocking("Egress", own, Optional.of(to), port))));
+    }
+    boolean lookupFails = call.failsWith(ErrorKind.NAME);
+    if (caller.isPresent() && (call.service().isPresent() || lookupFails)) {
+      List<ApiObject> blocking =
+          policies.blocking(
+              "Egress",
+              caller.get(),
+              Optional.of(PolicyBlocks.DNS),
+              entry -> NetworkPolicies.means(entry, 53, List.of("dns"), "UDP"));
+      all.add(
+          lookupFails ? 0 : all.size(),
+          new BlockedTraffic(call, "Egress", Optional.empty(), blocking));
+    }
+    return all.stream().filter(one -> !one.policies().isEmpty()).toList();
+  }
+
+  boolean isIngress() {
+    return direction.equals("Ingress");
+  }
+
+  ApiObject policy() {
+    return policies.getFirst();
+  }
+
+  /** The workload whose pods the policies select. */
+  Workload isolated() {
+    return (isIngress() ? backend : call.caller()).orElseThrow();
+  }
+
+  int port() {
+    return backend.map(one -> Services.target(call.ports().getFirst(), one)).orElse(53);
+  }
+
+  Text summary() {
+    if (backend.isEmpty()) {
+      return Text.of("diagnosis.policy-dns", policy(), from());
+    }
+    return isIngress()
+        ? Text.of("diagnosis.policy-ingress", policy(), backend.get(), port(), from())
+        : Text.of("diagnosis.policy-egress", policy(), from(), backend.get(), port());
+  }
+
+  /** Such as "from Deployment/web to Deployment/api on port 80". */
+  Text route() {
+    return Text.of(
+        "diagnosis.policy-route", from(), backend.map(Workload::toString).orElse("DNS"), port());
+  }
+
+  private Text from() {
+    return call.caller()
+        .map(one -> Text.literal(one.toString()))
+        .orElseGet(() -> Text.of("diagnosis.anybody"));
+  }
+}
