@@ -99,6 +99,11 @@ class SafeguardFixesTest {
   }
 
   @Test
+  void aPolicyThatFollowedItsPodsBySecondsIsNotDeleted() {
+    assertThat(fix(policyCreated("2026-12-26T18:33:23Z")).after()).contains(WEB_RULE);
+  }
+
+  @Test
   void aPolicyThatIsYoungerThanTheErrorsIsNotDeleted() {
     assertThat(fix(policyCreated("2026-12-26T18:33:47Z")).after()).contains(WEB_RULE);
   }

@@ -8,6 +8,7 @@ import dev.tasuki.diagnosis.snapshot.ApiFields;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Pod;
 import dev.tasuki.diagnosis.snapshot.Workload;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -20,8 +21,22 @@ import java.util.stream.Collectors;
  * the answer is no.
  *
  * @param imposed when the safeguard was created or tightened
+ * @param margin for how long the workload must have been running by then
  */
-public record WorkedWithout(Situation situation, Instant imposed) {
+public record WorkedWithout(Situation situation, Instant imposed, Duration margin) {
+  /**
+   * For a safeguard that keeps pods from starting. Times are in whole seconds, so a difference of
+   * one may be a single moment.
+   */
+  public WorkedWithout(Situation situation, Instant imposed) {
+    this(situation, imposed, Duration.ofSeconds(2));
+  }
+
+  /** A pod can be Ready before its first call, and an installation may apply its policies last. */
+  public static WorkedWithout forCalls(Situation situation, Instant imposed) {
+    return new WorkedWithout(situation, imposed, Duration.ofSeconds(15));
+  }
+
   /** Whether the safeguard is recent, and the workload's present release was working until then. */
   public boolean isShownFor(Workload workload) {
     if (!situation.recent(imposed)) {
@@ -30,7 +45,7 @@ public record WorkedWithout(Situation situation, Instant imposed) {
     if (workload.isJob()) {
       return lastRunSucceeded(workload.resource());
     }
-    return released(workload).isBefore(imposed)
+    return isEarlier(released(workload))
         && (workload.pods().stream().anyMatch(this::wasReady)
             || wasAvailable(workload.resource())
             || hadPodThatIsGone(workload));
@@ -99,9 +114,8 @@ public record WorkedWithout(Situation situation, Instant imposed) {
    * Whether the events of one pod show that it ran without a failure, and was stopped only later.
    */
   private boolean ranUntilStopped(List<ApiEvent> events) {
-    List<ApiEvent> since = events.stream().filter(event -> !event.at().isBefore(imposed)).toList();
-    return since.stream().anyMatch(event -> event.is("Killing"))
-        && since.stream().noneMatch(event -> event.is("Started"))
+    return events.stream().anyMatch(event -> event.is("Killing") && !event.at().isBefore(imposed))
+        && events.stream().noneMatch(event -> event.is("Started") && !isEarlier(event.at()))
         && events.stream().noneMatch(event -> event.is("BackOff") || event.is("Unhealthy"));
   }
 
@@ -126,6 +140,6 @@ public record WorkedWithout(Situation situation, Instant imposed) {
 
   /** A time that is not recorded reads as the epoch, and proves nothing. */
   private boolean isEarlier(Instant at) {
-    return at.isAfter(Instant.EPOCH) && at.isBefore(imposed);
+    return at.isAfter(Instant.EPOCH) && !at.plus(margin).isAfter(imposed);
   }
 }

@@ -79,7 +79,7 @@ public final class PolicyBlocks implements CallRule {
   }
 
   private static boolean workedUntil(Situation situation, BlockedTraffic blocked, Instant imposed) {
-    WorkedWithout worked = new WorkedWithout(situation, imposed);
+    WorkedWithout worked = WorkedWithout.forCalls(situation, imposed);
     Call call = blocked.call();
     return call.service().stream().allMatch(service -> service.created().isBefore(imposed))
         && Stream.concat(call.caller().stream(), blocked.backend().stream())
