@@ -12,6 +12,7 @@ import dev.tasuki.configuration.outbound.OutboundReader;
 import dev.tasuki.configuration.outbound.OutboundSettings;
 import dev.tasuki.configuration.policy.ApiReader;
 import dev.tasuki.configuration.policy.ChannelsReader;
+import dev.tasuki.configuration.policy.EarlierAllowRules;
 import dev.tasuki.configuration.policy.FreezesReader;
 import dev.tasuki.configuration.policy.MembersReader;
 import dev.tasuki.configuration.policy.People;
@@ -234,7 +235,9 @@ public final class ConfigurationReader {
             new LiveSettings(
                 new LiveSettings.Sections(
                     people,
-                    in.optional("policy", PolicyReader::policy).orElse(PolicyReader.SHIPPED),
+                    in.optional("policy", PolicyReader::policy)
+                        .map(new EarlierAllowRules(clusters, accounts)::narrowed)
+                        .orElse(PolicyReader.SHIPPED),
                     in.section("api", ApiReader::api),
                     IncidentsReader.incidents(in, people, targets.forDrills()),
                     starts(in, environments)),

@@ -24,6 +24,7 @@ final class StopRightsTest {
         prod-a: { environment: production, account: shared }
         stage-b: { environment: staging }
         dev-c: { environment: development }
+        prod-d: { environment: production }
       people:
         members:
           aiko: TOKEN
@@ -31,14 +32,17 @@ final class StopRightsTest {
           chie: TOKEN
           dai: TOKEN
           emi: TOKEN
+          fumi: TOKEN
         groups:
           "@sre": [aiko, ben]
           "@csirt": [chie]
+          "@lab": [fumi]
       policy:
         may:
           - { verbs: [execute], environments: [production, staging], who: ["@sre"] }
           - { verbs: [execute], environments: [staging], who: [dai] }
           - { verbs: [execute], environments: [production], who: [emi] }
+          - { verbs: [execute], targets: [prod-d], who: [fumi] }
           - { verbs: [view], who: ["@sre"] }
       """;
 
@@ -92,6 +96,18 @@ final class StopRightsTest {
     counts(starter.post("ben", "switches", resume));
     counts(declare("dai", "own", ",'targets':['stage-b'],'environments':['staging']"));
     refused(declare("chie", "none", ",'targets':['dev-c']"), "TSK311", "development");
+  }
+
+  @Test
+  void aRuleForOneClusterGivesNoRightOnAnotherOfItsEnvironment() {
+    String start =
+        "{'runbook':'node-replace','target':'prod-a','mode':'execute','parameters':{'node':'n1'}}";
+
+    refused(starter.post("fumi", "runs", start), "TSK311", "only on other targets");
+    refused(declare("fumi", "hers", ",'targets':['prod-a']"), "TSK311", "production (prod-a)");
+    refused(declare("fumi", "hers", ",'environments':['production']"), "TSK311", "prod-a");
+    counts(declare("fumi", "hers", ",'targets':['prod-d']"));
+    counts(lift(starter, "fumi", "hers"));
   }
 
   @Test

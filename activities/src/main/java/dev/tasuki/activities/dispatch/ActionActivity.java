@@ -12,6 +12,7 @@ import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.http.HttpRequest;
+import dev.tasuki.incidents.text.Bookkeeping;
 import dev.tasuki.problem.ErrorCategory;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -279,7 +280,7 @@ public final class ActionActivity implements DynamicActivity {
         throw new RunbookException(RunbookError.RUN_UNPROVEN, Text.of("call.no-run"));
       }
       Caller caller = new Caller(workflow, run);
-      TargetKind place = place(handler, call);
+      TargetKind place = placeForRights(handler, call, changes);
       if (place != TargetKind.NONE) {
         credentials.checkTarget(call, place, changes, caller);
       }
@@ -304,11 +305,27 @@ public final class ActionActivity implements DynamicActivity {
     }
   }
 
+  /**
+   * A change in another system, such as a commit or a silence, uses no identity of the step's
+   * target. It is made for that target all the same, so it needs the right to execute there.
+   */
+  private static TargetKind placeForRights(
+      ActionHandler<?, ?> handler, ActionCall call, boolean changes) {
+    TargetKind place = place(handler, call);
+    return place == TargetKind.NONE && changes && !Bookkeeping.is(handler.contract().name())
+        ? kindOfTarget(call)
+        : place;
+  }
+
   /** A team's own API is part of the step's target, for freezes and for who may work there. */
   private static TargetKind place(ActionHandler<?, ?> handler, ActionCall call) {
     if (!handler.contract().name().equals(HttpRequest.NAME)) {
       return handler.contract().place();
     }
+    return kindOfTarget(call);
+  }
+
+  private static TargetKind kindOfTarget(ActionCall call) {
     return call.target().kind().equals("cluster") ? TargetKind.CLUSTER : TargetKind.ACCOUNT;
   }
 

@@ -286,7 +286,7 @@ final class ApprovalCheck {
 
   private Optional<Approval> current(Approval signed, ActionCall call, StartRecord start) {
     return approvers
-        .of(signed.person(), signed.at(), call.run().runbook(), start.target().environment())
+        .of(signed.person(), signed.at(), call.run().runbook(), start.target())
         .map(person -> new Approval(person, signed.at(), signed.alone(), signed.independent()));
   }
 

@@ -67,9 +67,9 @@ public final class ReachableTargets implements Trust.TargetRule {
     Allowances allowances = Allowances.of(configuration);
     allowances.checkTarget(requester, name);
     signed.agent().ifPresent(agent -> allowances.checkTarget(new Person(agent, List.of()), name));
-    if (!allowances.may(requester, Verb.EXECUTE, runbook, environment)) {
+    if (!allowances.may(requester, Verb.EXECUTE, runbook, name, environment)) {
       Verb reading = signed.mode() == Mode.DRY_RUN ? Verb.DRY_RUN : Verb.DIAGNOSE;
-      allowances.check(requester, changes ? Verb.EXECUTE : reading, runbook, environment);
+      allowances.check(requester, changes ? Verb.EXECUTE : reading, runbook, name, environment);
     }
   }
 

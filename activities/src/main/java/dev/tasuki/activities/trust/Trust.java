@@ -51,7 +51,7 @@ public final class Trust implements Credentials {
   /** Looks up the current rights of an approver; see {@link CurrentApprovers#of}. */
   @FunctionalInterface
   public interface Approvers {
-    Optional<Person> of(Person signed, Instant at, String runbook, String environment);
+    Optional<Person> of(Person signed, Instant at, String runbook, Target target);
   }
 
   /**

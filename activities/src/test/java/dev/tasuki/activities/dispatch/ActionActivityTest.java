@@ -10,6 +10,7 @@ import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.Look;
 import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.attempt.RunReference;
+import dev.tasuki.catalogue.git.CommitFix;
 import dev.tasuki.catalogue.kubernetes.node.CordonNode;
 import dev.tasuki.catalogue.kubernetes.node.CordonNode.Input;
 import dev.tasuki.catalogue.kubernetes.node.CordonNode.Output;
@@ -79,10 +80,10 @@ class ActionActivityTest {
 
   @AutoClose private final ThroughTemporal temporal = with(handler);
 
-  private ThroughTemporal with(PreparingHandler<Input, Output> cordons) {
+  private ThroughTemporal with(PreparingHandler<?, ?> only) {
     return new ThroughTemporal(
         new ActionActivity(
-            new HandlerList(List.of(cordons), Set.of("slack.post")),
+            new HandlerList(List.of(only), Set.of("slack.post")),
             List.of(new Echo()),
             credentials,
             _ -> {},
@@ -149,6 +150,23 @@ class ActionActivityTest {
     assertThat(temporal.failureOf("kubernetes.cordon", Calls.of("node", "n1")).auditIds())
         .hasSize(1)
         .isEqualTo(handler.sent);
+  }
+
+  private static final class Commits
+      implements PreparingHandler<CommitFix.Input, CommitFix.Output> {
+    @Override
+    public Prepared<CommitFix.Output> prepare(CommitFix.Input input, Attempt attempt) {
+      throw new IllegalStateException("the call should have been refused");
+    }
+  }
+
+  @Test
+  void aChangeInGitNeedsTheRightToChangeTheTargetOfItsStep() {
+    credentials.mayChangeTarget = false;
+    try (ThroughTemporal git = with(new Commits())) {
+      assertThat(git.failureOf("git.commit", Calls.of("repository", "deploy")).code())
+          .isEqualTo(RunbookError.NOT_ALLOWED.id());
+    }
   }
 
   @Test

@@ -4,6 +4,7 @@ import dev.tasuki.activities.trust.Caller;
 import dev.tasuki.activities.trust.Credentials;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.catalogue.ContractFacts;
+import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.trust.Proven;
@@ -15,6 +16,7 @@ final class RecordingCredentials implements Credentials {
   final List<String> asked = new ArrayList<>();
   boolean refusing;
   boolean aside;
+  boolean mayChangeTarget = true;
 
   @Override
   public Proven checkRun(ActionCall call, Caller caller) {
@@ -28,6 +30,13 @@ final class RecordingCredentials implements Credentials {
     asked.add("change by " + facts.action());
     refuse();
     return new Proven(aside, "ichiro");
+  }
+
+  @Override
+  public void checkTarget(ActionCall call, TargetKind kind, boolean changes, Caller caller) {
+    if (changes && !mayChangeTarget) {
+      throw new RunbookException(RunbookError.NOT_ALLOWED, "set by the test");
+    }
   }
 
   private void refuse() {

@@ -1,5 +1,12 @@
 package dev.tasuki.cli.install;
 
+import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
+import dev.tasuki.configuration.policy.Verb;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.protocol.policy.Allowances;
+import dev.tasuki.catalogue.TargetKind;
+import dev.tasuki.configuration.policy.EarlierAllowRules;
 import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.permission.ClusterRoles;
 import dev.tasuki.cli.ExitCode;
@@ -55,7 +62,7 @@ public final class AllowCommand extends LibraryCommand {
             .normalize();
     TasukiConfiguration configuration = terminal().configuration(file);
     ClusterSettings target = target(configuration);
-    Path token = file.resolveSibling("secrets/" + target.name() + ".changes.token");
+    Path token = tokenFile(file, target);
     if (!(target.access().login() instanceof ClusterAccess.Login.Kubeconfig login)
         || target.owner().isEmpty()
         || target
@@ -67,15 +74,14 @@ public final class AllowCommand extends LibraryCommand {
     Library library = library();
     Map<String, List<Permission.Rbac>> rights = new TreeMap<>();
     runbooks.forEach(id -> rights.put(id, ClusterRoles.of(known(library, id).calls()).change()));
-    SettingsFile.Edit edit =
+    Map<List<String>, List<String>> byTargets = byTargets(library, target);
+SettingsFile.Edit edit =
         new SettingsFile(file, this)
             .prepare(
                 settings ->
                     edited(
                         settings,
-                        configuration,
-                        target,
-                        file.resolveSibling("").relativize(token)));
+                        configuration, target, byTargets, file.resolveSibling("").relativize(token)));
 
     terminal()
         .show(
@@ -95,7 +101,9 @@ public final class AllowCommand extends LibraryCommand {
                               + PermissionsCommand.written(rule).replaceFirst("^kubernetes: ", "")
                               + "\n"));
         });
-    terminal().show("\n" + text("allow.policy", target.owner(), file) + "\n");
+    terminal().print("\n");
+    byTargets.forEach((targets, ids) -> terminal().show(text("allow.policy", target.owner(), file, String.join(", ", ids), String.join(", ", targets)) + "\n"));
+    rights.keySet().forEach(id -> showOtherClusters(configuration, target, id));
     confirm(yes, "allow.confirm");
 
     String secret = new ChangeIdentity(login, this).apply(rights);
@@ -117,38 +125,59 @@ public final class AllowCommand extends LibraryCommand {
     return meant.getFirst();
   }
 
-  private EditedYaml edited(
-      EditedYaml before, TasukiConfiguration configuration, ClusterSettings target, Path token) {
-    List<String> fresh =
-        runbooks.stream()
-            .distinct()
-            .filter(
-                id ->
-                    configuration.policy().may().stream()
-                        .noneMatch(rule -> allows(rule, id, target)))
-            .toList();
+  /** A cluster keeps the file of an earlier release, since its earlier rules depend on it. */
+  private static Path tokenFile(Path settings, ClusterSettings target) {
+    return target.change().flatMap(ClusterAccess::tokenFile)
+        .filter(settings.resolveSibling(EarlierAllowRules.tokenFile(target.name()))::equals)
+        .orElseGet(() -> settings.resolveSibling("secrets/" + target.name() + ".change-identity.token"));
+  }
+
+  /** Groups the runbooks by the targets that their rule has to name. */
+  private Map<List<String>, List<String>> byTargets(Library library, ClusterSettings target) {
+    Map<List<String>, List<String>> groups = new LinkedHashMap<>();
+    for (String id : new LinkedHashSet<>(runbooks)) {
+      boolean onAccount = known(library, id).definition().target() == TargetKind.ACCOUNT;
+      if (onAccount && target.account().isEmpty()) {
+        throw wrongUsage("allow.no-account", id, target.name());
+      }
+      groups.computeIfAbsent(onAccount ? List.of(target.name(), target.account()) : List.of(target.name()), _ -> new ArrayList<>()).add(id);
+    }
+    return groups;
+  }
+
+  /** The new rule takes nothing away, so the user should know of wider ones. */
+  private void showOtherClusters(TasukiConfiguration configuration, ClusterSettings target, String runbook) {
+    Allowances allowances = Allowances.of(configuration);
+    Person owner = new Person(target.owner(), List.of(target.owner()));
+    List<String> others = configuration.clusters().values().stream()
+        .filter(other -> !other.equals(target))
+        .filter(other -> allowances.may(owner, Verb.EXECUTE, runbook, other.name(), other.environment()))
+        .map(ClusterSettings::name).toList();
+    if (!others.isEmpty()) {
+      terminal().show(text("allow.elsewhere", runbook, String.join(", ", others)) + "\n");
+    }
+  }
+
+  private static EditedYaml edited(
+      EditedYaml before, TasukiConfiguration configuration, ClusterSettings target, Map<List<String>, List<String>> byTargets, Path token) {
     EditedYaml settings =
         before.putIfAbsent(
             List.of("clusters", target.name(), "change"), Map.of("token-file", token.toString()));
-    return fresh.isEmpty()
-        ? settings
-        : settings.add(
-            List.of("policy", "may"),
-            Map.of(
-                "verbs",
-                List.of("execute"),
-                "runbooks",
-                fresh,
-                "environments",
-                List.of(target.environment()),
-                "who",
-                List.of(target.owner())));
+    for (var group : byTargets.entrySet()) {
+      List<String> fresh = group.getValue().stream()
+          .filter(id -> configuration.policy().may().stream().noneMatch(rule -> allows(rule, id, target, group.getKey()))).toList();
+      if (!fresh.isEmpty()) {
+        settings = settings.add(List.of("policy", "may"),
+            Map.of("verbs", List.of("execute"), "runbooks", fresh, "environments", List.of(target.environment()), "targets", group.getKey(), "who", List.of(target.owner())));
+      }
+    }
+    return settings;
   }
 
-  private static boolean allows(Allowance rule, String runbook, ClusterSettings target) {
+  private static boolean allows(Allowance rule, String runbook, ClusterSettings target, List<String> targets) {
     return rule.verbs().contains("execute")
         && rule.runbooks().contains(runbook)
-        && rule.environments().contains(target.environment())
+        && targets.stream().allMatch(name -> rule.covers(name, target.environment()))
         && rule.who().contains(target.owner());
   }
 }

@@ -1,5 +1,6 @@
 package dev.tasuki.configuration.policy;
 
+import dev.tasuki.record.Target;
 import java.util.List;
 
 /**
@@ -9,13 +10,38 @@ import java.util.List;
  * @param runbooks ids; empty for any
  * @param environments empty for any
  * @param who groups with {@code @}, members, and integrations as {@code alert:NAME}
+ * @param targets names of clusters and accounts; empty for any
+ * @param targetsInferred whether the targets come from {@link EarlierAllowRules} and not the file
  */
 public record Allowance(
-    List<String> verbs, List<String> runbooks, List<String> environments, List<String> who) {
+    List<String> verbs,
+    List<String> runbooks,
+    List<String> environments,
+    List<String> who,
+    List<String> targets,
+    boolean targetsInferred) {
   public Allowance {
     verbs = List.copyOf(verbs);
     runbooks = List.copyOf(runbooks);
     environments = List.copyOf(environments);
     who = List.copyOf(who);
+    targets = List.copyOf(targets);
+  }
+
+  /** A rule for all targets of its environments. */
+  public Allowance(
+      List<String> verbs, List<String> runbooks, List<String> environments, List<String> who) {
+    this(verbs, runbooks, environments, who, List.of(), false);
+  }
+
+  /**
+   * Whether the rule applies on a target. A rule with targets covers a run without a target only if
+   * it names its runbooks. The steps of such a run are then checked on their own targets.
+   */
+  public boolean covers(String target, String environment) {
+    return (environments.isEmpty() || environments.contains(environment))
+        && (targets.isEmpty()
+            || targets.contains(target)
+            || (target.equals(Target.none().name()) && !runbooks.isEmpty()));
   }
 }

@@ -93,9 +93,11 @@ public final class PolicyReader {
     return new Allowance(
         in.requiredValues(
             "verbs", ValueForm.oneOf(Verb.words(), Text.of("noun.verb"), Text.of("known.verbs"))),
-        scope(in, "runbooks"),
-        scope(in, "environments"),
-        in.requiredValues("who", (who, _) -> kindOf(who.text()).read(who, in)));
+        scope(in, "runbooks", in.texts("runbooks")),
+        scope(in, "environments", in.texts("environments")),
+        in.requiredValues("who", (who, _) -> kindOf(who.text()).read(who, in)),
+        scope(in, "targets", in.values("targets", Kind.TARGET)),
+        false);
   }
 
   private static ValueForm<String> kindOf(String who) {
@@ -115,8 +117,7 @@ public final class PolicyReader {
    * Left out, it means all. Without a value it is given a name that nothing has, so that the rule
    * allows nothing.
    */
-  private static List<String> scope(Binder in, String key) {
-    List<String> names = in.texts(key);
+  private static List<String> scope(Binder in, String key, List<String> names) {
     return in.isBlank(key, NOTHING) ? List.of(NOTHING) : names;
   }
 

@@ -6,6 +6,7 @@ import dev.tasuki.configuration.policy.Allowance;
 import dev.tasuki.configuration.policy.Verb;
 import dev.tasuki.configuration.targets.Account;
 import dev.tasuki.configuration.targets.ClusterSettings;
+import dev.tasuki.configuration.targets.TargetLookup;
 import dev.tasuki.record.Target;
 import dev.tasuki.values.message.Messages;
 import java.util.ArrayList;
@@ -66,6 +67,7 @@ public final class PolicyCheckup implements Checkup {
                 messages.text("policy.may.fix", environment)));
       }
     }
+    found.addAll(inferredTargets());
     return found.isEmpty()
         ? List.of(
             Diagnosis.good(part(), messages.text("policy.good", String.join(", ", environments))))
@@ -89,9 +91,40 @@ public final class PolicyCheckup implements Checkup {
         .toList();
   }
 
+  /** With several clusters in its environment, only a user knows what such a rule should cover. */
+  private List<Diagnosis> inferredTargets() {
+    List<Diagnosis> found = new ArrayList<>();
+    for (Allowance rule : configuration.policy().may()) {
+      long clusters =
+          configuration.clusters().values().stream()
+              .filter(cluster -> rule.environments().contains(cluster.environment()))
+              .count();
+      if (rule.targetsInferred() && clusters > 1) {
+        found.add(
+            Diagnosis.degraded(
+                MAY,
+                messages.text(
+                    "policy.inferred",
+                    String.join(", ", rule.runbooks()),
+                    String.join(", ", rule.targets())),
+                messages.text("policy.inferred.fix")));
+      }
+    }
+    return found;
+  }
+
   private boolean executable(String environment) {
     return configuration.policy().may().stream()
         .filter(rule -> rule.verbs().contains(Verb.EXECUTE.word()))
+        .filter(
+            rule ->
+                rule.targets().isEmpty()
+                    || new TargetLookup(configuration)
+                        .all().stream()
+                            .anyMatch(
+                                target ->
+                                    target.environment().equals(environment)
+                                        && rule.targets().contains(target.name())))
         .map(Allowance::environments)
         .anyMatch(named -> fits(named, environment));
   }

@@ -5,24 +5,27 @@ import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.policy.Allowance;
 import dev.tasuki.configuration.policy.ApiSettings;
 import dev.tasuki.configuration.policy.Verb;
+import dev.tasuki.configuration.targets.Ring;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Target;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.values.message.Text;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Authorizes operations on runs, by user, runbook and environment. Executing always requires a
- * rule. For commands to a run, see {@link #mayCommand}. Any other verb is open to all authenticated
- * users until a rule names it; then only the rules grant it. An API client has only the rights of
- * its own entry, and rules do not apply to it.
+ * Authorizes operations on runs, by user, runbook and target. Executing always requires a rule. For
+ * commands to a run, see {@link #mayCommand}. Any other verb is open to all authenticated users
+ * until a rule names it; then only the rules grant it. An API client has only the rights of its own
+ * entry, and rules do not apply to it.
  */
 public final class Allowances {
   private final Supplier<List<Allowance>> rules;
   private final Supplier<ApiSettings> api;
+  private final Map<String, Ring> rings;
 
   /** Under which no client of the API may do anything. */
   public Allowances(List<Allowance> rules) {
@@ -30,17 +33,20 @@ public final class Allowances {
   }
 
   public Allowances(List<Allowance> rules, ApiSettings api) {
-    this(() -> rules, () -> api);
+    this(() -> rules, () -> api, Map.of());
   }
 
-  private Allowances(Supplier<List<Allowance>> rules, Supplier<ApiSettings> api) {
+  private Allowances(
+      Supplier<List<Allowance>> rules, Supplier<ApiSettings> api, Map<String, Ring> rings) {
+    this.rings = rings;
     this.rules = rules;
     this.api = api;
   }
 
   /** By the policy and the clients that are in force at each call. */
   public static Allowances of(TasukiConfiguration configuration) {
-    return new Allowances(() -> configuration.policy().may(), configuration::api);
+    return new Allowances(
+        () -> configuration.policy().may(), configuration::api, configuration.rings());
   }
 
   public static boolean isClient(Person person) {
@@ -53,7 +59,7 @@ public final class Allowances {
 
   /** Whether somebody may see a run, or anything about it. Every list and page asks this. */
   public boolean mayView(Person person, String runbook, String target, String environment) {
-    return may(person, Verb.VIEW, runbook, environment) && mayName(person, target);
+    return may(person, Verb.VIEW, runbook, target, environment) && mayName(person, target);
   }
 
   public boolean mayView(Person person, String runbook, Target target) {
@@ -66,7 +72,7 @@ public final class Allowances {
    * @throws RunbookException {@code NOT_ALLOWED}
    */
   public void checkView(Person person, String runbook, String target, String environment) {
-    check(person, Verb.VIEW, runbook, environment);
+    check(person, Verb.VIEW, runbook, target, environment);
     checkTarget(person, target);
   }
 
@@ -99,7 +105,7 @@ public final class Allowances {
         RunbookError.NOT_ALLOWED, Text.of("client.scope", client.name(), value, key));
   }
 
-  public boolean may(Person person, Verb verb, String runbook, String environment) {
+  public boolean may(Person person, Verb verb, String runbook, String target, String environment) {
     if (isClient(person)) {
       return api.get()
           .client(person.name())
@@ -110,15 +116,16 @@ public final class Allowances {
     if (person.name().equals(ReadinessSettings.REQUESTER)) {
       return verb == Verb.DIAGNOSE || verb == Verb.DRY_RUN;
     }
-    List<Allowance> named =
-        rules.get().stream().filter(rule -> rule.verbs().contains(verb.word())).toList();
-    if (named.isEmpty() && verb != Verb.EXECUTE) {
-      return true;
-    }
-    return named.stream()
-        .filter(rule -> rule.runbooks().isEmpty() || rule.runbooks().contains(runbook))
-        .filter(rule -> rule.environments().isEmpty() || rule.environments().contains(environment))
-        .anyMatch(rule -> names(rule, person));
+    return grants(
+        person,
+        verb,
+        rule ->
+            (rule.runbooks().isEmpty() || rule.runbooks().contains(runbook))
+                && covers(rule, target, environment));
+  }
+
+  public boolean may(Person person, Verb verb, String runbook, Target target) {
+    return may(person, verb, runbook, target.name(), target.environment());
   }
 
   /**
@@ -127,13 +134,14 @@ public final class Allowances {
    *
    * @param mode of the run; one that is not known counts as {@code execute}
    */
-  public boolean mayCommand(Person person, String runbook, String environment, String mode) {
+  public boolean mayCommand(
+      Person person, String runbook, String target, String environment, String mode) {
     if (isClient(person) || hasRuleFor(Verb.COMMAND)) {
-      return may(person, Verb.COMMAND, runbook, environment);
+      return may(person, Verb.COMMAND, runbook, target, environment);
     }
     return !person.groups().isEmpty()
-        && (may(person, Verb.EXECUTE, runbook, environment)
-            || may(person, Verb.of(mode).orElse(Verb.EXECUTE), runbook, environment));
+        && (may(person, Verb.EXECUTE, runbook, target, environment)
+            || may(person, Verb.of(mode).orElse(Verb.EXECUTE), runbook, target, environment));
   }
 
   /**
@@ -141,12 +149,15 @@ public final class Allowances {
    *
    * @throws RunbookException {@code NOT_ALLOWED}
    */
-  public void checkCommand(Person person, String runbook, String environment, String mode) {
-    check(person, Verb.COMMAND, runbook, environment);
-    if (!mayCommand(person, runbook, environment, mode)) {
+  public void checkCommand(
+      Person person, String runbook, String target, String environment, String mode) {
+    check(person, Verb.COMMAND, runbook, target, environment);
+    if (!mayCommand(person, runbook, target, environment, mode)) {
       throw new RunbookException(
           RunbookError.NOT_ALLOWED,
-          Text.of("command.not-allowed", person.name(), runbook, environment));
+          mayElsewhereIn(environment, person, Verb.EXECUTE, runbook)
+              ? Text.of("policy.other-targets", person.name(), Verb.EXECUTE.word(), runbook, target)
+              : Text.of("command.not-allowed", person.name(), runbook, environment));
     }
   }
 
@@ -154,25 +165,33 @@ public final class Allowances {
     return rules.get().stream().anyMatch(rule -> rule.verbs().contains(verb.word()));
   }
 
-  /**
-   * Whether there is any runbook that the person may do this with.
-   *
-   * @param environment where; anywhere if absent
-   */
-  public boolean mayAnything(Person person, Verb verb, Optional<String> environment) {
-    if (isClient(person)) {
-      return false;
-    }
+  /** Whether there is any runbook that the person may do this with, anywhere. */
+  public boolean mayAnything(Person person, Verb verb) {
+    return !isClient(person) && grants(person, verb, _ -> true);
+  }
+
+  /** The same on one target. */
+  public boolean mayAnything(Person person, Verb verb, String target, String environment) {
+    return !isClient(person) && grants(person, verb, rule -> covers(rule, target, environment));
+  }
+
+  private boolean grants(Person person, Verb verb, Predicate<Allowance> applies) {
     List<Allowance> named =
         rules.get().stream().filter(rule -> rule.verbs().contains(verb.word())).toList();
     return (named.isEmpty() && verb != Verb.EXECUTE)
-        || named.stream()
-            .filter(
-                rule ->
-                    environment.isEmpty()
-                        || rule.environments().isEmpty()
-                        || rule.environments().contains(environment.get()))
-            .anyMatch(rule -> names(rule, person));
+        || named.stream().filter(applies).anyMatch(rule -> names(rule, person));
+  }
+
+  /** A rule covers the run of a ring if it covers every target that the ring can have. */
+  private boolean covers(Allowance rule, String target, String environment) {
+    Ring ring = rings.get(target);
+    if (ring == null || rule.targets().isEmpty()) {
+      return rule.covers(target, environment);
+    }
+    return ring.organization().isEmpty()
+        && ring.waves().stream()
+            .flatMap(wave -> wave.targets().stream())
+            .allMatch(member -> rule.covers(member, environment));
   }
 
   private static boolean names(Allowance rule, Person person) {
@@ -185,12 +204,17 @@ public final class Allowances {
    *
    * @throws RunbookException {@code NOT_ALLOWED}
    */
-  public void check(Person person, Verb verb, String runbook, String environment) {
-    if (!may(person, verb, runbook, environment)) {
+  public void check(Person person, Verb verb, String runbook, String target, String environment) {
+    if (!may(person, verb, runbook, target, environment)) {
       if (isClient(person)) {
-        throw may(person, Verb.VIEW, runbook, environment)
+        throw may(person, Verb.VIEW, runbook, target, environment)
             ? outOfScope(person, "modes", verb.word())
             : outOfScope(person, "runbooks", runbook);
+      }
+      if (mayElsewhereIn(environment, person, verb, runbook)) {
+        throw new RunbookException(
+            RunbookError.NOT_ALLOWED,
+            Text.of("policy.other-targets", person.name(), verb.word(), runbook, target));
       }
       throw new RunbookException(
           RunbookError.NOT_ALLOWED,
@@ -202,5 +226,15 @@ public final class Allowances {
               environment,
               Text.of("policy.not-allowed.hint")));
     }
+  }
+
+  public void check(Person person, Verb verb, String runbook, Target target) {
+    check(person, verb, runbook, target.name(), target.environment());
+  }
+
+  private boolean mayElsewhereIn(String environment, Person person, Verb verb, String runbook) {
+    return rules.get().stream()
+        .flatMap(rule -> rule.targets().stream())
+        .anyMatch(other -> may(person, verb, runbook, other, environment));
   }
 }

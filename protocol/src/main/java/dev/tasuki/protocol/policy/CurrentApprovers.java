@@ -5,6 +5,7 @@ import dev.tasuki.configuration.policy.Group;
 import dev.tasuki.configuration.policy.People;
 import dev.tasuki.configuration.policy.Verb;
 import dev.tasuki.incidents.model.IncidentView;
+import dev.tasuki.record.Target;
 import dev.tasuki.runs.signed.Person;
 import java.time.Instant;
 import java.util.List;
@@ -26,7 +27,7 @@ public final class CurrentApprovers {
    *
    * @param at when the person approved: the end of a shift or of a substitution voids nothing
    */
-  public Optional<Person> of(Person signed, Instant at, String runbook, String environment) {
+  public Optional<Person> of(Person signed, Instant at, String runbook, Target target) {
     People people = configuration.people();
     if (!people.members().containsKey(signed.name())) {
       return Optional.empty();
@@ -37,7 +38,7 @@ public final class CurrentApprovers {
             .filter(group -> listed.contains(group) || keptElsewhere(people, group))
             .toList();
     return Optional.of(new Person(signed.name(), groups))
-        .filter(person -> allowances.may(person, Verb.DECIDE, runbook, environment));
+        .filter(person -> allowances.may(person, Verb.DECIDE, runbook, target));
   }
 
   /** The file does not say who is in a user group of Slack, or who commands an incident. */

@@ -5,7 +5,6 @@ import dev.tasuki.configuration.targets.TargetLookup;
 import dev.tasuki.record.Target;
 import dev.tasuki.runs.signed.Person;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * What {@code policy.may} means for incidents: they count as being in the environments of their
@@ -24,9 +23,9 @@ public record IncidentRights(Allowances allowances, TargetLookup targets) {
 
   private boolean may(Person person, Verb verb, List<String> names) {
     return names.isEmpty()
-        ? allowances.mayAnything(person, verb, Optional.empty())
+        ? allowances.mayAnything(person, verb)
         : names.stream()
-            .allMatch(name -> allowances.mayAnything(person, verb, Optional.of(environment(name))));
+            .allMatch(name -> allowances.mayAnything(person, verb, name, environment(name)));
   }
 
   /** A target that is no longer configured counts as production. */

@@ -28,7 +28,7 @@ class AllowancesTest {
   @Test
   void withoutARuleEverythingButExecuteIsOpen() {
     for (Verb verb : Verb.values()) {
-      assertThat(of().may(AIKO, verb, "node-replace", "staging"))
+      assertThat(of().may(AIKO, verb, "node-replace", "a", "staging"))
           .as(verb.word())
           .isEqualTo(verb != Verb.EXECUTE);
     }
@@ -38,19 +38,19 @@ class AllowancesTest {
   void aRuleAllowsItsVerbsForItsRunbooksAndEnvironmentsAlone() {
     Allowances rules =
         of(rule(List.of("execute"), List.of("node-replace"), List.of("staging"), "@sre"));
-    assertThat(rules.may(AIKO, Verb.EXECUTE, "node-replace", "staging")).isTrue();
-    assertThat(rules.may(AIKO, Verb.EXECUTE, "node-replace", "production")).isFalse();
-    assertThat(rules.may(AIKO, Verb.EXECUTE, "node-drain", "staging")).isFalse();
-    assertThat(rules.may(BEN, Verb.EXECUTE, "node-replace", "staging")).isFalse();
-    assertThat(rules.may(BEN, Verb.COMMAND, "node-replace", "staging")).isTrue();
+    assertThat(rules.may(AIKO, Verb.EXECUTE, "node-replace", "a", "staging")).isTrue();
+    assertThat(rules.may(AIKO, Verb.EXECUTE, "node-replace", "a", "production")).isFalse();
+    assertThat(rules.may(AIKO, Verb.EXECUTE, "node-drain", "a", "staging")).isFalse();
+    assertThat(rules.may(BEN, Verb.EXECUTE, "node-replace", "a", "staging")).isFalse();
+    assertThat(rules.may(BEN, Verb.COMMAND, "node-replace", "a", "staging")).isTrue();
   }
 
   @Test
   void aVerbThatARuleNamesIsClosedToEverybodyElse() {
     Allowances rules = of(rule(List.of("command"), List.of(), List.of("production"), "@sre"));
-    assertThat(rules.may(AIKO, Verb.COMMAND, "any", "production")).isTrue();
-    assertThat(rules.may(BEN, Verb.COMMAND, "any", "production")).isFalse();
-    assertThat(rules.may(AIKO, Verb.COMMAND, "any", "staging")).isFalse();
+    assertThat(rules.may(AIKO, Verb.COMMAND, "any", "a", "production")).isTrue();
+    assertThat(rules.may(BEN, Verb.COMMAND, "any", "a", "production")).isFalse();
+    assertThat(rules.may(AIKO, Verb.COMMAND, "any", "a", "staging")).isFalse();
   }
 
   @Test
@@ -59,14 +59,14 @@ class AllowancesTest {
         of(
             rule(List.of("execute"), List.of(), List.of(), "ben"),
             rule(List.of("execute"), List.of(), List.of("staging"), "alert:main"));
-    assertThat(rules.may(BEN, Verb.EXECUTE, "any", "production")).isTrue();
-    assertThat(rules.may(ALERT, Verb.EXECUTE, "any", "staging")).isTrue();
-    assertThat(rules.may(ALERT, Verb.EXECUTE, "any", "production")).isFalse();
+    assertThat(rules.may(BEN, Verb.EXECUTE, "any", "a", "production")).isTrue();
+    assertThat(rules.may(ALERT, Verb.EXECUTE, "any", "a", "staging")).isTrue();
+    assertThat(rules.may(ALERT, Verb.EXECUTE, "any", "a", "production")).isFalse();
   }
 
   @Test
   void aRefusalSaysWhoWhatWhereAndWhatToDo() {
-    assertThatThrownBy(() -> of().check(AIKO, Verb.EXECUTE, "node-replace", "production"))
+    assertThatThrownBy(() -> of().check(AIKO, Verb.EXECUTE, "node-replace", "a", "production"))
         .isInstanceOfSatisfying(
             RunbookException.class, e -> assertThat(e.error()).isEqualTo(RunbookError.NOT_ALLOWED))
         .hasMessage(
@@ -82,12 +82,13 @@ class AllowancesTest {
             rule(List.of("execute"), List.of(), List.of("staging"), "@dev"));
     Person ofNoGroup = new Person("emi", List.of());
 
-    assertThat(rules.mayCommand(AIKO, "node-replace", "production", "execute")).isTrue();
-    assertThat(rules.mayCommand(BEN, "node-replace", "staging", "execute")).isTrue();
-    assertThat(rules.mayCommand(BEN, "node-replace", "production", "diagnose")).isTrue();
-    assertThat(rules.mayCommand(BEN, "node-replace", "production", "execute")).isFalse();
-    assertThat(rules.mayCommand(BEN, "node-replace", "production", "")).isFalse();
-    assertThatThrownBy(() -> rules.checkCommand(ofNoGroup, "node-replace", "production", "execute"))
+    assertThat(rules.mayCommand(AIKO, "node-replace", "a", "production", "execute")).isTrue();
+    assertThat(rules.mayCommand(BEN, "node-replace", "a", "staging", "execute")).isTrue();
+    assertThat(rules.mayCommand(BEN, "node-replace", "a", "production", "diagnose")).isTrue();
+    assertThat(rules.mayCommand(BEN, "node-replace", "a", "production", "execute")).isFalse();
+    assertThat(rules.mayCommand(BEN, "node-replace", "a", "production", "")).isFalse();
+    assertThatThrownBy(
+            () -> rules.checkCommand(ofNoGroup, "node-replace", "a", "production", "execute"))
         .hasMessageContaining("may not command its runs");
   }
 
@@ -98,7 +99,7 @@ class AllowancesTest {
             rule(List.of("execute"), List.of(), List.of(), "@sre"),
             rule(List.of("command"), List.of(), List.of(), "@dev"));
 
-    assertThat(rules.mayCommand(BEN, "node-replace", "production", "execute")).isTrue();
-    assertThat(rules.mayCommand(AIKO, "node-replace", "production", "execute")).isFalse();
+    assertThat(rules.mayCommand(BEN, "node-replace", "a", "production", "execute")).isTrue();
+    assertThat(rules.mayCommand(AIKO, "node-replace", "a", "production", "execute")).isFalse();
   }
 }

@@ -3,6 +3,7 @@ package dev.tasuki.protocol.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.configuration.ConfigurationReader;
+import dev.tasuki.record.Target;
 import dev.tasuki.runs.signed.Person;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,7 +34,7 @@ class CurrentApproversTest {
     Path file = Files.writeString(folder.resolve("tasuki.yml"), yaml);
     return new CurrentApprovers(
             ConfigurationReader.read(file, new TreeMap<>()).configuration().orElseThrow())
-        .of(new Person(name, List.of(signed)), AT, "node-replace", "production")
+        .of(new Person(name, List.of(signed)), AT, "node-replace", Target.none())
         .map(Person::groups);
   }
 

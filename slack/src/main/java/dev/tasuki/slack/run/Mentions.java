@@ -124,8 +124,7 @@ public final class Mentions {
   private boolean may(Member member, RunView view) {
     return allowances.mayCommand(
         new Person(member.name(), people.get().groupsOf(member.name(), clock.instant())),
-        view.runbook(),
-        view.target().environment(),
+        view.runbook(), view.target().name(), view.target().environment(),
         view.start().mode().word());
   }
 

@@ -196,7 +196,7 @@ final class WantedRuns {
         alert.episodes().stream()
             .map(episode -> List.of("alert", scope, identity, episode, id, target.name()))
             .toList();
-    allowances.check(asker(integration), Verb.ofMode(mode.word()), id, target.environment());
+    allowances.check(asker(integration), Verb.ofMode(mode.word()), id, target);
     boolean proposed = match.start() == TriggerStart.PROPOSE;
     String command = Bounded.line(Proposal.command(id, fitted.values(), target), Proposal.LONGEST);
     RunStart start =
@@ -273,7 +273,7 @@ final class WantedRuns {
   private Optional<RunbookException> whyNotExecute(
       Integration integration, String runbook, Target target) {
     try {
-      allowances.check(asker(integration), Verb.EXECUTE, runbook, target.environment());
+      allowances.check(asker(integration), Verb.EXECUTE, runbook, target);
       return Optional.empty();
     } catch (RunbookException e) {
       return Optional.of(e);

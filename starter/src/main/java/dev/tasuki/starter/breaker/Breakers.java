@@ -224,7 +224,7 @@ public final class Breakers {
       Decisions.checkClick(request.clickId());
       // If the target is no longer configured, authorize against the strictest environment.
       Target target = targets.named(request.target()).orElseGet(Target::none);
-      allowances.check(person, Verb.EXECUTE, request.runbook(), target.environment());
+      allowances.check(person, Verb.EXECUTE, request.runbook(), target);
       String reason = Decisions.reason(request.reason());
       StormBoard board = temporal.board(request.target());
       BreakerRecord order =

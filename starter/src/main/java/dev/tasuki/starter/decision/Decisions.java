@@ -114,10 +114,11 @@ public final class Decisions {
       if (request.wayOn() == WayOn.PASS) {
         // The run takes this only from those whom the freeze names, who need not be able to start
         // it.
-        allowances.check(person, Verb.COMMAND, known.runbook(), known.environment());
+        allowances.check(
+            person, Verb.COMMAND, known.runbook(), known.target(), known.environment());
       } else {
         allowances.checkCommand(
-            person, known.runbook(), known.environment(), known.mode().orElse(""));
+            person, known.runbook(), known.target(), known.environment(), known.mode().orElse(""));
       }
       // Whoever is away in a drill may still stop a run.
       String firstRunId =
@@ -242,7 +243,7 @@ public final class Decisions {
 
   private TemporalRuns.Known allowed(Person person, Verb verb, String run) {
     TemporalRuns.Known known = temporal.known(person, run);
-    allowances.check(person, verb, known.runbook(), known.environment());
+    allowances.check(person, verb, known.runbook(), known.target(), known.environment());
     return known;
   }
 

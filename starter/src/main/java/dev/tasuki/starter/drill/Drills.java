@@ -216,11 +216,7 @@ public final class Drills {
       if (inject instanceof Inject.Fault fault) {
         fault.starts().forEach(start -> runs.check(person, start));
         // Reverting the fault requires permission to abort its run.
-        allowances.check(
-            person,
-            Verb.COMMAND,
-            fault.start().runbook(),
-            runs.target(fault.start()).environment());
+        allowances.check(person, Verb.COMMAND, fault.start().runbook(), runs.target(fault.start()));
       }
       if (inject instanceof Inject.Absence away
           && !configuration.people().members().containsKey(away.person())) {

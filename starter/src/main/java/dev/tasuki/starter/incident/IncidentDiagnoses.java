@@ -171,7 +171,7 @@ public final class IncidentDiagnoses implements DiagnosesWorkflow.Steps {
           case NONE -> Optional.empty();
         };
     Target target = targets.choose(runbook.definition(), place);
-    allowances.check(requester, Verb.DIAGNOSE, candidate.runbook(), target.environment());
+    allowances.check(requester, Verb.DIAGNOSE, candidate.runbook(), target);
     allowances.checkTarget(requester, target.name());
     StartRequest request =
         new StartRequest(

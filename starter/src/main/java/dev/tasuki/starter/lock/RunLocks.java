@@ -182,7 +182,7 @@ public final class RunLocks {
         throw kept(Text.of("lock.hidden-holder"));
       }
       allowances.checkCommand(
-          person, known.runbook(), known.environment(), known.mode().orElse(""));
+          person, known.runbook(), known.target(), known.environment(), known.mode().orElse(""));
       if (state.queue().isEmpty()) {
         throw kept(Text.of("lock.nobody-waits", run));
       }

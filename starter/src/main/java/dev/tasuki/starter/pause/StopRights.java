@@ -11,17 +11,15 @@ import dev.tasuki.runs.signed.FreezeRecord;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.values.message.Text;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Authorizes stopping and resuming changes. The member needs some execute permission in every
- * affected environment. Environments where no member has one are ignored; otherwise nobody would
- * qualify.
+ * Authorizes stopping and resuming changes. The member needs some execute permission on every
+ * affected target. Targets where no member has one are ignored; otherwise nobody would qualify.
  */
 final class StopRights {
   private static final String PRODUCTION = Target.none().environment();
@@ -41,7 +39,8 @@ final class StopRights {
 
   /** The kill switch only stops, so the right in production is enough to pull it. */
   void checkPauseOfEverything(Person person) {
-    if (!everywhere().contains(PRODUCTION) || !executes(person, Optional.of(PRODUCTION))) {
+    if (everywhere().stream()
+        .noneMatch(place -> place.environment().equals(PRODUCTION) && executes(person, place))) {
       check(person, List.of(), List.of());
     }
   }
@@ -73,16 +72,27 @@ final class StopRights {
    * @throws RunbookException {@code NOT_ALLOWED}
    */
   void check(Person person, List<String> targets, List<String> environments) {
-    SortedSet<String> covered = new TreeSet<>(environments);
-    targets.forEach(name -> covered.addAll(environmentsOf(name)));
+    List<Place> covered = new ArrayList<>();
+    environments.forEach(
+        name -> covered.addAll(places(target -> target.environment().equals(name), name)));
+    // An account includes its clusters. A target that has left tasuki.yml counts as production.
+    targets.forEach(
+        name ->
+            covered.addAll(
+                places(
+                    target -> target.name().equals(name) || target.account().equals(name),
+                    PRODUCTION)));
     List<String> lacking =
         (covered.isEmpty() ? everywhere() : covered)
             .stream()
-                .filter(name -> !executes(person, Optional.of(name)))
+                .filter(place -> !executes(person, place))
                 .filter(
-                    name ->
-                        !executes(person, Optional.empty())
-                            || members().anyMatch(member -> executes(member, Optional.of(name))))
+                    place ->
+                        !allowances.mayAnything(person, Verb.EXECUTE)
+                            || members().anyMatch(member -> executes(member, place)))
+                .map(place -> nameInRefusal(person, place))
+                .distinct()
+                .sorted()
                 .toList();
     if (!lacking.isEmpty()) {
       throw new RunbookException(
@@ -91,19 +101,32 @@ final class StopRights {
     }
   }
 
-  /** An account includes its clusters. A target that has left tasuki.yml counts as production. */
-  private List<String> environmentsOf(String name) {
-    List<String> found =
-        all.stream()
-            .filter(target -> target.name().equals(name) || target.account().equals(name))
-            .map(Target::environment)
-            .toList();
-    return found.isEmpty() ? List.of(PRODUCTION) : found;
+  /** The environment, and also the target if the person may execute on others in it. */
+  private String nameInRefusal(Person person, Place lacking) {
+    boolean partly =
+        everywhere().stream()
+            .anyMatch(
+                other ->
+                    other.environment().equals(lacking.environment()) && executes(person, other));
+    return partly && !lacking.target().isEmpty()
+        ? lacking.environment() + " (" + lacking.target() + ")"
+        : lacking.environment();
   }
 
-  private SortedSet<String> everywhere() {
-    return new TreeSet<>(
-        all.isEmpty() ? List.of(PRODUCTION) : all.stream().map(Target::environment).toList());
+  /** What an order affects. The target is empty if none is configured there. */
+  private record Place(String target, String environment) {}
+
+  private List<Place> places(Predicate<Target> wanted, String environmentIfNone) {
+    List<Place> found =
+        all.stream()
+            .filter(wanted)
+            .map(target -> new Place(target.name(), target.environment()))
+            .toList();
+    return found.isEmpty() ? List.of(new Place("", environmentIfNone)) : found;
+  }
+
+  private List<Place> everywhere() {
+    return places(_ -> true, PRODUCTION);
   }
 
   private Stream<Person> members() {
@@ -112,7 +135,7 @@ final class StopRights {
         .map(name -> new Person(name, now.groupsOf(name, clock.instant())));
   }
 
-  private boolean executes(Person person, Optional<String> environment) {
-    return allowances.mayAnything(person, Verb.EXECUTE, environment);
+  private boolean executes(Person person, Place place) {
+    return allowances.mayAnything(person, Verb.EXECUTE, place.target(), place.environment());
   }
 }

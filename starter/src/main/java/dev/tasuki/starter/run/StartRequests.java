@@ -39,8 +39,7 @@ record StartRequests(
     request.definition().ifPresent(shown -> checkShown(runbook, shown));
     // A ring is refused as a whole, not at the wave that the person may not start.
     for (Target one : ring.map(RingRunbook::targets).orElse(List.of(target))) {
-      allowances.check(
-          person, Verb.ofMode(mode.word()), named.definition().id(), one.environment());
+      allowances.check(person, Verb.ofMode(mode.word()), named.definition().id(), one);
       allowances.checkTarget(person, target.name());
       targets.checkSystems(named.pin(), one, mode);
     }

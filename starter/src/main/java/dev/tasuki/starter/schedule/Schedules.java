@@ -117,7 +117,7 @@ public final class Schedules {
           person,
           Verb.EXECUTE,
           one.runbook().isEmpty() ? ReadinessSettings.REQUESTER : one.runbook(),
-          target(one).environment());
+          target(one));
       if (one.when().paused() && !request.paused()) {
         throw new RunbookException(RunbookError.SWITCH_REFUSED, Text.of("schedule.stays-paused"));
       }

@@ -163,7 +163,7 @@ final class WantedSchedules {
             definition,
             Optional.of(match.targetName()).filter(_ -> definition.target() != TargetKind.NONE));
     Mode mode = match.start() == TriggerStart.EXECUTE ? Mode.EXECUTE : Mode.DIAGNOSE;
-    allowances.check(requester, Verb.ofMode(mode.word()), definition.id(), target.environment());
+    allowances.check(requester, Verb.ofMode(mode.word()), definition.id(), target);
     targets.checkSystems(runbook.pin(), target, mode);
     var _ = runbook.parameters(match.parameters());
     String reason = when.cron() + " " + when.zone();

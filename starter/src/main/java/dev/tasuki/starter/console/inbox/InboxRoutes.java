@@ -136,7 +136,11 @@ final class InboxRoutes {
                   case QUESTION -> Quorum.inAny(person, wait.who());
                   case HOLD ->
                       allowances.mayCommand(
-                          person, row.summary().runbook(), row.environment(), row.summary().mode());
+                          person,
+                          row.summary().runbook(),
+                          row.summary().target(),
+                          row.environment(),
+                          row.summary().mode());
                   case MESSAGE -> false;
                 });
   }

@@ -182,11 +182,15 @@ record RunForms(Visit visit, RunView run, Allowances allowances, Optional<BreakG
 
   private boolean mayCommand() {
     return allowances.mayCommand(
-        visit.person(), run.runbook(), run.target().environment(), run.start().mode().word());
+        visit.person(),
+        run.runbook(),
+        run.target().name(),
+        run.target().environment(),
+        run.start().mode().word());
   }
 
   private boolean may(Verb verb) {
-    return allowances.may(visit.person(), verb, run.runbook(), run.target().environment());
+    return allowances.may(visit.person(), verb, run.runbook(), run.target());
   }
 
   private String text(String key, Object... arguments) {

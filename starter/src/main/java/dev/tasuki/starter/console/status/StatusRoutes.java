@@ -27,7 +27,6 @@ import io.micronaut.http.annotation.Get;
 import io.micronaut.http.annotation.Post;
 import io.micronaut.scheduling.TaskExecutors;
 import io.micronaut.scheduling.annotation.ExecuteOn;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -95,7 +94,7 @@ final class StatusRoutes {
     StatusForms forms =
         new StatusForms(
             visit,
-            allowances.mayAnything(person, Verb.EXECUTE, Optional.empty()),
+            allowances.mayAnything(person, Verb.EXECUTE),
             targets.all().stream().map(Target::name).toList());
     return new PageReply.Screen(
         "status",

@@ -2,6 +2,7 @@ package dev.tasuki.workflows.namespace.sharing;
 
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.incident.OnCallSchedule;
+import dev.tasuki.configuration.policy.Allowance;
 import dev.tasuki.configuration.policy.Freeze;
 import dev.tasuki.configuration.policy.People;
 import dev.tasuki.configuration.policy.Policy;
@@ -93,15 +94,21 @@ final class SharedRules {
   }
 
   static Sharing may(Policy policy) {
-    return of(
-        each(
-            policy.may(),
-            rule ->
-                List.of(
-                    set(rule.verbs()),
-                    set(rule.runbooks()),
-                    set(rule.environments()),
-                    set(rule.who()))));
+    return of(each(policy.may(), SharedRules::allowance));
+  }
+
+  private static List<?> allowance(Allowance rule) {
+    List<Object> fields =
+        new ArrayList<>(
+            List.of(
+                set(rule.verbs()),
+                set(rule.runbooks()),
+                set(rule.environments()),
+                set(rule.who())));
+    if (!rule.targetsInferred()) {
+      fields.addAll(set(rule.targets()));
+    }
+    return fields;
   }
 
   static Sharing freezes(Collection<Freeze> freezes) {
