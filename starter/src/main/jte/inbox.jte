@@ -26,7 +26,7 @@
               @if(!item.headline().equals(item.runbook()))<span>${item.runbook()}</span>@endif
               <span>${item.run().target()} (${item.environment()})</span>
               @if(item.incident().isPresent())<span>${item.incident().get()}</span>@endif
-              <span>${words.text("by", item.run().requester())}</span>
+              <span>${words.text("by", item.run().accountable())}</span>
             </p>
           </div>
           <div class="end">

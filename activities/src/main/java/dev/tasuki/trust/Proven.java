@@ -10,7 +10,7 @@ import java.util.Optional;
  * What a call was found to be.
  *
  * @param aside whether the definition has it as what takes back, or comes after, another step
- * @param requester name of whoever asked for the run
+ * @param requester name of whoever asked for the run, or opened it as the fix of an alert
  * @param approvers whose signed approvals were verified for this change, sorted
  * @param root the run whose start was signed, if this one runs inside it
  * @param alert that started the run, or the one around it

@@ -148,6 +148,7 @@ final class SignedStarts {
     PinnedRunbook child = of.runbook().child(run.type(), origin.start().target());
     same(Text.of("start.part.definition"), child.digest(), origin.start().definitionDigest());
     same(Text.of("start.part.requester"), of.start().requester(), origin.start().requester());
+    same(Text.of("start.part.requester"), of.start().accountable(), origin.start().accountable());
     same(Text.of("start.part.agent"), of.start().agent(), origin.start().agent());
     same(Text.of("start.part.bundle"), of.start().bundle(), origin.start().bundle());
     if (of.start().mode() != Mode.EXECUTE) {

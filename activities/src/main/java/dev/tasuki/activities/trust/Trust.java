@@ -87,7 +87,7 @@ public final class Trust implements Credentials {
     StartRecord start = lineage.of(call, caller).start();
     return new Proven(
         false,
-        start.requester().name(),
+        start.accountable().name(),
         List.of(),
         lineage.root(caller),
         start.alert(),
@@ -115,7 +115,7 @@ public final class Trust implements Credentials {
     }
     return new Proven(
         written.aside(),
-        origin.start().requester().name(),
+        origin.start().accountable().name(),
         approvers,
         lineage.root(caller),
         origin.start().alert(),

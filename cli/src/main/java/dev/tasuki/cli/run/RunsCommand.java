@@ -89,7 +89,7 @@ public final class RunsCommand extends ServerCommand {
           run.id(),
           state(run),
           run.mode(),
-          TerminalText.line(run.requester()),
+          TerminalText.line(run.accountable()),
           time(run.started()),
           now(run));
     }

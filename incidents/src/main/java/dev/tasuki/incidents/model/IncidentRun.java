@@ -261,7 +261,7 @@ public record IncidentRun(
         cut(run.title()),
         run.target().name(),
         run.start().mode().word(),
-        run.start().requester().name(),
+        run.start().accountable().name(),
         run.start().at(),
         run.state().ended()
             ? run.progress().ended().or(() -> Optional.of(run.start().at()))

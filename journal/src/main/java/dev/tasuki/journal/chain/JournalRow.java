@@ -3,8 +3,10 @@ package dev.tasuki.journal.chain;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.tasuki.protocol.journal.JournalEntry;
+import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 
 /** An entry without its details, as an index has it. */
 public record JournalRow(
@@ -50,6 +52,19 @@ public record JournalRow(
     text.append(rows.stream().mapToLong(row -> row.at.toEpochMilli()).min().orElse(0)).append('\n');
     rows.forEach(row -> text.append(row.line()).append('\n'));
     return text.toString().getBytes(UTF_8);
+  }
+
+  /** Reads the details of the entry from its segment. */
+  public Map<String, Object> details(JournalStore store) throws IOException {
+    return JournalSegment.read(store, segment).entries().stream()
+        .filter(it -> it.number() == number)
+        .findFirst()
+        .<Map<String, Object>>map(it -> it.entry().details())
+        .orElse(Map.of());
+  }
+
+  JournalRow by(String other) {
+    return new JournalRow(number, segment, at, kind, other, target, runbook, run, step, text);
   }
 
   private String line() {

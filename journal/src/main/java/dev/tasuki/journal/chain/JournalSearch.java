@@ -3,13 +3,17 @@ package dev.tasuki.journal.chain;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.tasuki.configuration.CrossReferences;
+import dev.tasuki.configuration.policy.ApiSettings;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.journal.RunEntries;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -61,7 +65,9 @@ public record JournalSearch(
                     .map(index -> candidates(volume, index))
                     .orElseGet(() -> withoutIndex(store, volume, last)))
         .flatMap(List::stream)
-        .filter(this::fits);
+        .filter(this::fits)
+        .map(row -> isOfPerson(row) ? row : StartRows.withOpener(row, store))
+        .filter(this::isOfPerson);
   }
 
   private long firstVolume(JournalStore store, long last) throws IOException {
@@ -93,16 +99,20 @@ public record JournalSearch(
         return rows;
       }
       String bytes = new String(index, ISO_8859_1);
-      String word = new String(word().getBytes(UTF_8), ISO_8859_1);
-      for (int at = bytes.indexOf(word); at >= 0; ) {
-        int start = bytes.lastIndexOf('\n', at) + 1;
-        int end = bytes.indexOf('\n', at);
-        if (kindFits(bytes, start)) {
-          rows.add(JournalRow.parse(new String(index, start, end - start, UTF_8)));
+      for (String wanted : words()) {
+        String word = new String(wanted.getBytes(UTF_8), ISO_8859_1);
+        for (int at = bytes.indexOf(word); at >= 0; ) {
+          int start = bytes.lastIndexOf('\n', at) + 1;
+          int end = bytes.indexOf('\n', at);
+          if (kindFits(bytes, start)) {
+            rows.add(JournalRow.parse(new String(index, start, end - start, UTF_8)));
+          }
+          at = end < 0 ? end : bytes.indexOf(word, end);
         }
-        at = end < 0 ? end : bytes.indexOf(word, end);
       }
-      return rows;
+      return words().size() == 1
+          ? rows
+          : rows.stream().distinct().sorted(Comparator.comparingLong(JournalRow::number)).toList();
     } catch (NumberFormatException | IndexOutOfBoundsException e) {
       throw new RunbookException(
           RunbookError.JOURNAL_DAMAGED,
@@ -130,6 +140,17 @@ public record JournalSearch(
     return kinds.isEmpty() || kinds.stream().anyMatch(line::contains);
   }
 
+  /** A row that fits has one of these words; see {@link StartRows} for those of a person. */
+  private List<String> words() {
+    return person.isEmpty() || !run.isEmpty()
+        ? List.of(word())
+        : List.of(
+            word(),
+            person.startsWith(ApiSettings.CLIENT)
+                ? RunEntries.BY_AGENT + person
+                : "\t" + RunEntries.START + "\t" + CrossReferences.ALERT);
+  }
+
   private String word() {
     return "\t"
         + Stream.of(run, person, runbook, target)
@@ -146,11 +167,14 @@ public record JournalSearch(
     return kinds.isEmpty() || kinds.contains(index.substring(start, index.indexOf('\t', start)));
   }
 
+  private boolean isOfPerson(JournalRow row) {
+    return person.isEmpty() || person.equals(row.person()) || StartRows.isOfAgent(row, person);
+  }
+
   private boolean fits(JournalRow row) {
     return !row.at().isBefore(since)
         && row.at().isBefore(until)
         && (kinds.isEmpty() || kinds.contains(row.kind()))
-        && (person.isEmpty() || person.equals(row.person()))
         && (target.isEmpty() || target.equals(row.target()))
         && (runbook.isEmpty() || runbook.equals(row.runbook()))
         && (run.isEmpty() || (row.run() + ":").startsWith(run + ":"));

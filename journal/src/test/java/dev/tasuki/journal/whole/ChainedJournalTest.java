@@ -4,11 +4,20 @@ import static dev.tasuki.journal.whole.SampleJournal.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.tasuki.attempt.RunReference;
 import dev.tasuki.journal.chain.JournalNames;
 import dev.tasuki.journal.chain.JournalRow;
 import dev.tasuki.journal.chain.JournalSearch;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.journal.JournalEntry;
+import dev.tasuki.protocol.journal.RunEntries;
+import dev.tasuki.record.Mode;
+import dev.tasuki.record.Target;
+import dev.tasuki.runs.signature.SigningKeys;
+import dev.tasuki.runs.signed.FixOrigin;
+import dev.tasuki.runs.signed.Occasion;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.signed.StartRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +25,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
@@ -172,6 +183,60 @@ final class ChainedJournalTest {
     assertThat(sample.flaws()).containsExactly("index/000000001.tsv is not what the segments say");
     Files.delete(index);
     assertThat(search.in(sample).map(JournalRow::text)).containsExactly("花子 930", "花子 960");
+  }
+
+  @Test
+  void aSearchByPersonFindsTheFixesThatTheyOpenedAndTheStartsOfAnAgent() throws IOException {
+    Occasion none = new Occasion("", false);
+    Occasion fix = none.fixing(new FixOrigin("diagnosis", "", new Person("leaver", List.of())));
+    JournalEntry old = start("old", "alert:main", fix);
+    try (Journal journal = sample.writer()) {
+      // As release 0.4.0 wrote it.
+      journal.append(
+          JournalEntry.of(old.kind(), old.at(), "alert:main", old.text(), old.details())
+              .about(old.run(), ""));
+      journal.append(start("new", "alert:main", fix));
+      journal.append(start("unattended", "alert:main", none));
+      journal.append(start("proposed", "taro", none.proposedBy("api:holmes")));
+      for (int indexed = 0; indexed < 2; indexed++) {
+        assertThat(runsOf("leaver")).containsExactly("old", "new");
+        assertThat(runsOf("api:holmes")).containsExactly("proposed");
+        assertThat(runsOf("taro")).containsExactly("proposed");
+        assertThat(runsOf("api:holm")).isEmpty();
+        while (sample.lastSegment() <= JournalNames.VOLUME) {
+          journal.append(JournalEntry.of("decision", hour(0), "jiro", "leaver", Map.of()));
+        }
+      }
+    }
+    assertThat(sample.folder.resolve(JournalNames.index(0))).exists();
+    assertThat(runsOf("leaver")).containsExactly("old", "new");
+  }
+
+  private List<String> runsOf(String person) throws IOException {
+    return new JournalSearch(Instant.EPOCH, Instant.MAX, List.of(), person, "", "", "")
+        .in(sample)
+        .map(JournalRow::run)
+        .toList();
+  }
+
+  private static JournalEntry start(String run, String requester, Occasion occasion) {
+    SigningKeys keys = SigningKeys.make("starter-1");
+    StartRecord start =
+        new StartRecord(
+            run,
+            "",
+            new TreeMap<>(),
+            Target.none(),
+            new Person(requester, List.of()),
+            Mode.EXECUTE,
+            "by the agent api:holmes",
+            Optional.empty(),
+            hour(0),
+            Optional.empty(),
+            Optional.of(occasion));
+    return new RunEntries(
+            new RunReference(run, run, "drain"), run, "prod", keys.verifier(), hour(0))
+        .start(keys.signer().sign(start), false);
   }
 
   private static Instant hour(int hour) {

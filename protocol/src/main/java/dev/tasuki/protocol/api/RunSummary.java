@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param lock key of the lock that it waits for
  * @param verified of a run that is done, whether it was measured that the harm is gone; absent if
  *     its runbook does not say
+ * @param openedBy of a fix, the member who opened it
  */
 public record RunSummary(
     String id,
@@ -25,8 +26,9 @@ public record RunSummary(
     String now,
     Optional<WaitsFor> waitsFor,
     Optional<String> lock,
-    Optional<Boolean> verified) {
-  /** A run that says nothing about verification. */
+    Optional<Boolean> verified,
+    Optional<String> openedBy) {
+  /** A run that is no fix, and says nothing about verification. */
   public RunSummary(
       String id,
       String runbook,
@@ -51,7 +53,13 @@ public record RunSummary(
         now,
         waitsFor,
         lock,
+        Optional.empty(),
         Optional.empty());
+  }
+
+  /** Who answers for the run: the member who opened it as a fix, or else its requester. */
+  public String accountable() {
+    return openedBy.orElse(requester);
   }
 
   /** As {@link RunState#shown}. */
@@ -62,8 +70,8 @@ public record RunSummary(
   /** The same with another line about what it does now. */
   public RunSummary saying(String line) {
     return new RunSummary(
-        id, runbook, target, state, mode, requester, started, ended, line, waitsFor, lock,
-        verified);
+        id, runbook, target, state, mode, requester, started, ended, line, waitsFor, lock, verified,
+        openedBy);
   }
 
   /** What a run waits for. */

@@ -36,6 +36,9 @@ public record RunEntries(
   public static final String START = "start";
   public static final String END = "end";
 
+  /** In the text of a start, what stands between its mode and the name of its AI agent. */
+  public static final String BY_AGENT = " by the agent ";
+
   /** A child's start names no person, since nobody signed it. A reset makes no second start. */
   public JournalEntry start(Signed<StartRecord> signed, boolean child) {
     StartRecord start = signed.body();
@@ -47,9 +50,9 @@ public record RunEntries(
             START,
             "",
             "",
-            child ? "" : start.requester().name(),
+            child ? "" : start.accountable().name(),
             SignedEntries.withReason(
-                start.mode().word() + start.agent().map(" by the agent "::concat).orElse(""),
+                start.mode().word() + start.agent().map(BY_AGENT::concat).orElse(""),
                 start.reason()),
             details)
         .once(run.firstRunId());

@@ -48,7 +48,11 @@ public record StartRecord(
     return occasion.flatMap(Occasion::fix);
   }
 
-  /** Whose rights limit the run: the requester, or the member who has opened an alert's fix. */
+  /**
+   * Who answers for the run, and whose rights limit it: the requester, or the member who has opened
+   * an alert's fix. Use {@link #requester} only to decide who may approve, or to find an alert's
+   * runs.
+   */
   public Person accountable() {
     return origin().map(FixOrigin::openedBy).orElse(requester);
   }

@@ -8,8 +8,8 @@ public enum RunAttribute {
   /**
    * What one may search for, each as {@code name:value}: {@code state} (a {@link RunState}), {@code
    * target}, {@code category}, {@code account}, {@code mode}, {@code severity}, {@code requester},
-   * {@code environment} and {@code rules}. {@code TasukiTags = "state:held"} finds the runs that
-   * are held. The runbook's id is the workflow's type.
+   * {@code opener}, {@code agent}, {@code environment} and {@code rules}. {@code TasukiTags =
+   * "state:held"} finds the runs that are held. The runbook's id is the workflow's type.
    */
   TAGS("TasukiTags", "KeywordList");
 

@@ -82,7 +82,7 @@ public final class Mentions {
         people.get().members().values().stream()
             .filter(
                 member ->
-                    member.name().equals(view.start().requester().name()) || in(member, owners))
+                    member.name().equals(view.start().accountable().name()) || in(member, owners))
             .filter(member -> may(member, view))
             .toList();
     List<Member> called =
@@ -124,7 +124,9 @@ public final class Mentions {
   private boolean may(Member member, RunView view) {
     return allowances.mayCommand(
         new Person(member.name(), people.get().groupsOf(member.name(), clock.instant())),
-        view.runbook(), view.target().name(), view.target().environment(),
+        view.runbook(),
+        view.target().name(),
+        view.target().environment(),
         view.start().mode().word());
   }
 

@@ -122,9 +122,9 @@ final class ObservedAnswers {
    */
   record Open(List<OpenRun> runs, boolean complete, List<OpenIncident> incidents) {}
 
-  record OpenRun(String run, String state, String requester, Instant started) {
+  record OpenRun(String run, String state, String requester, Optional<String> openedBy, Instant started) {
     static OpenRun of(RunSummary it) {
-      return new OpenRun(it.id(), it.state(), it.requester(), it.started());
+      return new OpenRun(it.id(), it.state(), it.requester(), it.openedBy(), it.started());
     }
   }
 

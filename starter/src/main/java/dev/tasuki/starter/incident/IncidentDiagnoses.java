@@ -116,7 +116,7 @@ public final class IncidentDiagnoses implements DiagnosesWorkflow.Steps {
 
   private void check(WantedDiagnoses wanted, StartRecord asking, IncidentView incident) {
     if (asking.mode() != Mode.EXECUTE
-        || !incident.visibleTo(asking.requester())
+        || !incident.visibleTo(asking.accountable())
         || incident.runs().stream().noneMatch(run -> run.id().equals(wanted.run()))
         || !runbooks
             .get(wanted.run().split(":", -1)[0])
@@ -163,7 +163,7 @@ public final class IncidentDiagnoses implements DiagnosesWorkflow.Steps {
   /** The same diagnosis is one run in an incident, however many alerts ask for it. */
   private RunStart allowed(Candidate candidate, StartRecord asking, IncidentView incident) {
     StartableRunbook runbook = runbooks.get(candidate.runbook());
-    Person requester = asking.requester();
+    Person requester = asking.accountable();
     Optional<String> place =
         switch (runbook.definition().target()) {
           case CLUSTER -> Optional.of(asking.target().name());

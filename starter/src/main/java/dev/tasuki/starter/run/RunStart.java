@@ -4,6 +4,7 @@ import dev.tasuki.configuration.ReadinessSettings;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
 import dev.tasuki.runs.signed.AlertOrigin;
+import dev.tasuki.runs.signed.FixOrigin;
 import dev.tasuki.runs.signed.Occasion;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.starter.library.StartableRunbook;
@@ -59,5 +60,10 @@ public record RunStart(
   /** Whether chat hears nothing of it: the nightly runs have one message for all of them. */
   boolean quiet() {
     return requester.name().equals(ReadinessSettings.REQUESTER);
+  }
+
+  /** As {@link dev.tasuki.runs.signed.StartRecord#accountable}. */
+  Person accountable() {
+    return occasion.flatMap(Occasion::fix).map(FixOrigin::openedBy).orElse(requester);
   }
 }

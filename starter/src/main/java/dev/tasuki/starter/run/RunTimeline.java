@@ -8,7 +8,6 @@ import dev.tasuki.runs.view.RunState;
 import dev.tasuki.starter.run.listing.ListedRun;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.workflows.run.RunAttributes;
-import dev.tasuki.workflows.run.RunInput;
 import dev.tasuki.workflows.run.RunTags;
 import dev.tasuki.workflows.run.memo.RunMemo;
 import io.temporal.api.common.v1.Payload;
@@ -63,23 +62,7 @@ public final class RunTimeline {
    * @throws RunbookException {@code SIGNATURE_REFUSED}, {@code RUN_UNKNOWN}
    */
   public StartRecord start(String run) {
-    RunInput input;
-    try (Stream<HistoryEvent> events = client.streamHistory(run)) {
-      input =
-          client
-              .getOptions()
-              .getDataConverter()
-              .fromPayloads(
-                  0,
-                  events
-                      .findFirst()
-                      .map(first -> first.getWorkflowExecutionStartedEventAttributes().getInput()),
-                  RunInput.class,
-                  RunInput.class);
-    } catch (RuntimeException e) {
-      throw TemporalFailures.ofServer(e, run);
-    }
-    StartRecord start = verifier.verify(input.start());
+    StartRecord start = verifier.verify(temporal.input(run).start());
     if (!start.workflowId().equals(run)) {
       throw TemporalFailures.unknownRun(run);
     }

@@ -215,7 +215,7 @@ public final class Runs {
             });
     if (started.fresh()) {
       try (LogFields _ = LogFields.ofRun(start.id(), definition.id(), start.target())) {
-        LOG.info("{} was started by {}", start.id(), start.requester().name());
+        LOG.info("{} was started by {}", start.id(), start.accountable().name());
       }
     }
     return new StartAnswer(

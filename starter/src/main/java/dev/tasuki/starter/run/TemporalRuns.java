@@ -18,6 +18,7 @@ import dev.tasuki.workflows.run.RunInput;
 import dev.tasuki.workflows.run.RunOperations;
 import io.grpc.Context;
 import io.temporal.api.enums.v1.WorkflowExecutionStatus;
+import io.temporal.api.history.v1.HistoryEvent;
 import io.temporal.api.workflow.v1.WorkflowExecutionInfo;
 import io.temporal.client.UpdateOptions;
 import io.temporal.client.WorkflowClient;
@@ -34,6 +35,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -159,6 +161,24 @@ public final class TemporalRuns {
         found.getStatus() == WorkflowExecutionStatus.WORKFLOW_EXECUTION_STATUS_RUNNING,
         listed.restrictedTo(),
         listed.incident());
+  }
+
+  /** Reads the input of a run from its history, without verifying its signature. */
+  public RunInput input(String id) {
+    try (Stream<HistoryEvent> events = client.streamHistory(id)) {
+      return client
+          .getOptions()
+          .getDataConverter()
+          .fromPayloads(
+              0,
+              events
+                  .findFirst()
+                  .map(first -> first.getWorkflowExecutionStartedEventAttributes().getInput()),
+              RunInput.class,
+              RunInput.class);
+    } catch (RuntimeException e) {
+      throw TemporalFailures.ofServer(e, id);
+    }
   }
 
   public TemporalVisibility visibility() {

@@ -47,7 +47,7 @@ paths:
       parameters:
         - { name: state, in: query, schema: { $ref: "#/components/schemas/RunState" } }
         - { name: target, in: query, schema: { type: string } }
-        - { name: person, in: query, description: "The requester: a user, or an integration such as alert:main.", schema: { type: string } }
+        - { name: person, in: query, description: "Who requested the run, opened it as a fix, or started it as an agent: a user, a client, or an integration such as alert:main.", schema: { type: string } }
         - { name: since, in: query, description: "Only runs started since then: a time, or how long ago.", schema: { type: string, examples: ["2h", "2026-12-18T15:00:00+09:00"] } }
         - { name: until, in: query, description: Only runs started until then., schema: { type: string } }
         - { name: page, in: query, schema: { type: integer, minimum: 1, maximum: 1000, default: 1 } }
@@ -866,6 +866,7 @@ components:
         waitsFor: { type: string, enum: [people, lock, other], description: "Omitted if the run is not waiting." }
         lock: { type: string, description: "Key of the lock that it waits for." }
         verified: { type: boolean, description: "Of a run that is done: whether it was measured that the harm is gone. False means changed, not verified. Omitted if the runbook does not say." }
+        openedBy: { type: string }
     StartRequest:
       type: object
       additionalProperties: false
@@ -1622,6 +1623,7 @@ components:
         runbook: { type: string }
         parameters: { type: object, additionalProperties: true }
         title: { type: string }
+        unavailable: { type: string }
     FixOrigin:
       type: object
       properties:

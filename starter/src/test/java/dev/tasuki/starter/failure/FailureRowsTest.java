@@ -57,7 +57,8 @@ class FailureRowsTest {
         "",
         Optional.empty(),
         Optional.empty(),
-        verified);
+        verified,
+        Optional.empty());
   }
 
   /** An empty alert stands for the triage of an incident, and an empty object for no cause. */

@@ -59,6 +59,8 @@ public record RunTags(boolean searchable, boolean again, List<String> fixed) {
     add(tags, "mode", start.mode().word());
     add(tags, "environment", target.environment());
     add(tags, "requester", start.requester().name());
+    start.origin().ifPresent(origin -> add(tags, "opener", origin.openedBy().name()));
+    start.agent().ifPresent(agent -> add(tags, "agent", agent));
     add(tags, "category", runbook.category());
     add(tags, "account", target.account());
     add(tags, "severity", severity);

@@ -40,4 +40,9 @@ public record StartDetails(
   public StartDetails {
     parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
   }
+
+  /** As {@link dev.tasuki.runs.signed.StartRecord#accountable}. */
+  public Person accountable() {
+    return origin.map(FixOrigin::openedBy).orElse(requester);
+  }
 }

@@ -218,7 +218,7 @@ final class HistoryRoutes {
             all.stream().map(Listed::run).toList(), id -> titles.of(id, visit.words().language())));
   }
 
-  /** Every word stands in its title, runbook, object, target, requester or id. */
+  /** Every word stands in its title, runbook, object, target, requester, opener or id. */
   private static boolean matches(Listed run, String words) {
     String text =
         folded(
@@ -229,6 +229,7 @@ final class HistoryRoutes {
                 run.run().id(),
                 run.run().target(),
                 run.run().requester(),
+                run.run().accountable(),
                 run.incident().orElse("")));
     return Stream.of(folded(words).split("\\s+", -1)).allMatch(text::contains);
   }

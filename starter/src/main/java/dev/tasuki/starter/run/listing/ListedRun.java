@@ -1,5 +1,6 @@
 package dev.tasuki.starter.run.listing;
 
+import dev.tasuki.configuration.CrossReferences;
 import dev.tasuki.incidents.model.RestrictedIds;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.RunSummary;
@@ -111,6 +112,23 @@ public record ListedRun(WorkflowExecutionMetadata run) {
     return said(RunMemo.REQUESTER, RunAttributes.REQUESTER).orElse("");
   }
 
+  /** As {@link RunSummary#accountable}. */
+  String accountable() {
+    return memo(RunMemo.OPENER).orElseGet(this::requester);
+  }
+
+  /** Whether the memo names this person as its requester, its opener or its agent. */
+  boolean names(String person) {
+    return requester().equals(person)
+        || accountable().equals(person)
+        || memo(RunMemo.AGENT).filter(person::equals).isPresent();
+  }
+
+  /** Whether it is an alert's fix from release 0.4.0, whose opener only its history has. */
+  boolean lacksOpener() {
+    return fixOf().isPresent() && accountable().startsWith(CrossReferences.ALERT);
+  }
+
   /** Whether an episode of this alert started it that had begun by then. */
   public boolean answers(String identity, Instant then) {
     return memo(RunMemo.ALERT).filter(Json.digestOfText(identity)::equals).isPresent()
@@ -153,7 +171,8 @@ public record ListedRun(WorkflowExecutionMetadata run) {
             .orElseGet(() -> now(RunState.shown(state, verified))),
         waitsFor,
         lock,
-        verified);
+        verified,
+        memo(RunMemo.OPENER));
   }
 
   /** Whether it waits, and nothing says that it is for users. */

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  * Which runs are listed.
  *
  * @param target name of a cluster or account
- * @param person who asked for them, such as {@code aiko} or {@code alert:main}
+ * @param person who requested or opened them, such as {@code aiko} or {@code alert:main}
  * @param since began then or later
  * @param until began then or earlier
  * @param page from 1 on, of {@value #PAGE} runs each
@@ -81,10 +81,10 @@ public record RunFilter(
     return state.isPresent() || target.isPresent() || person.isPresent();
   }
 
+  /** Compares all but the person, for whom {@link RunIndex} may have to read a history. */
   boolean takes(ListedRun run) {
     return state.filter(wanted -> !run.state().equals(wanted.word())).isEmpty()
         && target.filter(wanted -> !run.target().equals(wanted)).isEmpty()
-        && person.filter(wanted -> !run.requester().equals(wanted)).isEmpty()
         && since.filter(from -> run.started().isBefore(from)).isEmpty()
         && until.filter(to -> run.started().isAfter(to)).isEmpty();
   }

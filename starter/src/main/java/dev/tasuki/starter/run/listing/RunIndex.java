@@ -71,7 +71,7 @@ public final class RunIndex {
                     .visibility()
                     .list(
                         RunQuery.of(attributes).of(filter).text(),
-                        visible,
+                        visible.and(run -> isOfPerson(run, filter)),
                         end + SEARCHED,
                         filter::takes,
                         end + 1));
@@ -103,11 +103,21 @@ public final class RunIndex {
                     .visibility()
                     .list(
                         RunQuery.of(attributes).of(filter).text(),
-                        visible,
+                        visible.and(run -> isOfPerson(run, filter)),
                         SEARCHED,
                         _ -> true,
                         SEARCHED));
     return new Found(found.stream().filter(filter::takes).toList(), found.size() == SEARCHED);
+  }
+
+  private boolean isOfPerson(ListedRun run, RunFilter filter) {
+    if (filter.person().isEmpty()) {
+      return true;
+    }
+    String person = filter.person().get();
+    return run.names(person)
+        || (run.lacksOpener()
+            && temporal.input(run.id()).start().body().accountable().name().equals(person));
   }
 
   /** A part of every wanted open run, the newest first. Temporal sends a thousand in one answer. */
@@ -269,7 +279,7 @@ public final class RunIndex {
         Text.of(
             "run.last-known",
             summary.started(),
-            summary.requester(),
+            summary.accountable(),
             summary.target(),
             summary.state());
     Text known = summary.ended().map(at -> Text.of("run.ended-at", started, at)).orElse(started);
@@ -282,7 +292,7 @@ public final class RunIndex {
     return String.join(
         " · ",
         summary.id(),
-        summary.requester(),
+        summary.accountable(),
         summary.state(),
         DurationText.write(age.truncatedTo(ChronoUnit.MINUTES)));
   }

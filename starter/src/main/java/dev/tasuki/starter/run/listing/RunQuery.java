@@ -103,12 +103,28 @@ public record RunQuery(NamespaceAttributes found, String text) {
   }
 
   /**
-   * Restricts the query to one requester.
+   * Restricts the query to the runs that a person may have requested or opened.
    *
    * @param person must not contain quotation marks
    */
   private RunQuery by(String person) {
-    return perhaps(RunTags.tag(RunMemo.REQUESTER, person), RunAttributes.REQUESTER, person);
+    List<String> saying =
+        saying(RunTags.tag(RunMemo.REQUESTER, person), RunAttributes.REQUESTER, person);
+    if (found.has(RunTags.KEY)) {
+      saying.add(tagged(RunMemo.OPENER, person));
+      saying.add(tagged(RunMemo.AGENT, person));
+      // A fix from release 0.4.0, which had rules 8, has no tag for its opener.
+      saying.add("(" + tagged("rules", "8") + " AND " + tagged(RunMemo.MODE, "execute") + ")");
+    }
+    if (found.has(RunAttributes.REQUESTER) && found.has(RunAttributes.MODE)) {
+      // Nor is the opener among the attributes of the first release.
+      saying.add(RunAttributes.MODE.getName() + " = 'execute'");
+    }
+    return perhaps(saying, RunAttributes.REQUESTER);
+  }
+
+  private static String tagged(String name, String value) {
+    return RunTags.KEY.getName() + " = '" + RunTags.tag(name, value) + "'";
   }
 
   private List<String> saying(String tag, SearchAttributeKey<String> former, String value) {
@@ -127,7 +143,10 @@ public record RunQuery(NamespaceAttributes found, String text) {
    * attribute.
    */
   private RunQuery perhaps(String tag, SearchAttributeKey<String> former, String value) {
-    List<String> saying = saying(tag, former, value);
+    return perhaps(saying(tag, former, value), former);
+  }
+
+  private RunQuery perhaps(List<String> saying, SearchAttributeKey<String> former) {
     String silent =
         Stream.of(RunTags.KEY, former)
             .filter(found::has)

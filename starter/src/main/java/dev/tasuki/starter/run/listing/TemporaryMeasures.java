@@ -60,7 +60,7 @@ public final class TemporaryMeasures {
         run.target(),
         run.started(),
         run.owner(),
-        run.requester(),
+        run.accountable(),
         run.id(),
         run.run().getWorkflowType(),
         run.state(),

@@ -52,8 +52,7 @@ record ForgottenRun(
       Signed<DecisionRecord> signed =
           Json.mapper()
               .convertValue(
-                  JournalledRun.details(store, row).get("signed"),
-                  new TypeReference<Signed<DecisionRecord>>() {});
+                  row.details(store).get("signed"), new TypeReference<Signed<DecisionRecord>>() {});
       DecisionRecord decision = signed.body();
       if (decision.verdict() == Verdict.DENY && !hasSeen(view, decision)) {
         denials.add(signed);
@@ -96,7 +95,7 @@ record ForgottenRun(
     for (JournalledRun.Change change : run.changes(store)) {
       JournalRow intent = change.intent();
       if (!known.contains(intent.step())) {
-        Map<String, Object> details = JournalledRun.details(store, intent);
+        Map<String, Object> details = intent.details(store);
         String what =
             details.get("action")
                 + " "

@@ -1,7 +1,6 @@
 package dev.tasuki.starter.run.restore;
 
 import dev.tasuki.journal.chain.JournalRow;
-import dev.tasuki.journal.chain.JournalSegment;
 import dev.tasuki.journal.chain.JournalStore;
 import dev.tasuki.protocol.journal.RunEntries;
 import java.io.IOException;
@@ -115,7 +114,7 @@ record JournalledRun(String id, List<JournalRow> rows) {
         }
       } else if (row.kind().equals("outcome") && unanswered.containsKey(step)) {
         JournalRow intent = unanswered.remove(step);
-        Object result = details(store, row).get("result");
+        Object result = row.details(store).get("result");
         if ("changed".equals(result)) {
           changes.put(step, new Change(intent, true));
         } else if ("unknown".equals(result)) {
@@ -125,13 +124,5 @@ record JournalledRun(String id, List<JournalRow> rows) {
     }
     unanswered.forEach((step, intent) -> changes.putIfAbsent(step, new Change(intent, false)));
     return List.copyOf(changes.values());
-  }
-
-  static Map<String, Object> details(JournalStore store, JournalRow row) throws IOException {
-    return JournalSegment.read(store, row.segment()).entries().stream()
-        .filter(it -> it.number() == row.number())
-        .findFirst()
-        .<Map<String, Object>>map(it -> it.entry().details())
-        .orElse(Map.of());
   }
 }

@@ -93,7 +93,7 @@ record HomeDialog(RunService service, TargetLookup targets, BrokenNow broken) {
       case WAITING -> waiting(visit, page, open.get());
       case TEAM -> listed(visit, page, "home.team", open.get(), ofTeam(visit.person()));
       case STARTED ->
-          listed(visit, page, "home.started", open.get(), run -> run.requester().equals(reader));
+          listed(visit, page, "home.started", open.get(), run -> run.accountable().equals(reader));
       case OPEN -> listed(visit, page, "status.open", open.get(), _ -> true);
       case LOCKS -> locks(visit, page).blocks();
     };
@@ -133,7 +133,7 @@ record HomeDialog(RunService service, TargetLookup targets, BrokenNow broken) {
             .map(RunbookDefinition::id)
             .collect(Collectors.toSet());
     return run ->
-        run.requester().equals(person.name())
+        run.accountable().equals(person.name())
             || owned.contains(run.runbook())
             || targets
                 .find(run.target())
@@ -263,7 +263,7 @@ record HomeDialog(RunService service, TargetLookup targets, BrokenNow broken) {
                             + String.join(
                                 " · ",
                                 state(visit, run),
-                                SlackText.line(run.requester(), 100),
+                                SlackText.line(run.accountable(), 100),
                                 SlackText.date(run.started()))))
             .toList(),
         page.after(all).size());

@@ -93,7 +93,7 @@ final class GateReviews {
             run.reference.runbook(),
             node.path,
             run.gate(node).ask,
-            run.start.body().requester().name(),
+            run.start.body().accountable().name(),
             "contained first",
             rule.review(),
             run.now,

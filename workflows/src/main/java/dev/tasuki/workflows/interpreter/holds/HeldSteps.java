@@ -176,7 +176,7 @@ public final class HeldSteps {
           RunbookError.NOT_APPROVER,
           Text.of("order.may-not-pass", name, String.join(", ", approvers)));
     }
-    if (name.equals(run.start.body().requester().name())) {
+    if (name.equals(run.start.body().accountable().name())) {
       throw new RunbookException(
           RunbookError.REQUESTER_EXCLUDED, Text.of("order.requester-may-not-pass", name));
     }

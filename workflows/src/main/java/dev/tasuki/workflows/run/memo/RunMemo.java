@@ -35,6 +35,13 @@ public final class RunMemo {
 
   public static final String MODE = "mode";
   public static final String REQUESTER = "requester";
+
+  /** The member who opened a fix. Release 0.4.0 did not write it. */
+  public static final String OPENER = "opener";
+
+  /** The AI agent that started the run, also if a member is its requester. */
+  public static final String AGENT = "agent";
+
   public static final String ENVIRONMENT = "environment";
 
   /** The run's state; kept up to date only where no search attribute says it. */
@@ -100,6 +107,8 @@ public final class RunMemo {
         .ifPresent(it -> memo.put(INCIDENT, it.incident()));
     memo.putAll(IncidentWorkflow.memoOf(start.occasion().flatMap(Occasion::restrictedTo)));
     start.origin().ifPresent(origin -> memo.put(FIX_OF, origin.diagnosis()));
+    start.origin().ifPresent(origin -> memo.put(OPENER, origin.openedBy().name()));
+    start.agent().ifPresent(agent -> memo.put(AGENT, agent));
     start.occasion().flatMap(Occasion::triage).ifPresent(triage -> memo.put(TRIAGE, triage.run()));
     Optional.of(subject(runbook, start))
         .filter(it -> !it.isEmpty())
