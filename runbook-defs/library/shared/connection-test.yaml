@@ -1,8 +1,8 @@
 block: connection-test
 title: Test a connection from a pod
 summary: >-
-  Connects by TCP from a short-lived container in a running pod. It needs the image "netcheck" under "pods" in tasuki.yml, with
-  debug: true. Without that, or if the test cannot run, the run goes on, and "tested" is false.
+  After an approval, connects by TCP from a container that it adds to a running pod. It needs the image "netcheck" under "pods" in tasuki.yml, with
+  debug: true. Without that, or if the test is denied or cannot run, the run goes on, and "tested" is false.
 parameters:
   namespace: { type: name, description: The namespace of the caller }
   from: { type: string, description: The kind and name of the workload or pod that calls }
@@ -16,7 +16,7 @@ steps:
     timeout: 30s
     on-failure: continue
   - id: connect
-    title: Connect from ${params.from}
+    title: Test the connection from ${params.from} (optional)
     when: run.mode == "execute" && steps.origin.testable.orValue(false)
     action: kubernetes.connect
     with: { namespace: "${params.namespace}", pod: "${steps.origin.pod.value()}", addresses: "${steps.origin.addresses.value()}",

@@ -185,10 +185,12 @@ cases:
   - name: the caller's pod tests the path before and after
     params: { only: "5432", from: Deployment/web, cluster: prod-a, host: api }
     answers: { earlier/connect: { closed: ["api:8080"] }, later/connect: { open: ["api:8080"] } }
-    responders: [{ at: each.0/permission/inbound, by: hanako, approve: true }]
+    responders: [{ at: earlier/connect, by: hanako, approve: true }, { at: each.0/permission/inbound, by: hanako, approve: true },
+      { at: later/connect, by: hanako, approve: true }]
     expect: { outcome: done, verified: true, message: "Before: Deployment/web cannot connect" }
   - name: a pod that still cannot connect is handed over
     params: { only: "5432", from: Deployment/web, cluster: prod-a, host: api }
     answers: { kubernetes.connect: { closed: ["api:8080"] } }
-    responders: [{ at: each.0/permission/inbound, by: hanako, approve: true }]
+    responders: [{ at: earlier/connect, by: hanako, approve: true }, { at: each.0/permission/inbound, by: hanako, approve: true },
+      { at: later/connect, by: hanako, approve: true }]
     expect: { outcome: handed-over, message: cannot connect }

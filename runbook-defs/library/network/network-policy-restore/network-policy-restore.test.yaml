@@ -103,20 +103,29 @@ cases:
   - name: a connection that fails before and works after verifies the change
     params: { policy: deny-all, delete: true, from: Deployment/web, to: "api:8080" }
     answers: { earlier/connect: { closed: ["api:8080"] }, later/connect: { open: ["api:8080"] } }
-    responders: [{ at: remove, by: hanako, approve: true }, { at: remove, by: taro, approve: true }]
+    responders: [{ at: earlier/connect, by: hanako, approve: true }, { at: remove, by: hanako, approve: true }, { at: remove, by: taro, approve: true },
+      { at: later/connect, by: hanako, approve: true }]
     expect: { outcome: done, verified: true, states: { reconnected: done } }
   - name: a connection that still fails is handed over
     params: { policy: deny-all, delete: true, from: Deployment/web, to: "api:8080" }
     answers: { kubernetes.connect: { closed: ["api:8080"] } }
-    responders: [{ at: remove, by: hanako, approve: true }, { at: remove, by: taro, approve: true }]
+    responders: [{ at: earlier/connect, by: hanako, approve: true }, { at: remove, by: hanako, approve: true }, { at: remove, by: taro, approve: true },
+      { at: later/connect, by: hanako, approve: true }]
     expect: { outcome: handed-over, message: still cannot connect }
   - name: a connection that worked before proves nothing
     params: { policy: deny-all, delete: true, from: Deployment/web, to: "api:8080" }
     answers: { kubernetes.connect: { open: ["api:8080"] }, kubernetes.recovery: { by: diagnosis } }
-    responders: [{ at: remove, by: hanako, approve: true }, { at: remove, by: taro, approve: true }]
+    responders: [{ at: earlier/connect, by: hanako, approve: true }, { at: remove, by: hanako, approve: true }, { at: remove, by: taro, approve: true },
+      { at: later/connect, by: hanako, approve: true }]
     expect: { outcome: done, verified: false }
+  - name: no container is added if its approval is denied or never given
+    params: { policy: deny-all, delete: true, from: Deployment/web, to: "api:8080" }
+    responders: [{ at: earlier/connect, by: hanako, approve: false, reason: Not in this pod. }, { at: remove, by: hanako, approve: true },
+      { at: remove, by: taro, approve: true }, { at: later/connect, silent: true }]
+    expect: { outcome: done, ran: [remove] }
   - name: a test that is denied does not stop the fix
     params: { policy: deny-all, delete: true, from: Deployment/web, to: "api:8080" }
     answers: { kubernetes.connect: { error: denied } }
-    responders: [{ at: remove, by: hanako, approve: true }, { at: remove, by: taro, approve: true }]
+    responders: [{ at: earlier/connect, by: hanako, approve: true }, { at: remove, by: hanako, approve: true }, { at: remove, by: taro, approve: true },
+      { at: later/connect, by: hanako, approve: true }]
     expect: { outcome: done, states: { restored: done } }

@@ -45,6 +45,7 @@ tested.fields.blocked: 新しい接続は失敗し、既存の接続も切れて
 leaks.message: >-
   Pod を隔離しましたが、封じ込めは未完了です: ${vars.answer.hasValue() ? "テストで通信が確認されました" : "誰もテストしていません"}。
   ${steps.pod.nodeName} を compromised-node-isolate で隔離してください。その後 Secret（${listed(steps.reach.secrets, "なし")}）をローテーションし、Pod のロールを封じ込めてください。
+origins.title: テストできる Pod を確認
 earlier.title: 各 Pod の現在の接続先を確認
 later.title: その接続が失敗するようになったか確認
 tested.text: '${params.namespace}/${params.pod} の封じ込めは、テストするまで未完了です。これまで接続できていたアドレスへ、Pod から新しい接続を試してください。 例: kubectl debug -it -n ${params.namespace} ${params.pod} --image=busybox -- nc -w 3 ADDRESS PORT 続けて、既存の接続が切れていることを netstat で確認してください。${vars.enforced ? "Tasuki のテストでは新しい接続は失敗しました。既存の接続が " + string(vars.lingering) + " 件残っています。" : ""}'

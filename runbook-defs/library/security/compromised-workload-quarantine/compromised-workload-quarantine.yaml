@@ -13,8 +13,8 @@ summary: >-
 symptoms: [shell in a container, crypto miner in a pod, reverse shell, container escape, pod is compromised]
 # Changes: after it has saved evidence, it cordons the pod's node, and replaces the labels of the pods with one that a
 #          deny-all NetworkPolicy selects. It deletes nothing, and the changes stay.
-# Asks:    for one approval of both changes. Afterwards, if no way around the quarantine is known and its own test has
-#          proved nothing, for a test of it.
+# Asks:    for one approval of both changes and of its connection tests. Afterwards, if no way around the quarantine is
+#          known and its own test has proved nothing, for a test of it.
 # Refuses: pods of a system namespace, and more pods than the limit maxPods.
 target: cluster
 max-duration: 8h
@@ -121,11 +121,15 @@ protect:
     evidence: ${params.pod} before its quarantine
     action: kubernetes.get
     with: { kind: Pod, namespace: "${params.namespace}", name: "${params.pod}" }
-  - id: earlier
-    title: What can each pod reach now?
+  - id: origins
+    title: Which pods can be tested?
     foreach: { in: vars.pods, as: name, at-most: 5, max: "${limits.maxPods}" }
     steps:
-      - { id: baseline, run: connection-test, with: { namespace: "${params.namespace}", from: "Pod/${name}" } }
+      - { id: origin, action: kubernetes.pod-path, with: { namespace: "${params.namespace}", from: "Pod/${name}" },
+          timeout: 30s, on-failure: continue }
+  - set:                                  # the addresses are those of the cluster's API and DNS, so the same for each pod
+      testable: steps.origins.filter(o, o.steps.origin.testable.orValue(false)).map(o, o.item)
+      addresses: steps.origins.map(o, o.steps.origin.addresses.orValue([])).filter(a, size(a) > 0)[?0].orValue([])
 
 act:
   - id: contain
@@ -139,10 +143,26 @@ act:
         when: steps.pod.nodeName != ""
         action: kubernetes.cordon
         with: { node: "${steps.pod.nodeName}" }
+      - id: earlier
+        title: What can each pod reach now?
+        foreach: { in: vars.pods, as: name, at-most: 5, max: "${limits.maxPods}" }
+        steps:
+          - id: baseline
+            run: quarantine-test
+            with: { namespace: "${params.namespace}", pod: "${name}", addresses: "${name in vars.testable ? vars.addresses : []}" }
       - id: quarantine                    # an undo releases the pods only on a responder's separate order
         title: Cut the pods off
         action: kubernetes.quarantine
         with: { namespace: "${params.namespace}", pods: "${vars.pods}", incident: "${vars.label}" }
+      - set: { connected: "steps.earlier.filter(e, e.steps.baseline.connects.orValue(false)).map(e, e.item)" }
+      - id: later
+        title: Do those connections fail now?
+        foreach: { in: vars.testable, as: name, at-most: 5, max: "${limits.maxPods}" }
+        steps:
+          - id: again
+            when: name in vars.connected
+            run: quarantine-test
+            with: { namespace: "${params.namespace}", pod: "${name}", addresses: "${vars.addresses}", await: closed }
 
 verify:
   - id: held
@@ -164,12 +184,6 @@ verify:
       text: ${vars.notice.en}
       ja: ${vars.notice.ja}
       pager: ${params.pager}
-  - set: { connected: "steps.earlier.filter(e, e.steps.baseline.connects.orValue(false)).map(e, e.item)" }
-  - id: later
-    title: Do those connections fail now?
-    foreach: { in: vars.connected, as: name, at-most: 5, max: "${limits.maxPods}" }
-    steps:
-      - { id: again, run: connection-test, with: { namespace: "${params.namespace}", from: "Pod/${name}", await: closed } }
   - set:
       leaking: steps.later.filter(e, e.steps.again.connects.orValue(false)).map(e, e.item)
       enforced: size(steps.later.filter(e, e.steps.again.blocked.orValue(false))) == size(vars.pods)

@@ -3,6 +3,7 @@ package dev.tasuki.activities.trust;
 import com.google.common.cache.CacheBuilder;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.catalogue.kubernetes.traffic.TestConnection;
 import dev.tasuki.incidents.rule.IncidentSeverity;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -79,8 +80,8 @@ final class ApprovalCheck {
   }
 
   /**
-   * What is reversible and stands under no gate needs no approval, unless an agent started the run;
-   * everything else does.
+   * What is reversible and stands under no gate needs no approval, unless an agent started the run
+   * or it adds a container to a pod; everything else does.
    *
    * @return who approved, sorted
    * @throws RunbookException {@code APPROVAL_UNPROVEN}, {@code SIGNATURE_REFUSED}; {@code
@@ -90,6 +91,9 @@ final class ApprovalCheck {
   List<String> check(
       ActionCall call, String action, Risk risk, StartRecord start, ChangedBy changed) {
     if (call.approval().isEmpty()) {
+      if (action.equals(TestConnection.NAME)) {
+        throw unproven(call, Text.of("connect.unapproved"));
+      }
       if (risk.atLeast(start.agent().isPresent() ? Risk.REVERSIBLE : Risk.DISRUPTIVE)) {
         throw unproven(call, Text.of("approval.missing", risk.word()));
       }

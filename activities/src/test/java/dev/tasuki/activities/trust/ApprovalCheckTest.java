@@ -131,6 +131,14 @@ class ApprovalCheckTest {
   }
 
   @Test
+  void aConnectionTestNeedsAnApprovalAlthoughItIsReversible() {
+    run.action = "kubernetes.connect";
+    run.step = "act/connect";
+    refused(Optional.empty(), RunbookError.APPROVAL_UNPROVEN, "adds a container");
+    allowed(run.approvedBy(Forgery.HANAKO));
+  }
+
+  @Test
   void aReversibleStepThatNoGateCoversMayRun() {
     run.action = "kubernetes.cordon";
     run.step = "act/cordon";

@@ -72,7 +72,8 @@ final class Forgery implements RunHistories {
                   "drain-only",
                   pinned("drain-only", new TreeMap<>(), "kubernetes.drain-node").definition())),
           "kubernetes.drain-node",
-          "kubernetes.cordon");
+          "kubernetes.cordon",
+          "kubernetes.connect");
   static final PinnedRunbook CHILD = RUNBOOK.child("drain-only", Target.none());
 
   final Map<String, ExecutionStart> beginnings = new HashMap<>();

@@ -1,13 +1,7 @@
 package dev.tasuki.cli.install;
 
-import java.util.LinkedHashSet;
-import java.util.LinkedHashMap;
-import dev.tasuki.configuration.policy.Verb;
-import dev.tasuki.runs.signed.Person;
-import dev.tasuki.protocol.policy.Allowances;
-import dev.tasuki.catalogue.TargetKind;
-import dev.tasuki.configuration.policy.EarlierAllowRules;
 import dev.tasuki.catalogue.Permission;
+import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.permission.ClusterRoles;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.SecretFile;
@@ -17,12 +11,24 @@ import dev.tasuki.cli.settings.EditedYaml;
 import dev.tasuki.cli.settings.SettingsFile;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.policy.Allowance;
+import dev.tasuki.configuration.policy.EarlierAllowRules;
+import dev.tasuki.configuration.policy.Verb;
 import dev.tasuki.configuration.targets.ClusterAccess;
 import dev.tasuki.configuration.targets.ClusterSettings;
+import dev.tasuki.configuration.targets.TargetLookup;
+import dev.tasuki.protocol.plan.UnapprovedChanges;
+import dev.tasuki.protocol.policy.Allowances;
+import dev.tasuki.runbook.check.CheckedRunbook;
+import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.library.Library;
+import dev.tasuki.runs.signed.ContainFirst;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.view.StepHeading;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,7 +40,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "allow",
     description = {
-      "Lets runbooks change a cluster, each time after an approval.",
+      "Lets runbooks change one cluster, and says what they do without an approval.",
       "It shows the rights that they need, applies them with kubectl, and edits tasuki.yml."
     })
 public final class AllowCommand extends LibraryCommand {
@@ -75,13 +81,16 @@ public final class AllowCommand extends LibraryCommand {
     Map<String, List<Permission.Rbac>> rights = new TreeMap<>();
     runbooks.forEach(id -> rights.put(id, ClusterRoles.of(known(library, id).calls()).change()));
     Map<List<String>, List<String>> byTargets = byTargets(library, target);
-SettingsFile.Edit edit =
+    SettingsFile.Edit edit =
         new SettingsFile(file, this)
             .prepare(
                 settings ->
                     edited(
                         settings,
-                        configuration, target, byTargets, file.resolveSibling("").relativize(token)));
+                        configuration,
+                        target,
+                        byTargets,
+                        file.resolveSibling("").relativize(token)));
 
     terminal()
         .show(
@@ -102,8 +111,19 @@ SettingsFile.Edit edit =
                               + "\n"));
         });
     terminal().print("\n");
-    byTargets.forEach((targets, ids) -> terminal().show(text("allow.policy", target.owner(), file, String.join(", ", ids), String.join(", ", targets)) + "\n"));
+    byTargets.forEach(
+        (targets, ids) ->
+            terminal()
+                .show(
+                    text(
+                            "allow.policy",
+                            target.owner(),
+                            file,
+                            String.join(", ", ids),
+                            String.join(", ", targets))
+                        + "\n"));
     rights.keySet().forEach(id -> showOtherClusters(configuration, target, id));
+    rights.keySet().forEach(id -> showUnapproved(configuration, target, known(library, id)));
     confirm(yes, "allow.confirm");
 
     String secret = new ChangeIdentity(login, this).apply(rights);
@@ -127,9 +147,12 @@ SettingsFile.Edit edit =
 
   /** A cluster keeps the file of an earlier release, since its earlier rules depend on it. */
   private static Path tokenFile(Path settings, ClusterSettings target) {
-    return target.change().flatMap(ClusterAccess::tokenFile)
+    return target
+        .change()
+        .flatMap(ClusterAccess::tokenFile)
         .filter(settings.resolveSibling(EarlierAllowRules.tokenFile(target.name()))::equals)
-        .orElseGet(() -> settings.resolveSibling("secrets/" + target.name() + ".change-identity.token"));
+        .orElseGet(
+            () -> settings.resolveSibling("secrets/" + target.name() + ".change-identity.token"));
   }
 
   /** Groups the runbooks by the targets that their rule has to name. */
@@ -140,41 +163,99 @@ SettingsFile.Edit edit =
       if (onAccount && target.account().isEmpty()) {
         throw wrongUsage("allow.no-account", id, target.name());
       }
-      groups.computeIfAbsent(onAccount ? List.of(target.name(), target.account()) : List.of(target.name()), _ -> new ArrayList<>()).add(id);
+      groups
+          .computeIfAbsent(
+              onAccount ? List.of(target.name(), target.account()) : List.of(target.name()),
+              _ -> new ArrayList<>())
+          .add(id);
     }
     return groups;
   }
 
+  private void showUnapproved(
+      TasukiConfiguration configuration, ClusterSettings target, CheckedRunbook runbook) {
+    List<String> changes =
+        UnapprovedChanges.of(
+                runbook.on(new TargetLookup(configuration).of(target)).pin(),
+                configuration.policy().containFirst().map(ContainFirst::actions).orElse(List.of()))
+            .stream()
+            .map(this::inWords)
+            .distinct()
+            .toList();
+    String id = runbook.definition().id();
+    terminal()
+        .show(
+            (changes.isEmpty() ? text("allow.all-approved", id) : text("allow.unapproved", id))
+                + "\n");
+    changes.forEach(change -> terminal().show("  " + change + "\n"));
+  }
+
+  private String inWords(Step.Action step) {
+    return step.awsOperation()
+            .orElseGet(
+                () -> StepHeading.untitled(step.kind(), step.action(), terminal().language()))
+        + " ("
+        + step.action()
+        + ")";
+  }
+
   /** The new rule takes nothing away, so the user should know of wider ones. */
-  private void showOtherClusters(TasukiConfiguration configuration, ClusterSettings target, String runbook) {
+  private void showOtherClusters(
+      TasukiConfiguration configuration, ClusterSettings target, String runbook) {
     Allowances allowances = Allowances.of(configuration);
     Person owner = new Person(target.owner(), List.of(target.owner()));
-    List<String> others = configuration.clusters().values().stream()
-        .filter(other -> !other.equals(target))
-        .filter(other -> allowances.may(owner, Verb.EXECUTE, runbook, other.name(), other.environment()))
-        .map(ClusterSettings::name).toList();
+    List<String> others =
+        configuration.clusters().values().stream()
+            .filter(other -> !other.equals(target))
+            .filter(
+                other ->
+                    allowances.may(owner, Verb.EXECUTE, runbook, other.name(), other.environment()))
+            .map(ClusterSettings::name)
+            .toList();
     if (!others.isEmpty()) {
       terminal().show(text("allow.elsewhere", runbook, String.join(", ", others)) + "\n");
     }
   }
 
   private static EditedYaml edited(
-      EditedYaml before, TasukiConfiguration configuration, ClusterSettings target, Map<List<String>, List<String>> byTargets, Path token) {
+      EditedYaml before,
+      TasukiConfiguration configuration,
+      ClusterSettings target,
+      Map<List<String>, List<String>> byTargets,
+      Path token) {
     EditedYaml settings =
         before.putIfAbsent(
             List.of("clusters", target.name(), "change"), Map.of("token-file", token.toString()));
     for (var group : byTargets.entrySet()) {
-      List<String> fresh = group.getValue().stream()
-          .filter(id -> configuration.policy().may().stream().noneMatch(rule -> allows(rule, id, target, group.getKey()))).toList();
+      List<String> fresh =
+          group.getValue().stream()
+              .filter(
+                  id ->
+                      configuration.policy().may().stream()
+                          .noneMatch(rule -> allows(rule, id, target, group.getKey())))
+              .toList();
       if (!fresh.isEmpty()) {
-        settings = settings.add(List.of("policy", "may"),
-            Map.of("verbs", List.of("execute"), "runbooks", fresh, "environments", List.of(target.environment()), "targets", group.getKey(), "who", List.of(target.owner())));
+        settings =
+            settings.add(
+                List.of("policy", "may"),
+                Map.of(
+                    "verbs",
+                    List.of("execute"),
+                    "runbooks",
+                    fresh,
+                    "environments",
+                    List.of(target.environment()),
+                    "targets",
+                    group.getKey(),
+                    "who",
+                    List.of(target.owner())));
       }
     }
     return settings;
   }
 
-  private static boolean allows(Allowance rule, String runbook, ClusterSettings target, List<String> targets) {
+  private static boolean allows(
+      Allowance rule, String runbook, ClusterSettings target, List<String> targets) {
     return rule.verbs().contains("execute")
         && rule.runbooks().contains(runbook)
         && targets.stream().allMatch(name -> rule.covers(name, target.environment()))

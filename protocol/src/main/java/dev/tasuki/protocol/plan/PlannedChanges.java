@@ -5,6 +5,7 @@ import dev.tasuki.protocol.api.PlanAnswer.Change;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.definition.Undo;
+import dev.tasuki.runbook.outline.ConnectionTests;
 import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.runbook.outline.Slot;
@@ -55,7 +56,8 @@ public final class PlannedChanges {
         title(placed, action),
         action.action(),
         PlannedSteps.risk(action, facts).word(),
-        placed.gated().flatMap(gated -> gated.step().gate().map(gate -> shown(gated, gate.ask()))),
+        ConnectionTests.gated(placed)
+            .flatMap(gated -> ConnectionTests.gateOf(gated).map(gate -> shown(gated, gate.ask()))),
         undo.english(),
         undo,
         conditions.open(),

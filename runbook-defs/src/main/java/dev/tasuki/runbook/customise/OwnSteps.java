@@ -7,6 +7,7 @@ import dev.tasuki.runbook.definition.ChildMode;
 import dev.tasuki.runbook.definition.Phase;
 import dev.tasuki.runbook.definition.PhaseName;
 import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.outline.ConnectionTests;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problems;
@@ -112,7 +113,9 @@ final class OwnSteps {
 
   private boolean changes(Step step) {
     return switch (step) {
-      case Step.Action action -> runbook.facts(action.action(), action.with()).risk().lasts();
+      case Step.Action action ->
+          runbook.facts(action.action(), action.with()).risk().lasts()
+              && !ConnectionTests.is(action);
       case Step.Run child -> child.mode().orElse(ChildMode.EXECUTE) == ChildMode.EXECUTE;
       case Step.Leaf _, Step.Composite _, Step.Block _ ->
           step.children().stream().anyMatch(this::changes);

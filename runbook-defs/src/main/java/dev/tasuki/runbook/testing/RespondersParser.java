@@ -98,7 +98,7 @@ final class RespondersParser {
   }
 
   private Optional<Deed> decision(MappingReader reader, Optional<StepPath> step) {
-    step.filter(found -> found.step().flatMap(Step::gate).isEmpty())
+    step.filter(found -> found.step().filter(context::hasGate).isEmpty())
         .ifPresent(found -> misplaced(reader, "approve", found, Text.of("test.cannot.gate")));
     return reader
         .bool("approve")

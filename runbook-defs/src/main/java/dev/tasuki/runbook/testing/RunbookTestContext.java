@@ -1,7 +1,11 @@
 package dev.tasuki.runbook.testing;
 
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.outline.AskedApprovers;
+import dev.tasuki.runbook.outline.ConnectionTests;
+import dev.tasuki.runbook.outline.Outline;
+import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
@@ -10,29 +14,42 @@ import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.Problems;
 import dev.tasuki.values.yaml.YamlNode.Scalar;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** What the parts of the parser share: the tested runbook, and where problems go. */
 final class RunbookTestContext {
   final PinnedRunbook runbook;
   final StepPaths paths;
   final Problems problems;
+  private final List<Step> addedGates;
 
   RunbookTestContext(PinnedRunbook runbook, Problems problems) {
     this.runbook = runbook;
     this.paths = StepPaths.of(runbook);
     this.problems = problems;
+    this.addedGates =
+        Stream.concat(Stream.of(runbook.definition()), runbook.runbooks().values().stream())
+            .flatMap(definition -> Outline.of(definition).placedSteps().stream())
+            .filter(placed -> ConnectionTests.addedGate(placed).isPresent())
+            .map(PlacedStep::step)
+            .toList();
   }
 
   String id() {
     return runbook.definition().id();
   }
 
+  boolean hasGate(Step step) {
+    return step.gate().isPresent() || addedGates.contains(step);
+  }
+
   /** Whether users are asked there; what undoes work by hand asks as that work did. */
   boolean asks(StepPath path) {
     return path.step()
-        .map(step -> step.gate().isPresent() || !AskedApprovers.by(step).isEmpty())
+        .map(step -> hasGate(step) || !AskedApprovers.by(step).isEmpty())
         .orElseGet(
             () ->
                 path.role() == StepPath.Role.UNDO

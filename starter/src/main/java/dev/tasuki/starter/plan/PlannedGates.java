@@ -11,6 +11,7 @@ import dev.tasuki.record.Target;
 import dev.tasuki.runbook.definition.Gate;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.outline.AnswerUse;
+import dev.tasuki.runbook.outline.ConnectionTests;
 import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
@@ -63,9 +64,7 @@ public final class PlannedGates {
     List<PlannedGate> requests = new ArrayList<>();
     List<PlacedStep> placedSteps = Outline.of(runbook.definition()).placedSteps();
     for (PlacedStep placed : placedSteps) {
-      placed
-          .step()
-          .gate()
+      ConnectionTests.gateOf(placed)
           .ifPresent(
               gate ->
                   requests.add(
@@ -90,7 +89,10 @@ public final class PlannedGates {
     return Stream.concat(
             Stream.of(Risk.REVERSIBLE),
             placedSteps.stream()
-                .filter(placed -> !placed.unwinding() && placed.gated().equals(Optional.of(gate)))
+                .filter(
+                    placed ->
+                        !placed.unwinding()
+                            && ConnectionTests.gated(placed).equals(Optional.of(gate)))
                 .flatMap(placed -> action(placed).stream())
                 .map(
                     action ->

@@ -5,6 +5,7 @@ import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.TargetKind;
+import dev.tasuki.catalogue.kubernetes.traffic.TestConnection;
 import dev.tasuki.catalogue.systems.DoTask;
 import dev.tasuki.runbook.definition.ActionBuilder;
 import dev.tasuki.runbook.definition.Cover;
@@ -60,6 +61,13 @@ public final class SampleRunbooks {
   static PinnedRunbook withTasks(Step... steps) {
     SortedMap<String, ActionFacts> all = catalogue();
     put(all, facts(DoTask.NAME, Risk.REVERSIBLE, Repeat.ASK, new Inverse.NotNeeded("it stays")));
+    return new PinnedRunbook(of(steps).definition(), all);
+  }
+
+  /** A runbook whose catalogue has the connection test too, at the risk that a release pins. */
+  static PinnedRunbook withConnectionTest(Risk risk, Step... steps) {
+    SortedMap<String, ActionFacts> all = catalogue();
+    put(all, facts(TestConnection.NAME, risk, Repeat.SAFE, new Inverse.NotNeeded("it ends")));
     return new PinnedRunbook(of(steps).definition(), all);
   }
 

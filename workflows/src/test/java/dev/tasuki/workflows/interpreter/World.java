@@ -99,13 +99,13 @@ final class World extends Seen<World> {
 
   /** A run that an agent has started for the requester. */
   static World proposed(Step... steps) {
+    return proposed(SampleRunbooks.of(steps));
+  }
+
+  static World proposed(PinnedRunbook runbook) {
     Occasion occasion = new Occasion("", false).proposedBy("api:holmes");
     return new World(
-        SampleRunbooks.of(steps),
-        Mode.EXECUTE,
-        new TreeMap<>(),
-        Optional.empty(),
-        Optional.of(occasion));
+        runbook, Mode.EXECUTE, new TreeMap<>(), Optional.empty(), Optional.of(occasion));
   }
 
   /** The run of the fix of a diagnosis. */

@@ -57,7 +57,8 @@ public record TestConnectionHandler(KubernetesClients clients, PodWorks works)
                 "connect.adds",
                 image.reference(),
                 input.namespace() + "/" + input.pod(),
-                String.join(", ", input.addresses()))),
+                String.join(", ", input.addresses())),
+            Text.of("connect.stays")),
         now -> result(input.addresses(), added, now));
   }
 

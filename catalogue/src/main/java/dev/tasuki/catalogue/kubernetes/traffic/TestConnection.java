@@ -17,18 +17,23 @@ import java.util.List;
 /**
  * {@code kubernetes.connect}: an ephemeral container has the address and the labels of its pod, so
  * the same policies and security groups apply to it. It runs no program of the pod.
+ *
+ * <p>Kubernetes cannot remove the container from the pod, so the action needs an approval in every
+ * run, unlike others of its risk.
  */
 public final class TestConnection {
+  public static final String NAME = "kubernetes.connect";
+
   /** The name under {@code pods.images} of the image that it runs. */
   public static final String IMAGE = "netcheck";
 
   public static final String ADDRESS = Patterns.NAME + ":[1-9][0-9]{0,4}";
 
   public static final ActionContract<Input, Output> CONTRACT =
-      ActionContract.change("kubernetes.connect", Input.class, Output.class)
+      ActionContract.change(NAME, Input.class, Output.class)
           .summary("Tests TCP connections from within a running pod.")
           .onCluster()
-          .risk(Risk.TEMPORARY)
+          .risk(Risk.REVERSIBLE)
           .repeat(Repeat.SAFE)
           .timing(Times.OF_CHECK)
           .needsNoUndo("Its container only connects, and then ends.")

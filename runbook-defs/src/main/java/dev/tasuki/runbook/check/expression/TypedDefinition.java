@@ -11,6 +11,7 @@ import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.outline.ConnectionTests;
 import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.values.type.ValueType;
@@ -176,9 +177,10 @@ public final class TypedDefinition {
         && facts(action).map(ContractFacts::risk).filter(Risk::changes).isPresent();
   }
 
-  /** Whether the step itself changes something that stays. */
+  /** Whether the step itself changes something that stays, other than by a connection test. */
   public boolean lasts(Step step) {
     return step instanceof Step.Action action
+        && !ConnectionTests.is(step)
         && facts(action).map(ContractFacts::risk).filter(Risk::lasts).isPresent();
   }
 

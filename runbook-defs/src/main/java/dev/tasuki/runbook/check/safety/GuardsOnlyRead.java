@@ -4,6 +4,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.check.Rule;
 import dev.tasuki.runbook.check.Subject;
 import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.outline.ConnectionTests;
 import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.runbook.parse.FileKind;
@@ -33,7 +34,8 @@ public final class GuardsOnlyRead implements Rule {
   }
 
   private static void check(Subject subject, PlacedStep node) {
-    if (node.step() instanceof Step.Action action && subject.lasts(action)) {
+    if (node.step() instanceof Step.Action action
+        && (subject.lasts(action) || ConnectionTests.is(action))) {
       subject.error(
           RunbookError.GUARD_CHANGES,
           subject.sources().place(action, "action"),

@@ -8,6 +8,7 @@ import dev.tasuki.runbook.pinned.ActionFacts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** One instance of a step in the run's tree. A step inside a loop has one node for each item. */
 public final class Node {
@@ -46,8 +47,11 @@ public final class Node {
   /** Of its action, once they were asked for. */
   public Optional<ActionFacts> facts = Optional.empty();
 
-  /** The gate that it has only because an agent started the run. */
-  Optional<Gate> addedGate = Optional.empty();
+  /**
+   * The gate that it has because an agent started the run, or for a connection test. It depends on
+   * the rules of the run, which are not known yet when the tree is built.
+   */
+  Supplier<Optional<Gate>> addedGate = Optional::empty;
 
   /** What a step is there for. */
   public enum Role {
@@ -125,7 +129,7 @@ public final class Node {
    * step covers them.
    */
   public Optional<Gate> gate() {
-    return aside() || role == Role.ITEM ? Optional.empty() : step.gate().or(() -> addedGate);
+    return aside() || role == Role.ITEM ? Optional.empty() : step.gate().or(addedGate);
   }
 
   /** The innermost gate that covers it: its own, or that of a group around it. */

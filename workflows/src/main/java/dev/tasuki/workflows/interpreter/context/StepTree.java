@@ -14,6 +14,7 @@ import dev.tasuki.runbook.definition.OnTimeout;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.definition.Undo;
+import dev.tasuki.runbook.outline.ConnectionTests;
 import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.runbook.outline.Slot;
@@ -21,6 +22,7 @@ import dev.tasuki.runbook.pinned.ActionFacts;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.RunMemory;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import java.util.ArrayList;
@@ -43,6 +45,7 @@ public final class StepTree {
   private final PinnedRunbook runbook;
   private final RunMemory memory;
   private final boolean gatesAll;
+  private final boolean diagnoses;
   private final Outline outline;
   private final Node root;
 
@@ -55,7 +58,8 @@ public final class StepTree {
   private Optional<List<Node>> body = Optional.empty();
 
   StepTree(PinnedRunbook runbook, RunMemory memory, StartRecord start) {
-    this.gatesAll = start.agent().isPresent() && start.mode() != Mode.DIAGNOSE;
+    this.diagnoses = start.mode() == Mode.DIAGNOSE;
+    this.gatesAll = start.agent().isPresent() && !diagnoses;
     this.runbook = runbook;
     this.memory = memory;
     this.outline = Outline.of(runbook.definition());
@@ -241,15 +245,26 @@ public final class StepTree {
             placed.slot().part());
     byPath.put(node.path, node);
     place.frame().add(node);
-    if (gatesAll && lacksGate(node)) {
-      node.addedGate = Optional.of(gateFor(node.step));
-    }
+    addGate(node);
     growInside(node, place.prefix(), place.frame());
     if (node.step instanceof Step.Action action && !node.aside() && changes(node)) {
       growUndo(node, action);
     }
     growLastly(node, place.prefix());
     return node;
+  }
+
+  private void addGate(Node node) {
+    Optional<Gate> ofAgent =
+        gatesAll && lacksGate(node) ? Optional.of(gateFor(node.step)) : Optional.empty();
+    Optional<Gate> ofTest = diagnoses ? Optional.empty() : ConnectionTests.addedGate(node.placed);
+    if (ofAgent.isPresent() || ofTest.isPresent()) {
+      node.addedGate =
+          () ->
+              ofTest.isPresent() && memory.follows(RuleChange.CONNECTION_TEST_IS_APPROVED)
+                  ? ofTest
+                  : ofAgent;
+    }
   }
 
   /**

@@ -10,6 +10,7 @@ import dev.tasuki.protocol.approval.GateRequest;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runs.signed.Occasion;
+import dev.tasuki.runs.view.StepState;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Receivers;
@@ -38,6 +39,7 @@ final class ApprovalRequests {
   private final Approvals approvals;
   private final GateTimers timers;
   private final GateReviews reviews;
+  private final OptionalTests tests;
 
   ApprovalRequests(
       Run run, Guards guards, Approvals approvals, GateTimers timers, GateReviews reviews) {
@@ -46,6 +48,7 @@ final class ApprovalRequests {
     this.approvals = approvals;
     this.timers = timers;
     this.reviews = reviews;
+    this.tests = new OptionalTests(run);
   }
 
   /**
@@ -204,6 +207,10 @@ final class ApprovalRequests {
   }
 
   void hold(Node node, RunbookError code, Text why) {
+    if (tests.isGateOfOne(node)) {
+      run.ends.fail(node, code, why, StepState.FAILED);
+      return;
+    }
     for (String waiter : run.gate(node).waiters) {
       run.ends.hold(run.tree.node(waiter), Hold.Kind.GATE, code, why, false);
     }
@@ -246,6 +253,11 @@ final class ApprovalRequests {
   void cannotLook(Receivers.Returned call, CallFailure failure) {
     Node node = call.node();
     Node seen = run.tree.node(call.subject());
+    if (tests.isAhead(seen)) {
+      tests.fail(run.gate(node), seen, failure);
+      open(node);
+      return;
+    }
     boolean own = node == seen || seen.aside() || run.dryRun.on();
     if (own || !run.memory.follows(RuleChange.FAILED_PREVIEW_BELONGS_TO_ITS_STEP)) {
       cannotAsk(node, failure);
@@ -300,8 +312,10 @@ final class ApprovalRequests {
             .toList();
     sentences.forEach(sentence -> gate.askedTexts.put(sentence.english(), sentence));
     List<String> lines = new ArrayList<>(Text.inEnglish(sentences));
-    gate.parts.forEach(part -> lines.addAll(Approvals.lines(part)));
     gate.asides = approvals.asides(node, gate.parts);
+    tests.skipBeforeContainment(gate, reviews);
+    gate.parts.forEach(part -> lines.addAll(Approvals.lines(part)));
+
     gate.asides.forEach(aside -> lines.addAll(Approvals.lines(aside)));
     gate.asked.put(gate.revision, lines);
     gate.covered = approvals.covered(gate);
@@ -309,7 +323,7 @@ final class ApprovalRequests {
     gate.question = Optional.of(request);
     gate.digest = request.digest();
     gate.digests.put(gate.revision, gate.digest);
-    if (reviews.contains(gate)) {
+    if (reviews.contains(gate, gate.parts)) {
       pass(gate);
       reviews.contained(node);
       return;

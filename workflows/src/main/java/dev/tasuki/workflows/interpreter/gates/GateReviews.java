@@ -65,17 +65,17 @@ final class GateReviews {
   }
 
   /**
-   * Whether all that an approval request covers may begin without an answer, and is reviewed
+   * Whether these parts of an approval request may begin without an answer, and are reviewed
    * afterwards.
    */
-  boolean contains(GateMemory gate) {
-    return !gate.parts.isEmpty()
+  boolean contains(GateMemory gate, List<GateMemory.Part> parts) {
+    return !parts.isEmpty()
         && run.start.body().agent().isEmpty()
         && gate.policy
             .flatMap(GatePolicy::contain)
             .filter(
                 rule ->
-                    gate.parts.stream().allMatch(part -> rule.covers(part.shown().action(), false))
+                    parts.stream().allMatch(part -> rule.covers(part.shown().action(), false))
                         && gate.asides.stream()
                             .allMatch(aside -> rule.covers(aside.action(), true)))
             .isPresent();

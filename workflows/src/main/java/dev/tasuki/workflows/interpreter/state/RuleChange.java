@@ -49,7 +49,9 @@ public enum RuleChange {
   /** A held run reads its premise from time to time, and says when it no longer holds. */
   HELD_RUN_WATCHES_ITS_PREMISE(8),
   /** The steps of the runbook's own {@code finally} are in the view, also without settings. */
-  OWN_FINALLY_IS_SHOWN(8);
+  OWN_FINALLY_IS_SHOWN(8),
+  /** A connection test gets a gate, and an optional one never holds up an approval request. */
+  CONNECTION_TEST_IS_APPROVED(9);
 
   /** The rules of the first release, which have none of these changes. */
   public static final int FIRST = 1;

@@ -5,6 +5,7 @@ import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.expression.Expressions;
+import dev.tasuki.runbook.outline.ConnectionTests;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.values.message.Text;
@@ -21,6 +22,7 @@ import dev.tasuki.workflows.interpreter.locks.Locks;
 import dev.tasuki.workflows.interpreter.protocol.Event;
 import dev.tasuki.workflows.interpreter.state.GateMemory;
 import dev.tasuki.workflows.interpreter.state.Purpose;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import dev.tasuki.workflows.interpreter.state.StepPhase;
 import dev.tasuki.workflows.interpreter.undo.Unwinder;
@@ -190,7 +192,15 @@ public final class Walker implements Walk {
   private boolean stopsDiagnosis(Node node) {
     return run.start.body().mode() == Mode.DIAGNOSE
         && !node.aside()
-        && (node.gate().isPresent() || run.tree.lasts(node) || node.step instanceof Step.Ask);
+        && (node.gate().isPresent()
+            || (run.tree.lasts(node) && !isTest(node))
+            || node.step instanceof Step.Ask);
+  }
+
+  /** A worker refuses a connection test in a diagnosis, and the steps after it may still read. */
+  private boolean isTest(Node node) {
+    return run.memory.follows(RuleChange.CONNECTION_TEST_IS_APPROVED)
+        && ConnectionTests.is(node.step);
   }
 
   /**

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.tasuki.protocol.plan;
+
+import org.jspecify.annotations.NullMarked;

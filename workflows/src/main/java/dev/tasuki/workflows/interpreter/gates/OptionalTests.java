@@ -1,0 +1,56 @@
+package dev.tasuki.workflows.interpreter.gates;
+
+import dev.tasuki.runbook.outline.ConnectionTests;
+import dev.tasuki.runs.view.StepState;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.context.Node;
+import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.protocol.CallFailure;
+import dev.tasuki.workflows.interpreter.state.GateMemory;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
+import dev.tasuki.workflows.interpreter.state.StepPhase;
+import java.util.List;
+
+/** Leaves out the optional connection tests that would otherwise hold up a fix at its gate. */
+record OptionalTests(Run run) {
+  /**
+   * Whether the gate was added for an optional test, of which no attempt has an unknown outcome.
+   */
+  boolean isGateOfOne(Node gate) {
+    return isOptional(gate) && gate.step.gate().isEmpty() && !run.step(gate).unknown;
+  }
+
+  /** Whether it is an optional test that the run has not reached yet. */
+  boolean isAhead(Node node) {
+    return isOptional(node) && run.step(node).phase() instanceof StepPhase.Idle;
+  }
+
+  /** Fails a test that cannot be previewed, and takes it out of the approval request. */
+  void fail(GateMemory gate, Node test, CallFailure failure) {
+    gate.parts.removeIf(part -> part.path().equals(test.path));
+    gate.awaited.remove(test.path);
+    run.ends.fail(test, failure);
+  }
+
+  /** Skips the tests if they are all that a containment would have to wait for approvers for. */
+  void skipBeforeContainment(GateMemory gate, GateReviews reviews) {
+    List<GateMemory.Part> tests =
+        gate.parts.stream().filter(part -> isAhead(run.tree.node(part.path()))).toList();
+    List<GateMemory.Part> others =
+        gate.parts.stream().filter(part -> !tests.contains(part)).toList();
+    if (reviews.contains(gate, gate.parts) || !reviews.contains(gate, others)) {
+      return;
+    }
+    gate.parts.removeAll(tests);
+    for (GateMemory.Part test : tests) {
+      run.over(run.tree.node(test.path()), StepState.SKIPPED, Text.of("connect.unapproved"));
+    }
+  }
+
+  private boolean isOptional(Node node) {
+    return run.memory.follows(RuleChange.CONNECTION_TEST_IS_APPROVED)
+        && !run.dryRun.on()
+        && !node.aside()
+        && ConnectionTests.isOptional(node.step);
+  }
+}
