@@ -22,12 +22,16 @@
   @endif
   <div class="actions">
     @for(var offer : failure.fixes())
-      @template.parts.form(visit = visit, form = OpenProblems.fixForm(run.id(), offer))
+      @if(offer.unavailable().isPresent())
+        <p>${offer.unavailable().get()}</p>
+      @else
+        @template.parts.form(visit = visit, form = OpenProblems.fixForm(run.id(), offer))
+      @endif
     @endfor
     @for(var fix : failure.fixRun().stream().toList())
       <a class="button ${fix.ended().isEmpty() ? "primary" : ""}" href="${PagePaths.run(fix.id())}">${words.text(fix.ended().isEmpty() ? "failure.fix.open" : "failure.fix.last", words.state(fix.shownState()))}</a>
     @endfor
     <a class="button" href="${PagePaths.run(run.id())}">${words.text(run.mode().equals("execute") ? "failure.run" : "failure.finding")}</a>
   </div>
-  @if(!failure.fixes().isEmpty())<p class="muted">${words.text("failure.fix.next")}</p>@endif
+  @if(failure.fixes().stream().anyMatch(it -> it.unavailable().isEmpty()))<p class="muted">${words.text("failure.fix.next")}</p>@endif
 </article>

@@ -4,7 +4,11 @@
 @param RunScreen page
 @for(var next : page.next())
   <div class="actions offer">
-    @template.parts.form(visit = visit, form = next.start())
-    <a href="${next.address()}">${visit.words().text("fix.edit")}</a>
+    @if(next.unavailable().isPresent())
+      <p>${next.unavailable().get()}</p>
+    @else
+      @template.parts.form(visit = visit, form = next.start())
+      <a href="${next.address()}">${visit.words().text("fix.edit")}</a>
+    @endif
   </div>
 @endfor

@@ -12,6 +12,7 @@ import dev.tasuki.incidents.rule.IncidentSeverity;
 import dev.tasuki.journal.bundle.EvidenceBundle;
 import dev.tasuki.protocol.api.DecisionRequest;
 import dev.tasuki.protocol.api.OpenIncidentRequest;
+import dev.tasuki.protocol.api.RunSummary;
 import dev.tasuki.protocol.api.StartAnswer;
 import dev.tasuki.protocol.api.failure.FixAnswer;
 import dev.tasuki.runs.signed.FixOrigin;
@@ -25,7 +26,9 @@ import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.StarterApi;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.process.ProgramOutput;
+import dev.tasuki.testing.SampleAlert;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.ResourceText;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -69,7 +72,11 @@ final class AgentIT {
   @BeforeAll
   static void start() throws IOException {
     sandbox = Sandbox.prepare(SandboxOptions.quiet(SharedSandbox.home(), folder.resolve("box")));
-    OwnRunbook.install(CORDON, folder, sandbox);
+    Files.writeString(
+        OwnRunbook.install(CORDON, folder, sandbox).resolve("proposed-cordon.yaml"),
+        ResourceText.of(AgentIT.class, "proposed-cordon.yaml"));
+    sandbox.configure(
+        yaml -> yaml.replace("\npolicy:\n", "\npolicy:\n  alert-is-requester: true\n"));
     leaky = new LeakyCluster();
     leaky.addTo(sandbox);
     issuer = new FakeIssuer();
@@ -156,8 +163,75 @@ final class AgentIT {
     Recovery.done(approve(run, asked, sandbox.person(DemoPerson.TARO)));
     assertThat(recovery.awaitEnd(run).state()).isEqualTo(RunState.DONE);
     assertThat(recovery.cordons()).isOne();
+    awaitListed(HELPER.name(), run);
     // With two unhealthy nodes, node-replace would refuse the runs of the other tests.
     sandbox.kubernetes().nodeReady(recovery.node(), true);
+  }
+
+  @Test
+  void theFixOfAnAlertIsListedForTheMemberWhoOpenedIt() {
+    Recovery watch = Recovery.watching(sandbox);
+    DemoPerson taro = sandbox.person(DemoPerson.TARO);
+    String alert =
+        SampleAlert.nodeNotReady(
+            sandbox.clusterName(),
+            sandbox.nodeOfOrders(),
+            "firing",
+            Instant.now(),
+            new TreeMap<>());
+    String diagnosis =
+        sandbox.sendAlert(alert.replace("KubeNodeNotReady", "Sluggish")).runs().stream()
+            .filter(id -> id.startsWith("proposed-cordon:"))
+            .findFirst()
+            .orElseThrow();
+    String fixes = "/api/v1/runs/" + diagnosis + "/fixes/";
+    String leftOut = "in tasuki.yml leaves it out";
+    assertThat(watch.awaitEnd(diagnosis).progress().notes()).anyMatch(it -> it.contains(leftOut));
+    assertThat(sandbox.api().post(fixes + 1, taro, "{}").body()).contains(leftOut);
+    var _ =
+        UnattendedSandbox.await(
+            () -> sandbox.api().get("/api/v1/failures", taro).body(), it -> it.contains(leftOut));
+
+    var _ = UnattendedSandbox.await(AgentIT::slack, it -> it.contains(leftOut));
+
+    String fix =
+        Json.read(sandbox.api().post(fixes + 0, taro, "{}").body(), FixAnswer.class)
+            .started()
+            .orElseThrow()
+            .id();
+
+    assertThat(watch.awaitApprovalRequest(fix).start().requester().name()).isEqualTo("alert:main");
+    String earlier = EarlierFix.copyOf(fix, sandbox);
+    awaitListed(taro.name(), fix);
+    awaitListed(taro.name(), earlier);
+    assertThat(listedFor(taro.name())).doesNotContain(diagnosis);
+    assertThat(listedFor("jiro")).doesNotContain(fix, earlier);
+    assertThat(
+            Cli.run(
+                    List.of(
+                        "audit",
+                        "--person",
+                        taro.name(),
+                        "--output",
+                        "json",
+                        "--config",
+                        sandbox.configuration().toString()))
+                .text())
+        .contains(fix);
+    watch.abort(fix);
+  }
+
+  private static void awaitListed(String person, String run) {
+    var _ = UnattendedSandbox.await(() -> listedFor(person), ids -> ids.contains(run));
+  }
+
+  private static List<String> listedFor(String person) {
+    String body =
+        sandbox
+            .api()
+            .get("/api/v1/runs?person=" + person, sandbox.person(DemoPerson.HANAKO))
+            .body();
+    return Stream.of(Json.read(body, RunSummary[].class)).map(RunSummary::id).toList();
   }
 
   @Test

@@ -262,18 +262,15 @@ final class HandlerFactory {
       engine.add(
           counts.counted(new TellNotice(api, slack.get().channel(), configuration.language())));
     }
+    UnlistedFixNotes unlisted = new UnlistedFixNotes(configuration);
     ChatWebhooks webhooks = new ChatWebhooks(systems);
     if (configuration.systems().hasWebhooks()) {
       RunNotices notices =
           new RunNotices(
               configuration.language(), configuration.zone(), RunPageLinks.of(configuration)::page);
-      engine.add(
-          EngineActivity.of(
-              ActivityNames.ANNOUNCE,
-              Announcement.class,
-              new WebhookAnnouncer(webhooks, notices, announcer)::run));
+      engine.add(unlisted.before(new WebhookAnnouncer(webhooks, notices, announcer)::run));
     } else {
-      announcer.ifPresent(engine::add);
+      announcer.ifPresent(toSlack -> engine.add(unlisted.before(toSlack::run)));
     }
     InstallationHandlers installation =
         InstallationHandlers.of(

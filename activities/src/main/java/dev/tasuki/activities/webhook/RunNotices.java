@@ -4,6 +4,7 @@ import dev.tasuki.incidents.text.Bookkeeping;
 import dev.tasuki.protocol.activity.Announcement;
 import dev.tasuki.record.Mode;
 import dev.tasuki.runs.view.FindingCard;
+import dev.tasuki.runs.view.FixOffer;
 import dev.tasuki.runs.view.LocalTimes;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.parts.OpenApproval;
@@ -80,6 +81,10 @@ public record RunNotices(Locale language, ZoneId zone, Function<RunView, String>
       lines.addFirst(local(card(view).result()));
     }
     card(view).offers().forEach(offer -> lines.add(text("offer", offer)));
+    FixOffer.of(view).stream()
+        .map(FixOffer::unlistedNote)
+        .filter(view.progress().noteTexts()::contains)
+        .forEach(note -> lines.add(note.in(language)));
     return lines;
   }
 

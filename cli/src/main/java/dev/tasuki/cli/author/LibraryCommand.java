@@ -9,6 +9,7 @@ import dev.tasuki.protocol.doctor.RunbooksCheckup;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.library.Library;
 import dev.tasuki.runs.terminal.TerminalText;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import java.nio.file.Path;
 import java.util.List;
@@ -41,6 +42,10 @@ public abstract class LibraryCommand extends OutputCommand {
 
   /** The runbook of that id; else the command ends, naming the nearest one. */
   public final CheckedRunbook known(Library library, String runbook) {
+    if (library.unlisted().contains(runbook)) {
+      throw new CliException(
+          ExitCode.WRONG_USAGE, Text.of("runbook.unlisted", runbook).in(terminal().language()));
+    }
     return library
         .find(runbook)
         .orElseThrow(

@@ -55,7 +55,11 @@ public final class FailuresCommand extends ServerCommand {
                     show(run)));
     for (FixOffer fix : failure.fixes()) {
       add(lines, "failures.fix", fix.title().orElse(fix.runbook()));
-      add(lines, "failures.start", StartCommandLine.ofFix(failure.run().id(), fix));
+      if (fix.unavailable().isPresent()) {
+        lines.add(TerminalText.line(fix.unavailable().get(), 1_000));
+      } else {
+        add(lines, "failures.start", StartCommandLine.ofFix(failure.run().id(), fix));
+      }
     }
     return String.join("\n  ", lines);
   }

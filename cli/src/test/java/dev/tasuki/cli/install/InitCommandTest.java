@@ -146,6 +146,27 @@ final class InitCommandTest {
   }
 
   @Test
+  void allowWritesARuleForItsClusterAndSaysWhatNeedsNoApproval() throws IOException {
+    var _ = CommandRun.of(environment, "init", "--yes", "--cluster", "lab");
+    Files.writeString(file(), Files.readString(file()) + "shipped: [gitops-fix]\n");
+    // Only the edit of the file is tested here. ServerIT applies the rights with the real kubectl.
+    Path kubectl =
+        Files.writeString(home.resolve("kubectl"), "#!/bin/sh\nread -r _\necho dG9rZW4=\n");
+    assertThat(kubectl.toFile().setExecutable(true)).isTrue();
+    environment.put("PATH", home.toString());
+
+    CommandRun run = CommandRun.of(environment, "allow", "gitops-fix", "--yes");
+
+    assertThat(run.code).as(run.err).isZero();
+    assertThat(run.out)
+        .contains("without an approval", "(git.commit)", "(git.open-pull-request)")
+        .doesNotContain("git.merge");
+    assertThat(written().policy().may().getLast().targets()).containsExactly("lab");
+    assertThat(written().policy().may().getLast().targetsInferred()).isFalse();
+    assertThat(CommandRun.of(environment, "allow", "release-rollback").err).contains("\"shipped\"");
+  }
+
+  @Test
   void atATerminalItAsksThreeQuestions() {
     assertThat(CommandRun.answering(List.of("", "", "n"), environment, "init").code).isOne();
     assertThat(file()).doesNotExist();

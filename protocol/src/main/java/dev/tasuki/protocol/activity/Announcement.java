@@ -57,4 +57,9 @@ public record Announcement(
   public Announcement on(Optional<Occasion> what) {
     return new Announcement(view, run, messages, at, paused, complete, what);
   }
+
+  /** The same update with another view of the run. */
+  public Announcement showing(RunView other) {
+    return new Announcement(other, run, messages, at, paused, complete, occasion);
+  }
 }

@@ -49,7 +49,20 @@ public final class RunbooksCheckup implements Checkup {
             Messages.of(RunbooksCheckup.class, language)
                 .text("runbooks.good", library.runbooks().size())));
     found.addAll(findings(library, language));
+    unlistedFixes(library, language).ifPresent(found::add);
     return found;
+  }
+
+  /** The fixes that cannot be started. That is no failure, since a team may have chosen it. */
+  public static Optional<Diagnosis> unlistedFixes(Library library, Locale language) {
+    List<String> ids = LeftOutRunbooks.proposed(library);
+    return ids.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            Diagnosis.leftOut(
+                PART,
+                Messages.of(RunbooksCheckup.class, language)
+                    .text("runbooks.unlisted", String.join(", ", ids))));
   }
 
   /** The files that are left out, and those that replace a shipped one without saying so. */

@@ -1,19 +1,69 @@
 package dev.tasuki.runbook.library;
 
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.runbook.definition.ChildMode;
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.definition.Template;
+import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.values.problem.Problems;
+import dev.tasuki.values.yaml.SourceText;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
-/** The shipped runbooks that an installation asks for, and that could not be loaded. */
+/** The shipped runbooks that an installation needs, and that are not loaded. */
 public final class LeftOutRunbooks {
   private LeftOutRunbooks() {}
 
-  /** Their ids, sorted. */
+  /** The sorted ids of those that it asks for, and that could not be loaded. */
   public static List<String> of(Library library, Optional<TasukiConfiguration> configuration) {
     return ShippedFiles.chosen(configuration, new Problems()).stream()
         .filter(id -> library.find(id).isEmpty())
         .sorted()
         .toList();
+  }
+
+  /**
+   * The sorted ids of those that a loaded runbook can propose, and {@code shipped} does not list.
+   */
+  public static List<String> proposed(Library library) {
+    return library.runbooks().values().stream()
+        .flatMap(runbook -> Outline.of(runbook.definition()).placedSteps().stream())
+        .flatMap(placed -> proposedBy(placed.step()).stream())
+        .map(Template::text)
+        .filter(library.unlisted()::contains)
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  /**
+   * Whether a runbook is certainly in {@link Library#unlisted}, for a process that has not loaded
+   * the library. It is not certain if the team's own files, which may define the id, cannot be
+   * read.
+   *
+   * @throws dev.tasuki.problem.RunbookException {@code BUNDLE_REFUSED}
+   */
+  public static boolean isUnlisted(String id, TasukiConfiguration configuration) {
+    if (!ShippedFiles.folders().containsKey(id)
+        || ShippedFiles.chosen(Optional.of(configuration), new Problems()).contains(id)) {
+      return false;
+    }
+    Problems unread = new Problems();
+    List<SourceText> own =
+        configuration
+            .bundle()
+            .map(file -> BundleFile.read(file, configuration.keys().reviewing()).body().sources())
+            .orElseGet(() -> RunbookFolders.read(configuration.runbooks(), unread));
+    Pattern defines = Pattern.compile("runbook[\"']?:\\s*[\"']?" + id + "(?![-a-z0-9])");
+    return !unread.hasErrors()
+        && own.stream().noneMatch(file -> defines.matcher(file.content()).find());
+  }
+
+  private static Optional<Template> proposedBy(Step step) {
+    if (step instanceof Step.Run run) {
+      return run.mode().filter(ChildMode.PROPOSE::equals).map(_ -> run.runbook());
+    }
+    return step instanceof Step.Finish finish ? finish.next() : Optional.empty();
   }
 }

@@ -36,6 +36,7 @@ public final class Library {
   private final List<Problem> problems;
   private final SortedMap<String, List<Problem>> ofSettings;
   private final SourceTexts sources;
+  private final Set<String> chosen;
 
   private final Optional<BundleOrigin> bundle;
 
@@ -44,7 +45,9 @@ public final class Library {
       List<Problem> problems,
       SortedMap<String, List<Problem>> ofSettings,
       SourceTexts sources,
+      Set<String> chosen,
       Optional<BundleOrigin> bundle) {
+    this.chosen = Set.copyOf(chosen);
     this.bundle = bundle;
     this.ofSettings = ofSettings;
     this.runbooks = Collections.unmodifiableSortedMap(runbooks);
@@ -150,7 +153,7 @@ public final class Library {
     List<SourceText> all = new ArrayList<>(own);
     all.addAll(shipped);
     return new Library(
-        runbooks, problems.sorted(), customised.problems(), new SourceTexts(all), bundle);
+        runbooks, problems.sorted(), customised.problems(), new SourceTexts(all), chosen, bundle);
   }
 
   /** The catalogue in which {@code http.request} may send what a configuration declares. */
@@ -180,6 +183,15 @@ public final class Library {
 
   public Optional<CheckedRunbook> find(String id) {
     return Optional.ofNullable(runbooks.get(id));
+  }
+
+  /**
+   * The ids of the shipped runbooks that are missing because {@code shipped} does not list them.
+   */
+  public Set<String> unlisted() {
+    return ShippedFiles.folders().keySet().stream()
+        .filter(id -> !chosen.contains(id) && !runbooks.containsKey(id))
+        .collect(Collectors.toUnmodifiableSet());
   }
 
   /** These runbooks, for tests that name them. */

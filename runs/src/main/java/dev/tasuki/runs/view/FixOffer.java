@@ -6,6 +6,7 @@ import dev.tasuki.runs.view.asked.ChangeWords;
 import dev.tasuki.runs.view.parts.CoveredStep;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.parts.RunProposal;
+import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -19,13 +20,23 @@ import java.util.function.UnaryOperator;
  *
  * @param number its index among that run's offers, from 0
  * @param title what it would do, if the runbook says so
+ * @param unavailable why its runbook cannot be started, which only a starter knows
  */
 public record FixOffer(
-    int number, String runbook, SortedMap<String, Object> parameters, Optional<String> title) {
+    int number,
+    String runbook,
+    SortedMap<String, Object> parameters,
+    Optional<String> title,
+    Optional<String> unavailable) {
   private static final List<Risk> MILD = List.of(Risk.TEMPORARY, Risk.REVERSIBLE, Risk.DISRUPTIVE);
 
   public FixOffer {
     parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
+  }
+
+  public FixOffer(
+      int number, String runbook, SortedMap<String, Object> parameters, Optional<String> title) {
+    this(number, runbook, parameters, title, Optional.empty());
   }
 
   /**
@@ -58,7 +69,20 @@ public record FixOffer(
   /** With the title of its runbook, unless it has one of its own. */
   public FixOffer titled(UnaryOperator<String> titles) {
     return new FixOffer(
-        number, runbook, parameters, title.or(() -> Optional.of(titles.apply(runbook))));
+        number,
+        runbook,
+        parameters,
+        title.or(() -> Optional.of(titles.apply(runbook))),
+        unavailable);
+  }
+
+  /** What users are told if the setting {@code shipped} leaves out its runbook. */
+  public Text unlistedNote() {
+    return Text.of("runbook.unlisted", runbook);
+  }
+
+  public FixOffer unavailableBecause(Optional<String> why) {
+    return new FixOffer(number, runbook, parameters, title, why);
   }
 
   /**

@@ -229,4 +229,9 @@ final class RecordingRunService implements RunService {
     orders.add(order);
     return new Answer(true, Text.literal("Noted " + orders.size()));
   }
+
+  @Override
+  public boolean isUnlisted(String runbook) {
+    return false;
+  }
 }

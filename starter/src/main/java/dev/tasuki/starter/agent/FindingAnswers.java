@@ -89,9 +89,17 @@ final class FindingAnswers {
   }
 
   /** A start that follows from a run, as {@code propose} takes it. */
-  record Next(String runbook, SortedMap<String, Object> parameters, Optional<String> title) {
+  record Next(
+      String runbook,
+      SortedMap<String, Object> parameters,
+      Optional<String> title,
+      Optional<String> unavailable) {
     static Next of(FixOffer offer) {
-      return new Next(offer.runbook(), offer.parameters(), offer.title().map(FindingAnswers::line));
+      return new Next(
+          offer.runbook(),
+          offer.parameters(),
+          offer.title().map(FindingAnswers::line),
+          offer.unavailable().map(FindingAnswers::line));
     }
   }
 

@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -52,7 +53,7 @@ final class ObservedAnswers {
       List<String> approvedBy,
       Optional<String> hint,
       RunTexts untrusted) {
-    static Run of(RunView view, boolean joined) {
+    static Run of(RunView view, boolean joined, Function<String, Optional<Text>> whyUnavailable) {
       Stream<String> asked =
           Stream.of(
                   view.open().approvals().stream().map(OpenApproval::ask),
@@ -72,7 +73,7 @@ final class ObservedAnswers {
               Bounded.line(view.progress().wrong(), LINE),
               lines(asked),
               lines(view.changes().stream().map(ObservedAnswers::change)),
-              next(view),
+              next(view, whyUnavailable),
               FindingAnswers.Diagnosed.of(view),
               view.open().approvals().stream()
                   .flatMap(it -> it.steps().stream())
@@ -122,7 +123,8 @@ final class ObservedAnswers {
    */
   record Open(List<OpenRun> runs, boolean complete, List<OpenIncident> incidents) {}
 
-  record OpenRun(String run, String state, String requester, Optional<String> openedBy, Instant started) {
+  record OpenRun(
+      String run, String state, String requester, Optional<String> openedBy, Instant started) {
     static OpenRun of(RunSummary it) {
       return new OpenRun(it.id(), it.state(), it.requester(), it.openedBy(), it.started());
     }
@@ -173,13 +175,21 @@ final class ObservedAnswers {
   record Noted(String incident) {}
 
   /** A run that is still open has no offers, but may have proposed something on its way. */
-  private static List<FindingAnswers.Next> next(RunView view) {
+  private static List<FindingAnswers.Next> next(
+      RunView view, Function<String, Optional<Text>> whyUnavailable) {
     Stream<FindingAnswers.Next> next =
         view.state().ended()
-            ? FixOffer.of(view).stream().map(FindingAnswers.Next::of)
+            ? FixOffer.of(view).stream()
+                .map(
+                    offer ->
+                        offer.unavailableBecause(
+                            whyUnavailable.apply(offer.runbook()).map(Text::english)))
+                .map(FindingAnswers.Next::of)
             : view.results().proposals().stream()
                 .map(
-                    it -> new FindingAnswers.Next(it.runbook(), it.parameters(), Optional.empty()));
+                    it ->
+                        new FindingAnswers.Next(
+                            it.runbook(), it.parameters(), Optional.empty(), Optional.empty()));
     return next.limit(MOST_LINES).toList();
   }
 

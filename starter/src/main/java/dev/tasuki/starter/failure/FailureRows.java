@@ -28,9 +28,14 @@ import java.util.stream.Collectors;
  * @param all the recent runs
  * @param views of some of them, by id
  * @param titles of runbooks, by id
+ * @param described adds to an offer what the starter knows of its runbook
  */
 record FailureRows(
-    List<Listed> all, Map<String, RunView> views, Locale language, UnaryOperator<String> titles) {
+    List<Listed> all,
+    Map<String, RunView> views,
+    Locale language,
+    UnaryOperator<String> titles,
+    UnaryOperator<FixOffer> described) {
   private static final int PARTS_OF_AN_ID = 3;
   private static final Comparator<Listed> OLDEST_FIRST =
       Comparator.comparing(run -> run.summary().started());
@@ -180,9 +185,7 @@ record FailureRows(
   }
 
   private List<FixOffer> offers(Listed run) {
-    return view(run).map(FixOffer::of).orElse(List.of()).stream()
-        .map(offer -> offer.titled(titles))
-        .toList();
+    return view(run).map(FixOffer::of).orElse(List.of()).stream().map(described).toList();
   }
 
   private Optional<FindingCard> card(Listed run) {

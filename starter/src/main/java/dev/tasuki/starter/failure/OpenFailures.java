@@ -95,7 +95,13 @@ public final class OpenFailures {
     Map<String, RunView> read =
         views.of(newest.stream().map(FailureRows.Listed::summary).toList(), PATIENCE);
     return new Found(
-        new FailureRows(all, read, language, id -> titles.of(id, language)).of(newest),
+        new FailureRows(
+                all,
+                read,
+                language,
+                id -> titles.of(id, language),
+                offer -> titles.described(offer, language))
+            .of(newest),
         listed.cut() || open.size() > MOST,
         Stream.concat(heartbeats.silent().stream(), polls.unread().stream())
             .map(why -> Text.of("alerts.unheard", why).in(language))

@@ -125,7 +125,11 @@ public final class Readiness implements AutoCloseable {
         missing,
         runbooks.bundleInForce(),
         runbooks.bundleRefused(),
-        Stream.of(wrong(Condition.DEGRADED), watched().stream(), runbooks.leftOut().stream())
+        Stream.of(
+                wrong(Condition.DEGRADED),
+                watched().stream(),
+                runbooks.leftOut().stream(),
+                runbooks.unlistedFixes().stream())
             .flatMap(Function.identity())
             .map(Diagnosis::line)
             .toList(),

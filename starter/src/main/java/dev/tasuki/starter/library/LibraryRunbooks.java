@@ -181,6 +181,16 @@ public final class LibraryRunbooks implements Runbooks, AutoCloseable {
     return loaded() ? current().leftOut() : List.of();
   }
 
+  @Override
+  public boolean isUnlisted(String id) {
+    return current().unlisted().contains(id);
+  }
+
+  @Override
+  public Optional<Diagnosis> unlistedFixes() {
+    return loaded() ? current().unlistedFixes() : Optional.empty();
+  }
+
   /** Looks no more; what is loaded stays. */
   @Override
   public void close() {

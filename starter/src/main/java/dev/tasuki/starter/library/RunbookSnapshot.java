@@ -37,14 +37,19 @@ import java.util.stream.Collectors;
  *
  * @param bundle their source; absent if they were loaded from folders
  * @param leftOut the files skipped because of errors, with the reasons
+ * @param unlisted as {@link Library#unlisted}
+ * @param unlistedFixes says which of those a loaded runbook can propose
  */
 public record RunbookSnapshot(
     SortedMap<String, StartableRunbook> runbooks,
     Optional<BundleOrigin> bundle,
-    List<Diagnosis> leftOut) {
+    List<Diagnosis> leftOut,
+    Set<String> unlisted,
+    Optional<Diagnosis> unlistedFixes) {
   public RunbookSnapshot {
     runbooks = Collections.unmodifiableSortedMap(new TreeMap<>(runbooks));
     leftOut = List.copyOf(leftOut);
+    unlisted = Set.copyOf(unlisted);
   }
 
   /**
@@ -71,7 +76,11 @@ public record RunbookSnapshot(
               runbooks.put(id, variants.getFirst());
             });
     return new RunbookSnapshot(
-        runbooks, library.bundle(), RunbooksCheckup.leftOut(library, Locale.ENGLISH));
+        runbooks,
+        library.bundle(),
+        RunbooksCheckup.leftOut(library, Locale.ENGLISH),
+        library.unlisted(),
+        RunbooksCheckup.unlistedFixes(library, Locale.ENGLISH));
   }
 
   /** With the earlier version of each runbook whose file is still there, but no longer loads. */
@@ -91,7 +100,7 @@ public record RunbookSnapshot(
             all.put(id, runbook);
           }
         });
-    return new RunbookSnapshot(all, bundle, leftOut);
+    return new RunbookSnapshot(all, bundle, leftOut, unlisted, unlistedFixes);
   }
 
   private static String file(StartableRunbook runbook) {

@@ -4,6 +4,8 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.runbook.library.BundleOrigin;
+import dev.tasuki.runs.view.FixOffer;
+import dev.tasuki.runs.view.RunView;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.message.Text;
@@ -51,11 +53,37 @@ public interface Runbooks {
    */
   default StartableRunbook get(String id) {
     return find(id)
-        .orElseThrow(
-            () ->
-                new RunbookException(
-                    RunbookError.RUNBOOK_UNKNOWN,
-                    Text.of("runbook.not-loaded", Bounded.line(id, 100), leftOutInWords())));
+        .orElseThrow(() -> new RunbookException(RunbookError.RUNBOOK_UNKNOWN, whyMissing(id)));
+  }
+
+  /** Whether it is a shipped runbook that the setting {@code shipped} leaves out. */
+  default boolean isUnlisted(String id) {
+    return false;
+  }
+
+  /** Says which such runbooks the loaded ones can propose; absent for none, and while loading. */
+  default Optional<Diagnosis> unlistedFixes() {
+    return Optional.empty();
+  }
+
+  /** Why a runbook cannot be started; absent if it is loaded, and while loading. */
+  default Optional<Text> whyUnavailable(String id) {
+    return loaded() && find(id).isEmpty() ? Optional.of(whyMissing(id)) : Optional.empty();
+  }
+
+  /** The same for each fix that a run offers. */
+  default List<Text> whyUnavailable(RunView run) {
+    return FixOffer.of(run).stream()
+        .map(FixOffer::runbook)
+        .distinct()
+        .flatMap(id -> whyUnavailable(id).stream())
+        .toList();
+  }
+
+  private Text whyMissing(String id) {
+    return isUnlisted(id)
+        ? Text.of("runbook.unlisted", id)
+        : Text.of("runbook.not-loaded", Bounded.line(id, 100), leftOutInWords());
   }
 
   private String leftOutInWords() {

@@ -351,7 +351,12 @@ public final class Runs {
                 == Presence.OVER;
     RunView shown = delivered ? ChatNotes.caughtUp(view) : view;
     List<Text> notes =
-        Stream.concat(restore.about(id).stream(), shown.progress().noteTexts().stream()).toList();
+        Stream.of(
+                restore.about(id).stream(),
+                requests.runbooks().whyUnavailable(shown).stream(),
+                shown.progress().noteTexts().stream())
+            .flatMap(texts -> texts)
+            .toList();
     return new RunPage(shown.withNotes(notes), links.of(id, view.start().firstRunId()), yours);
   }
 

@@ -166,4 +166,9 @@ record StarterRunService(
       Person person, String runbook, Target cluster, String kind, String typed) {
     return workers.of(person, runbook, cluster, kind, typed);
   }
+
+  @Override
+  public boolean isUnlisted(String runbook) {
+    return library.isUnlisted(runbook);
+  }
 }

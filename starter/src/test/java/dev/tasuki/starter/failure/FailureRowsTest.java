@@ -132,7 +132,12 @@ class FailureRowsTest {
   }
 
   private List<OpenFailure> rows() {
-    return new FailureRows(all, views, Locale.ENGLISH, id -> "Title of " + id)
+    return new FailureRows(
+            all,
+            views,
+            Locale.ENGLISH,
+            id -> "Title of " + id,
+            offer -> offer.titled("Title of "::concat))
         .of(FailureRows.open(all, resolved, active::contains));
   }
 

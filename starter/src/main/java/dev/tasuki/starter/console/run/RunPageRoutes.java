@@ -178,12 +178,13 @@ final class RunPageRoutes {
 
   private List<RunScreen.Next> next(Visit visit, RunView run) {
     return FixOffer.of(run).stream()
+        .map(offer -> titles.described(offer, visit.words().language()))
         .map(
             offer ->
                 new RunScreen.Next(
-                    OpenProblems.fixForm(
-                        run.id(), offer.titled(id -> titles.of(id, visit.words().language()))),
-                    PagePaths.offer(offer.runbook(), run.id(), offer.number())))
+                    OpenProblems.fixForm(run.id(), offer),
+                    PagePaths.offer(offer.runbook(), run.id(), offer.number()),
+                    offer.unavailable()))
         .toList();
   }
 }

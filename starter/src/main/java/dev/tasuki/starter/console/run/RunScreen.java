@@ -51,7 +51,7 @@ public record RunScreen(
    *
    * @param address of its form, where its parameters can be changed
    */
-  public record Next(ActionForm start, String address) {}
+  public record Next(ActionForm start, String address, Optional<String> unavailable) {}
 
   /** The outermost run, if a step of another has started this one. */
   public Optional<String> parent() {

@@ -85,8 +85,10 @@ record BrokenNow(
           .limit(MOST_FIXES)
           .map(
               fix ->
-                  new FixReference(failure.run().id(), fix.number())
-                      .button(fix.title().orElse(fix.runbook())))
+                  fix.unavailable().isPresent()
+                      ? Block.Context.of(SlackText.said(fix.unavailable().get(), LONGEST))
+                      : new FixReference(failure.run().id(), fix.number())
+                          .button(fix.title().orElse(fix.runbook())))
           .forEach(blocks::add);
     }
     if (all.size() > MOST_FAILURES) {

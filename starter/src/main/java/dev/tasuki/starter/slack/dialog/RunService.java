@@ -92,6 +92,9 @@ public interface RunService {
 
   List<CheckedRunbook> runbooks();
 
+  /** Whether it is a shipped runbook that the setting {@code shipped} leaves out. */
+  boolean isUnlisted(String runbook);
+
   /** Names of nodes or namespaces for the form of a runbook, as a worker lists them. */
   List<String> choices(Person person, String runbook, Target cluster, String kind, String typed);
 }

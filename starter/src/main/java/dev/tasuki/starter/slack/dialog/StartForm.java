@@ -2,6 +2,7 @@ package dev.tasuki.starter.slack.dialog;
 
 import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.record.Mode;
 import dev.tasuki.runbook.check.CheckedRunbook;
@@ -13,6 +14,7 @@ import dev.tasuki.slack.blockkit.InputElement;
 import dev.tasuki.slack.blockkit.SlackText;
 import dev.tasuki.slack.blockkit.StartOffer;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -43,6 +45,9 @@ record StartForm(RunService service, LoadedChoices choices) {
   }
 
   private CheckedRunbook checked(String id) {
+    if (service.isUnlisted(id)) {
+      throw new RunbookException(RunbookError.RUNBOOK_UNKNOWN, Text.of("runbook.unlisted", id));
+    }
     Map<String, CheckedRunbook> all =
         service.runbooks().stream()
             .collect(Collectors.toMap(one -> one.definition().id(), one -> one));
