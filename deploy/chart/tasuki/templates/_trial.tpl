@@ -30,7 +30,7 @@ The chart makes none, because Argo CD renders it without "lookup" and would get 
 {{- $may := list (dict "verbs" (list "command") "who" (list "@team")) -}}
 {{- if $trial.allow -}}
 {{- $_ := set $cluster "change" (dict "token-file" "/run/secrets/changes/token") -}}
-{{- $may = append $may (dict "verbs" (list "execute") "runbooks" $trial.allow "who" (list "@team")) -}}
+{{- $may = append $may (dict "verbs" (list "execute") "runbooks" $trial.allow "targets" (list $trial.cluster) "who" (list "@team")) -}}
 {{- end -}}
 {{- $poll := dict "cluster" $trial.cluster "starter" "http://127.0.0.1:8080" -}}
 {{- with $trial.alertmanager -}}
