@@ -26,7 +26,13 @@ public final class ChildJvm {
 
   /** Starts a service, whose memory is the operator's to set, with more variables than ours. */
   public Process serve(Program program, List<String> arguments, SortedMap<String, String> more) {
-    return start(program, List.of("-XX:+ExitOnOutOfMemoryError"), arguments, more);
+    return start(program, service(program, arguments, more));
+  }
+
+  /** Prepares the same service, for a supervisor to start. */
+  public ProcessBuilder service(
+      Program program, List<String> arguments, SortedMap<String, String> more) {
+    return builder(program, List.of("-XX:+ExitOnOutOfMemoryError"), arguments, more);
   }
 
   /**
@@ -40,10 +46,10 @@ public final class ChildJvm {
             List.of("-Xmx" + heap, "-Xss512k", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
     options.addAll(installation().archiving(program, terminal.environment()));
     options.addAll(List.of("-Xlog:disable", "-Xlog:all=off"));
-    return start(program, options, arguments, new TreeMap<>());
+    return start(program, builder(program, options, arguments, new TreeMap<>()));
   }
 
-  private Process start(
+  private ProcessBuilder builder(
       Program program,
       List<String> options,
       List<String> arguments,
@@ -55,6 +61,10 @@ public final class ChildJvm {
     terminal.out().flush();
     ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
     builder.environment().putAll(more);
+    return builder;
+  }
+
+  private Process start(Program program, ProcessBuilder builder) {
     try {
       Process process = builder.start();
       Runtime.getRuntime()

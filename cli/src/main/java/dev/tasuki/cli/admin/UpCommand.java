@@ -4,8 +4,11 @@ import dev.tasuki.cli.ChildJvm;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.TerminalCommand;
 import dev.tasuki.configuration.installation.Program;
+import dev.tasuki.sandbox.process.ChildProcess;
+import dev.tasuki.sandbox.process.Supervisor;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -55,7 +58,7 @@ public final class UpCommand extends TerminalCommand {
   @Mixin ClusterOption cluster = new ClusterOption();
 
   @Override
-  public ExitCode execute() {
+  public ExitCode execute() throws InterruptedException {
     if (config == null) {
       if (temporal != null) {
         throw wrongUsage("up.temporal");
@@ -92,15 +95,25 @@ public final class UpCommand extends TerminalCommand {
     if (temporal != null) {
       more.put("TASUKI_TEMPORAL_ADDRESS", temporal);
     }
-    ChildJvm rooms = new ChildJvm(terminal(), messages());
-    List<String> arguments = List.of("--config", config.toString());
-    Process worker = rooms.serve(Program.WORKER, arguments, more);
-    Process starter = rooms.serve(Program.STARTER, arguments, more);
-    var _ = worker.onExit().thenRun(starter::destroy);
-    var _ = starter.onExit().thenRun(worker::destroy);
-    int first = rooms.await(worker);
-    int second = rooms.await(starter);
-    return ApplicationCommand.exit(first == 0 ? second : first);
+    return runServices(List.of("--config", config.toString()), more);
+  }
+
+  /** Runs a worker and the starter until one of them ends. */
+  private ExitCode runServices(List<String> arguments, SortedMap<String, String> more)
+      throws InterruptedException {
+    ChildJvm jvm = new ChildJvm(terminal(), messages());
+    jvm.installation().requireWhole();
+    try (Supervisor supervisor = new Supervisor(InstantSource.system())) {
+      supervisor.closeAtShutdown();
+      for (Program program : List.of(Program.WORKER, Program.STARTER)) {
+        supervisor.start(
+            program.module(),
+            () -> ChildProcess.service(program.module(), jvm.service(program, arguments, more)));
+      }
+      Supervisor.PartFailure failure = supervisor.awaitCrash();
+      terminal().complain(failure.reason().in(terminal().language()));
+      return ApplicationCommand.exit(failure.exitCode());
+    }
   }
 
   @Command(name = "scenario", description = "Brings a failure about in the running sandbox.")

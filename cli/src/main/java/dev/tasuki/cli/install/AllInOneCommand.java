@@ -56,8 +56,6 @@ public final class AllInOneCommand extends ConfiguredCommand {
       if (lock.tryLock() == null) {
         throw new CliException(ExitCode.NO, text("server.running", file));
       }
-      Runtime.getRuntime()
-          .addShutdownHook(Thread.ofPlatform().name("tasuki-end").unstarted(parts::close));
       parts.check(first, List.of());
       InForce inForce = watched(file, first);
       parts.start(first);

@@ -19,11 +19,13 @@ import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.values.time.LoadAwareDeadline;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -74,6 +76,7 @@ final class ServerParts implements AutoCloseable {
     SERVICES.forEach(program -> installation.command(program, SMALL));
     this.temporalPrograms =
         embedsTemporal ? TemporalProgram.candidates(installation.home(), command) : List.of();
+    supervisor.closeAtShutdown();
   }
 
   /** Refuses settings that are known not to start, before anything is stopped for them. */
@@ -178,7 +181,12 @@ final class ServerParts implements AutoCloseable {
 
   private ChildProcess launch(Program program, TasukiConfiguration settings) {
     try {
-      SecretFile.replace(lastGood, Json.write(settings.live().lastGood()));
+      String text = Json.write(settings.live().lastGood());
+      // Writing only what has changed lets a part come back on a full disk.
+      if (!Files.exists(lastGood)
+          || !Arrays.equals(Files.readAllBytes(lastGood), text.getBytes(StandardCharsets.UTF_8))) {
+        SecretFile.replace(lastGood, text);
+      }
     } catch (IOException e) {
       throw new RunbookException(
           RunbookError.TOOL_MISSING,

@@ -121,6 +121,12 @@ final class ServerIT {
     machine.variable("PATH", machine.file("/bin") + ":/usr/bin:/bin");
     Files.writeString(
         Files.createDirectory(machine.file("/home/runbooks")).resolve("look.yaml"), RUNBOOK);
+    // The context is in one file, and its cluster and user are in another.
+    Path context =
+        Files.writeString(
+            machine.file("/home/context"),
+            "contexts: [{ name: admin, context: { cluster: admin, user: admin } }]");
+    machine.variable("KUBECONFIG", context + ":" + machine.file("/home/kubeconfig"));
     machine.handOver();
     machine.type(
         MarkdownPage.of("docs/start/production.md").blocks("sh").getFirst()
@@ -149,7 +155,13 @@ final class ServerIT {
   private void assertItOutlivesMistakes(ChildProcess server, String open) throws IOException {
     String good = Files.readString(machine.file("/home/tasuki.yml"));
     edit(text -> text + "freezes: [\n");
-    List<ProcessHandle> parts = ProcessHandle.of(server.pid()).orElseThrow().children().toList();
+    // The remaining child is the shell that ends the server together with this test.
+    List<ProcessHandle> parts =
+        ProcessHandle.of(server.pid())
+            .orElseThrow()
+            .children()
+            .filter(child -> child.children().findAny().isPresent())
+            .toList();
     assertThat(parts).hasSize(3);
     parts.forEach(ProcessHandle::destroyForcibly);
     server.awaitReady(PATIENCE, () -> lines(server, "is started again") >= 3);

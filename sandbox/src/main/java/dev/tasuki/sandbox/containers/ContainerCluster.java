@@ -162,12 +162,12 @@ public final class ContainerCluster implements RunningCluster {
     }
   }
 
-  /** Ends all its processes, and removes its cgroups and its folder. */
   @Override
   public List<ChildProcess> processes() {
     return List.of(process);
   }
 
+  /** Ends all its processes, and removes its cgroups and its folder. */
   @Override
   public void close() {
     process.kill();

@@ -20,6 +20,7 @@ import java.util.function.Supplier;
  * Thread-safe.
  */
 public final class Supervisor implements AutoCloseable {
+  private static final Duration ROUND = Duration.ofMillis(200);
   private static final Duration TO_END = Duration.ofSeconds(30);
   private static final int LONGEST_DELAY_SECONDS = 30;
 
@@ -83,6 +84,22 @@ public final class Supervisor implements AutoCloseable {
     List<PartFailure> failures = new ArrayList<>();
     parts.values().forEach(part -> part.restartIfDue().ifPresent(failures::add));
     return failures;
+  }
+
+  /** Waits for the first crash of a part, for a caller that wants no restarts. */
+  public PartFailure awaitCrash() throws InterruptedException {
+    List<PartFailure> failures = restartCrashed();
+    while (failures.isEmpty()) {
+      Thread.sleep(ROUND);
+      failures = restartCrashed();
+    }
+    return failures.getFirst();
+  }
+
+  /** Stops the parts gracefully when this process is asked to end. */
+  public void closeAtShutdown() {
+    Runtime.getRuntime()
+        .addShutdownHook(Thread.ofPlatform().name("tasuki-end").unstarted(this::close));
   }
 
   /** Asks these parts to end, all at once, and kills those that take too long. */
