@@ -105,6 +105,7 @@ final class StoredRoots {
     files.add("alert poll", named("PollReport"));
     files.add("snapshot", named("Snapshot"));
     files.add("origin of a copy", Origin.class);
+    files.add("server settings", named("LastGoodSettings"));
     return files.roots;
   }
 
