@@ -2,9 +2,12 @@ package dev.tasuki.e2e.install;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.e2e.NeedsAControlPlane;
 import dev.tasuki.e2e.documents.OtherPrograms;
 import dev.tasuki.sandbox.controlplane.ControlPlane;
+import dev.tasuki.sandbox.process.ChildProcess;
+import dev.tasuki.sandbox.process.Http;
 import dev.tasuki.sandbox.process.ProgramOutput;
 import dev.tasuki.sandbox.tools.KubernetesPrograms;
 import dev.tasuki.sandbox.tools.ToolsCache;
@@ -12,7 +15,10 @@ import dev.tasuki.testing.MarkdownPage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,14 +32,7 @@ final class SmallArchiveIT {
   void itDiagnosesANamespaceAsAPluginOfKubectl() throws IOException {
     KubernetesPrograms programs = OtherPrograms.fetch(ToolsCache::fetchKubernetes);
     Machine machine = new Machine(Files.createDirectory(folder.resolve("machine")));
-    Path archive =
-        Path.of(
-            ProgramOutput.of(
-                    List.of(
-                        MarkdownPage.CHECKOUT + "/tools/small-archive",
-                        machine.file("/home").toString()))
-                .ofSuccess()
-                .strip());
+    Path archive = UnpackedArchives.buildSmall(machine.file("/home"));
     machine.called(
         "linux-x86-64",
         archive.getFileName().toString().replaceAll(".*-((linux|macos)-.*)\\.tar\\.gz", "$1"));
@@ -47,6 +46,9 @@ final class SmallArchiveIT {
       machine.handOver();
       machine.type(
           """
+          kubectl create namespace site
+          kubectl --namespace site create deployment web --image=registry.example/web:1
+          kubectl --namespace site rollout status deployment/web --timeout=5m
           kubectl create namespace shop
           kubectl --namespace shop create quota none --hard=pods=0
           kubectl --namespace shop create deployment api --image=registry.example/api:1
@@ -81,6 +83,37 @@ final class SmallArchiveIT {
         assertThat(machine.attempt(path + "tasuki " + command).text())
             .contains("not in the small archive");
       }
+
+      Path home = folder.resolve("options");
+      UnpackedArchives archives = new UnpackedArchives(home, archive);
+      archives.play("author.txt", Map.of());
+      String address = "127.0.0.1:" + Ports.free();
+      try (ChildProcess _ = prometheus(home, address)) {
+        archives.play(
+            "diagnose.txt",
+            Map.of(
+                "KUBECONFIG",
+                machine.file("/home/kubeconfig").toString(),
+                "PROMETHEUS",
+                "http://" + address));
+      }
     }
+  }
+
+  private static ChildProcess prometheus(Path home, String address) throws IOException {
+    Path settings =
+        Files.writeString(
+            home.resolve("prometheus.yml"),
+            "global: { query_log_file: '%s' }".formatted(home.resolve("queries.log")));
+    List<String> command =
+        List.of(
+            OtherPrograms.fetch(ToolsCache::fetchPrometheus).prometheus().toString(),
+            "--config.file=" + settings,
+            "--storage.tsdb.path=" + home.resolve("series"),
+            "--web.listen-address=" + address);
+    return ChildProcess.start(
+            new ChildProcess.Launch(
+                "prometheus", command, new TreeMap<>(), home.resolve("prometheus.log")))
+        .awaitReady(Duration.ofMinutes(2), () -> Http.ok("http://" + address + "/-/ready"));
   }
 }

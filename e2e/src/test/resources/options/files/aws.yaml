@@ -1,0 +1,3 @@
+resources:
+  databases:
+    orders: { DBInstanceIdentifier: orders, DBInstanceStatus: available }
