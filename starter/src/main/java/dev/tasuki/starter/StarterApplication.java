@@ -98,7 +98,7 @@ public final class StarterApplication {
       return WRONG;
     } catch (RuntimeException e) {
       LOG.error("the starter cannot start, by a mistake of Tasuki or of this machine", e);
-      return 1;
+      return InternalErrors.EXIT_CODE;
     } finally {
       closed.countDown();
     }

@@ -79,17 +79,17 @@ public final class WorkerApplication {
       JsonLogs.use(LoggerFactory.getILoggerFactory(), "tasuki-worker");
     }
     Masks.useOwnPatterns(loaded.configuration().get().maskedPatterns());
-    Optional<ApplicationContext> context =
-        start(loaded.configuration().get(), Secrets.ofThisProcess(), verifier, err, more);
-    if (context.isPresent()) {
-      new ConfigurationWatch(
-              file.get(), environment, loaded.configuration().get().live(), InstantSource.system())
-          .begin(LOG::warn, LOG::error);
+    TasukiConfiguration configuration = loaded.configuration().get();
+    ApplicationContext context;
+    try {
+      context = assemble(configuration, Secrets.ofThisProcess(), verifier, more);
+    } catch (RuntimeException e) {
+      return report(configuration, e, err);
     }
-    context.ifPresent(
-        running ->
-            Runtime.getRuntime().addShutdownHook(new Thread(running::close, "tasuki-shutdown")));
-    return context.isPresent() ? 0 : UNREACHABLE;
+    new ConfigurationWatch(file.get(), environment, configuration.live(), InstantSource.system())
+        .begin(LOG::warn, LOG::error);
+    Runtime.getRuntime().addShutdownHook(new Thread(context::close, "tasuki-shutdown"));
+    return 0;
   }
 
   private static Optional<Path> file(String[] arguments, Map<String, String> environment) {
@@ -107,15 +107,16 @@ public final class WorkerApplication {
   /** A running worker; empty, with the reason told, if it cannot listen or be put together. */
   public static Optional<ApplicationContext> start(
       TasukiConfiguration configuration, Secrets secrets, Verifier verifier, PrintStream err) {
-    return start(configuration, secrets, verifier, err, new MoreHands(List.of()));
+    try {
+      return Optional.of(assemble(configuration, secrets, verifier, new MoreHands(List.of())));
+    } catch (RuntimeException e) {
+      var _ = report(configuration, e, err);
+      return Optional.empty();
+    }
   }
 
-  private static Optional<ApplicationContext> start(
-      TasukiConfiguration configuration,
-      Secrets secrets,
-      Verifier verifier,
-      PrintStream err,
-      MoreHands more) {
+  private static ApplicationContext assemble(
+      TasukiConfiguration configuration, Secrets secrets, Verifier verifier, MoreHands more) {
     ApplicationContext context =
         ApplicationContext.builder()
             .deduceEnvironment(false)
@@ -139,27 +140,39 @@ public final class WorkerApplication {
     try {
       context.start();
       context.getBean(EmbeddedServer.class).start();
-      return Optional.of(context);
+      return context;
     } catch (RuntimeException e) {
       context.close();
-      err.println("tasuki worker: " + reason(configuration, e));
-      return Optional.empty();
+      throw e;
     }
   }
 
-  private static String reason(TasukiConfiguration configuration, RuntimeException failure) {
+  /** Says why the worker could not start, and returns the exit code. */
+  private static int report(
+      TasukiConfiguration configuration, RuntimeException failure, PrintStream err) {
+    Optional<String> reason = knownReason(configuration, failure);
+    err.println(
+        "tasuki worker: "
+            + reason.orElseGet(
+                () -> RunbookError.INTERNAL_ERROR.id() + ": " + failure.getMessage()));
+    return reason.isPresent() ? UNREACHABLE : InternalErrors.EXIT_CODE;
+  }
+
+  private static Optional<String> knownReason(
+      TasukiConfiguration configuration, RuntimeException failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof RunbookException known) {
-        return known.error().id() + ": " + known.getMessage();
+        return Optional.of(known.error().id() + ": " + known.getMessage());
       }
       if (cause instanceof BindException) {
-        return "%s: port %d of %s is taken; free it, or set worker.management-port"
-            .formatted(
-                RunbookError.PORT_TAKEN.id(),
-                configuration.worker().managementPort(),
-                configuration.worker().host());
+        return Optional.of(
+            "%s: port %d of %s is taken; free it, or set worker.management-port"
+                .formatted(
+                    RunbookError.PORT_TAKEN.id(),
+                    configuration.worker().managementPort(),
+                    configuration.worker().host()));
       }
     }
-    return RunbookError.INTERNAL_ERROR.id() + ": " + failure.getMessage();
+    return Optional.empty();
   }
 }
