@@ -1,6 +1,6 @@
 """first_steps.py SMALL RELEASE: measures the first two steps of the install page, on Linux.
 
-SMALL and RELEASE are the unpacked archives. `kubectl` and `openssl` must be on the PATH.
+SMALL and RELEASE are the unpacked archives. `kubectl`, `openssl` and `pgrep` must be on the PATH.
 """
 
 import json
@@ -91,6 +91,12 @@ def megabytes(pid: str, field: str) -> float:
     return int(re.findall(rf"(?m)^{field}: +(\d+)", Path(f"/proc/{pid}/smaps_rollup").read_text())[0]) * 1024 / 1e6
 
 
+def parts_of(server: int) -> list[str]:
+    """The process ids of Temporal, the worker and the starter."""
+    names = ("start-dev", "WorkerApplication", "StarterApplication")
+    return [subprocess.check_output(["pgrep", "-P", str(server), "-f", name], text=True).strip() for name in names]
+
+
 def compare_diagnosis(objects: list[Object]) -> None:
     diagnose = [["kubectl", "tasuki", "diagnose", "-n", "ns-0"]]
     print(f"kubectl tasuki diagnose, the first time: {measure(diagnose)[0]:.1f} s")
@@ -109,7 +115,7 @@ def measure_server(tasuki: Path) -> None:
             await_page(server, "WORKER", "metrics", r"tasuki_runs_ended_total\S+ 1")
             print(f"to the end of the first diagnosis: {time.monotonic() - began:.1f} s", flush=True)
             time.sleep(SETTLING)
-            pids = [str(server.pid), *(line.split()[0] for line in Path("data/server.lock").read_text().splitlines())]
+            pids = [str(server.pid), *parts_of(server.pid)]
             before = [processor_seconds(pid) for pid in pids]
             time.sleep(IDLING)
             rows = [
