@@ -216,8 +216,7 @@ final class FirstFindingIT {
     String notes = type(release, command("helm install"));
 
     System.out.println(notes + "ready after " + Duration.ofNanos(System.nanoTime() - began));
-    assertThat(notes)
-        .contains(command("port-forward"), "url: http://tasuki.tasuki.svc:8080/alerts/main");
+    assertThat(notes).contains(command("port-forward"), "set trial.alertSecret");
     try (ChildProcess open = openConsole()) {
       System.out.println(new FirstPage(site, log(open)).awaitRow("shop/Deployment/api", "crashes"));
     }
