@@ -1,6 +1,7 @@
 package dev.tasuki.cli.install;
 
 import dev.tasuki.catalogue.Permission;
+import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.permission.ClusterRoles;
 import dev.tasuki.cli.ExitCode;
@@ -23,7 +24,7 @@ import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.library.Library;
 import dev.tasuki.runs.signed.ContainFirst;
 import dev.tasuki.runs.signed.Person;
-import dev.tasuki.runs.view.StepHeading;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -191,9 +192,8 @@ public final class AllowCommand extends LibraryCommand {
   }
 
   private String inWords(Step.Action step) {
-    return step.awsOperation()
-            .orElseGet(
-                () -> StepHeading.untitled(step.kind(), step.action(), terminal().language()))
+    String summary = StandardCatalogue.get().find(step.action()).orElseThrow().summary();
+    return step.awsOperation().orElseGet(() -> Text.ofContract(summary).in(terminal().language()))
         + " ("
         + step.action()
         + ")";

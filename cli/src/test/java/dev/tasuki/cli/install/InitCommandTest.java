@@ -159,7 +159,7 @@ final class InitCommandTest {
 
     assertThat(run.code).as(run.err).isZero();
     assertThat(run.out)
-        .contains("without an approval", "(git.commit)", "(git.open-pull-request)")
+        .contains("without an approval", "(git.commit)", "Opens a pull request")
         .doesNotContain("git.merge");
     assertThat(written().policy().may().getLast().targets()).containsExactly("lab");
     assertThat(written().policy().may().getLast().targetsInferred()).isFalse();
