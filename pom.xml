@@ -17,31 +17,31 @@
   </licenses>
 
   <modules>
-    <module>texts</module>
-    <module>values</module>
-    <module>testing</module>
-    <module>checks</module>
-    <module>catalogue</module>
-    <module>diagnosis</module>
-    <module>runs</module>
-    <module>incidents</module>
-    <module>configuration</module>
+    <module>libs/texts</module>
+    <module>libs/values</module>
+    <module>tests/testing</module>
+    <module>tests/checks</module>
+    <module>libs/catalogue</module>
+    <module>libs/diagnosis</module>
+    <module>libs/runs</module>
+    <module>libs/incidents</module>
+    <module>libs/configuration</module>
     <module>runbook-defs</module>
-    <module>protocol</module>
-    <module>slack</module>
-    <module>journal</module>
+    <module>libs/protocol</module>
+    <module>libs/slack</module>
+    <module>libs/journal</module>
     <module>workflows</module>
-    <module>aws-services</module>
+    <module>libs/aws-services</module>
     <module>activities</module>
     <module>worker</module>
     <module>starter</module>
     <module>sandbox</module>
-    <module>harness</module>
-    <module>activities-tests</module>
+    <module>tests/harness</module>
+    <module>tests/activities-tests</module>
     <module>cli</module>
     <module>dist</module>
-    <module>bench</module>
-    <module>e2e</module>
+    <module>tests/bench</module>
+    <module>tests/e2e</module>
   </modules>
 
   <properties>
@@ -571,6 +571,7 @@
             <argLine>${test.jvm} -Dtasuki.watchdog=${test.watchdog}</argLine>
             <forkCount>${test.forks}</forkCount>
             <systemPropertyVariables>
+              <tasuki.home>${maven.multiModuleProjectDirectory}</tasuki.home>
               <!-- ArchUnit reads no classes of libraries: its rules need their names only. -->
               <archunit.classResolver>com.tngtech.archunit.core.importer.resolvers.SelectedClassResolverFromClasspath</archunit.classResolver>
               <archunit.classResolver.args>dev.tasuki,java.lang,java.util.concurrent,org.jspecify</archunit.classResolver.args>
@@ -635,7 +636,11 @@
               <source>
                 selected = session.getRequest().getSelectedProjects();
                 name = project.getArtifactId();
-                if (!selected.isEmpty() &amp;&amp; !selected.contains(name) &amp;&amp; !selected.contains(":" + name)) {
+                wanted = selected.isEmpty();
+                for (one : selected.toArray()) {
+                  wanted = wanted || one.matches("(.*[:/])?" + name + "/?");
+                }
+                if (!wanted) {
                   // activities-tests needs the compiled fixtures of sandbox.
                   project.getProperties().setProperty(name.equals("sandbox") ? "skipTests" : "maven.test.skip", "true");
                 }

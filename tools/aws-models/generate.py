@@ -14,7 +14,7 @@ from authorization import reference
 from reduction import Reduction
 from sdk import SdkModule
 
-RESOURCES = Path(__file__).resolve().parents[2] / "catalogue/src/main/resources/dev/tasuki/catalogue/aws/operation"
+RESOURCES = Path(__file__).resolve().parents[2] / "libs/catalogue/src/main/resources/dev/tasuki/catalogue/aws/operation"
 
 
 def without_defaults(value: Any) -> Any:

@@ -1,5 +1,5 @@
 # What node-replace needs, without Karpenter. Written by a test; this writes it anew:
-# mvn -q -pl activities-tests -am test -Dtest=ChartRolesTest -Dsurefire.failIfNoSpecifiedTests=false -Dtasuki.write-docs=true
+# mvn -q -pl tests/activities-tests -am test -Dtest=ChartRolesTest -Dsurefire.failIfNoSpecifiedTests=false -Dtasuki.write-docs=true
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole

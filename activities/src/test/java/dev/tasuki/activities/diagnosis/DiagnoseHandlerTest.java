@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Test;
 
 /** On snapshots that real kubelets gave, with one read that got no answer. */
 final class DiagnoseHandlerTest {
-  private static final Path RECORDED = Path.of("../diagnosis/src/test/resources/faults/recorded");
+  private static final Path RECORDED =
+      Path.of("../libs/diagnosis/src/test/resources/faults/recorded");
 
   @Test
   void noCauseAfterATimeoutIsTriedAgainAndReportedAtTheThirdAttempt() throws IOException {

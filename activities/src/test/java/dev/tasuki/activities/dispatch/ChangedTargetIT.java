@@ -109,7 +109,7 @@ class ChangedTargetIT {
               Map.entry("mesh.shift", "MeshRoutesIT")));
 
   private static final Path REAL =
-      Path.of("../activities-tests/src/test/java/dev/tasuki/activities/tests/kubernetes");
+      Path.of("../tests/activities-tests/src/test/java/dev/tasuki/activities/tests/kubernetes");
 
   /** The worker's activity, with the handler that the row is about. */
   private record CurrentHandler(AtomicReference<ActionActivity> now) implements DynamicActivity {

@@ -29,7 +29,7 @@ class JapaneseOfRunsTest {
 
   private static final String AROUND_A_PART = "none: ";
   private static final Path SENTENCES =
-      Path.of("../texts/src/main/resources/dev/tasuki/texts/message");
+      Path.of("../libs/texts/src/main/resources/dev/tasuki/texts/message");
 
   private static final Path RELEASED = Path.of("src/test/resources/released-sentences.txt");
 

@@ -42,7 +42,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** On snapshots that real kubelets gave, and on a fake API server with one empty namespace. */
 final class DiagnoseApplicationTest {
-  private static final Path RECORDED = Path.of("../diagnosis/src/test/resources/faults/recorded");
+  private static final Path RECORDED =
+      Path.of("../libs/diagnosis/src/test/resources/faults/recorded");
 
   private record Result(int code, String out, String err) {}
 

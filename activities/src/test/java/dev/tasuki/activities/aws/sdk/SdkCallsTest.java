@@ -178,7 +178,7 @@ class SdkCallsTest {
 
   @Test
   void theBuildFetchesTheJarOfEveryService() throws IOException {
-    assertThat(Files.readString(Path.of("../aws-services/pom.xml")))
+    assertThat(Files.readString(Path.of("../libs/aws-services/pom.xml")))
         .contains(
             AwsServices.names().stream()
                 .map(

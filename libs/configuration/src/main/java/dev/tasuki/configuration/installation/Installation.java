@@ -1,0 +1,155 @@
+package dev.tasuki.configuration.installation;
+
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Where the programs of Tasuki are: a checkout that was built, or what its archive unpacks to. Both
+ * may be moved, and the latter may be read-only.
+ */
+public final class Installation {
+  /**
+   * Matches a Tasuki jar in a list that the build wrote, by its path in the checkout at build time.
+   */
+  private static final Pattern BUILT_HERE = Pattern.compile(".*/([^/]+)/target/([^/]+\\.jar)");
+
+  private final Path home;
+  private final boolean unpacked;
+
+  private Installation(Path home, boolean unpacked) {
+    this.home = home;
+    this.unpacked = unpacked;
+  }
+
+  public static Installation at(Path folder) {
+    Path home = folder.toAbsolutePath().normalize();
+    return new Installation(home, Files.isDirectory(home.resolve("lib")));
+  }
+
+  /**
+   * The command that starts a program, to which its arguments are added.
+   *
+   * @param options of the JVM
+   * @throws RunbookException with {@link RunbookError#TOOL_MISSING} when the program is not there
+   */
+  public List<String> command(Program program, List<String> options) {
+    if (program != Program.DIAGNOSE) {
+      requireWhole();
+    }
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(options);
+    command.addAll(
+        List.of(
+            "--sun-misc-unsafe-memory-access=allow",
+            "--enable-native-access=ALL-UNNAMED",
+            "-Djava.awt.headless=true",
+            "-Dtasuki.home=" + home,
+            "-cp",
+            String.join(File.pathSeparator, classPath(program.module())),
+            program.mainClass()));
+    return command;
+  }
+
+  /**
+   * Options of the JVM by which a program leaves an archive of its classes at its end, and starts
+   * quicker the next time.
+   */
+  public List<String> archiving(Program program, Map<String, String> environment) {
+    if (program != Program.DIAGNOSE) {
+      requireWhole();
+    }
+    return ClassArchive.options(archive(program, environment), classPath(program.module()));
+  }
+
+  /**
+   * The small archive has its own Java, and of the programs only the diagnosis.
+   *
+   * @throws RunbookException with {@link RunbookError#TOOL_MISSING} in that archive
+   */
+  public void requireWhole() {
+    if (unpacked && Files.isDirectory(home.resolve("runtime"))) {
+      throw new RunbookException(
+          RunbookError.TOOL_MISSING, Text.of("installation.small", Release.VERSION));
+    }
+  }
+
+  /** Whether the program has left that archive since it was last built. */
+  public boolean archived(Program program, Map<String, String> environment) {
+    return ClassArchive.isOf(archive(program, environment), classPath(program.module()));
+  }
+
+  private Path archive(Program program, Map<String, String> environment) {
+    Path folder =
+        unpacked
+            ? UserFolder.CACHE.in(environment).resolve("classes").resolve(Release.VERSION)
+            : target(program.module()).resolve("cds");
+    return folder.resolve(program.name().toLowerCase(Locale.ROOT) + ".jsa");
+  }
+
+  public Path home() {
+    return home;
+  }
+
+  /** The folder that the demo and other sandboxes have their own folders in. */
+  public Path sandboxes(Map<String, String> environment) {
+    return unpacked ? UserFolder.STATE.in(environment) : home.resolve(".tasuki");
+  }
+
+  /** The jar of a module, and all that it needs. */
+  public List<String> classPath(String module) {
+    Path jar = jar(module);
+    Path list = jar.resolveSibling(unpacked ? module + ".classpath" : "dependencies.classpath");
+    for (Path needed : List.of(jar, list)) {
+      if (!Files.exists(needed)) {
+        throw missing(module, needed);
+      }
+    }
+    List<String> jars = new ArrayList<>(List.of(jar.toString()));
+    try {
+      for (String recorded : Files.readString(list).strip().split(File.pathSeparator, -1)) {
+        jars.add(here(recorded).toString());
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read " + list, e);
+    }
+    return jars;
+  }
+
+  private Path jar(String module) {
+    Path folder = unpacked ? home.resolve("lib") : target(module);
+    return folder.resolve(module + "-" + Release.VERSION + ".jar");
+  }
+
+  private Path here(String recorded) {
+    Matcher ours = BUILT_HERE.matcher(recorded);
+    return ours.matches()
+        ? target(ours.group(1)).resolve(ours.group(2))
+        : home.resolve(Path.of(recorded));
+  }
+
+  private Path target(String module) {
+    Path library = home.resolve("libs").resolve(module);
+    return (Files.isDirectory(library) ? library : home.resolve(module)).resolve("target");
+  }
+
+  private RunbookException missing(String module, Path file) {
+    return new RunbookException(
+        RunbookError.TOOL_MISSING,
+        unpacked
+            ? Text.of("installation.archive-incomplete", module, file)
+            : Text.of("installation.not-built", module, file, home));
+  }
+}

@@ -1,0 +1,30 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>dev.tasuki</groupId>
+    <artifactId>tasuki</artifactId>
+    <version>0.4.0</version>
+    <relativePath>../..</relativePath>
+  </parent>
+
+  <artifactId>runs</artifactId>
+  <description>What is recorded of runs: signed starts and decisions, views, breakers, switches, payloads.</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>dev.tasuki</groupId>
+      <artifactId>catalogue</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcprov-jdk18on</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.tasuki</groupId>
+      <artifactId>testing</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+</project>

@@ -1,0 +1,104 @@
+package dev.tasuki.activities.tests.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tasuki.catalogue.Permission;
+import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.catalogue.permission.ClusterRoles;
+import dev.tasuki.runbook.library.Library;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.yaml.YamlWriter;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+/** The roles that the chart gives where its values name no others. */
+class ChartRolesTest {
+  private static final Path FILE = HelmChart.CHART.resolve("files").resolve("roles.yaml");
+  private static final String HEAD =
+      """
+      # What node-replace needs, without Karpenter. Written by a test; this writes it anew:
+      # mvn -q -pl tests/activities-tests -am test -Dtest=ChartRolesTest -Dsurefire.failIfNoSpecifiedTests=false -Dtasuki.write-docs=true
+      """;
+
+  /** An upgrade of the chart must not widen them by itself. */
+  static final ClusterRoles DEFAULT =
+      ClusterRoles.of(
+          Library.load(List.of(), StandardCatalogue.get())
+              .find("node-replace")
+              .orElseThrow()
+              .calls()
+              .stream()
+              .filter(call -> !call.permissions().toString().contains("karpenter.sh"))
+              .toList());
+
+  @Test
+  void theyAreWhatNodeReplaceNeedsWithoutKarpenter() throws IOException {
+    String expected =
+        HEAD
+            + YamlWriter.write(ClusterRoles.manifest("tasuki-read", DEFAULT.read()))
+            + YamlWriter.write(ClusterRoles.manifest("tasuki-change", DEFAULT.change()));
+    if (Boolean.getBoolean("tasuki.write-docs")) {
+      Files.writeString(FILE, expected);
+    }
+
+    assertThat(Files.exists(FILE) ? Files.readString(FILE) : "")
+        .as("%s is stale; its first lines name the command that writes it anew", FILE)
+        .isEqualTo(expected);
+  }
+
+  @Test
+  void theTrialHasWhatShippedRunbooksNeedAndReadsNoSecretUntilOneIsAllowed() throws IOException {
+    Map<String, ClusterRoles> needs = new TreeMap<>();
+    Library.load(List.of(), StandardCatalogue.get())
+        .runbooks()
+        .forEach((id, runbook) -> needs.put(id, ClusterRoles.of(runbook.calls())));
+    needs.values().removeIf(roles -> roles.read().isEmpty());
+    List<Permission.Rbac> read =
+        ClusterRoles.split(
+                needs.values().stream()
+                    .flatMap(roles -> roles.read().stream())
+                    .filter(rule -> !isSensitive(rule))
+                    .toList())
+            .read();
+    String expected =
+        needs.entrySet().stream()
+            .map(
+                one ->
+                    "%s: {\"read\": %s, \"change\": %s}"
+                        .formatted(
+                            Json.write(one.getKey()),
+                            rules(
+                                one.getValue().read().stream()
+                                    .filter(ChartRolesTest::isSensitive)
+                                    .toList()),
+                            rules(one.getValue().change())))
+            .collect(
+                Collectors.joining(
+                    ",\n", "{\"read\": " + rules(read) + ",\n\"runbooks\": {\n", "\n}}\n"));
+    Path file = FILE.resolveSibling("trial-rights.json");
+    if (Boolean.getBoolean("tasuki.write-docs")) {
+      Files.writeString(file, expected);
+    }
+
+    assertThat(file).as("write it anew with -Dtasuki.write-docs=true").hasContent(expected);
+    assertThat(expected).doesNotContain("services/proxy", "portforward");
+    assertThat(read)
+        .filteredOn(rule -> !rule.resource().equals("selfsubjectaccessreviews"))
+        .flatExtracting(Permission.Rbac::verbs)
+        .isSubsetOf("get", "list", "watch");
+  }
+
+  private static boolean isSensitive(Permission.Rbac rule) {
+    return rule.resource().matches("secrets|nodes/proxy|pods/(exec|attach|proxy)|\\*");
+  }
+
+  private static String rules(List<Permission.Rbac> rules) {
+    return Json.write(ClusterRoles.manifest("", rules).get("rules"));
+  }
+}

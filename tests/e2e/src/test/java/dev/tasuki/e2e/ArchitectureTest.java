@@ -1,0 +1,400 @@
+package dev.tasuki.e2e;
+
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.GeneralCodingRules.NO_CLASSES_SHOULD_USE_JAVA_UTIL_LOGGING;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaAccess;
+import com.tngtech.archunit.core.domain.JavaCall;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaCodeUnit;
+import com.tngtech.archunit.core.domain.JavaCodeUnitAccess;
+import com.tngtech.archunit.core.domain.properties.HasName;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import dev.tasuki.configuration.outbound.Outbound;
+import dev.tasuki.sandbox.process.ProgramOutput;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+
+/** The rules of docs/develop/architecture.md. Enforcer keeps the dependencies between modules. */
+final class ArchitectureTest {
+  private static final int MOST_TYPES = 30;
+
+  /** Own actions were written against these names, so they stay outside their modules' packages. */
+  private static final Set<String> RELEASED =
+      Stream.of(
+              "activity.ActionHandler",
+              "activity.ApprovedFacts",
+              "activity.Attempt",
+              "activity.Hand",
+              "activity.HandlerContracts",
+              "activity.Prepared",
+              "activity.PreparingHand",
+              "activity.PreparingHandler",
+              "activity.ReadingHand",
+              "activity.ReadingHandler",
+              "activity.SwitchedOff",
+              "attempt.ActionAnswer",
+              "attempt.ActionCall",
+              "attempt.Look",
+              "attempt.ProbeAnswer",
+              "attempt.RunReference",
+              "json.Json",
+              "problem.ErrorCategory",
+              "problem.RunbookError",
+              "problem.RunbookException",
+              "record.Mode",
+              "record.Target",
+              "trust.Proven")
+          .map(name -> "dev.tasuki." + name)
+          .collect(Collectors.toUnmodifiableSet());
+
+  /** Each feature's one package name, and the other names that it might be given. */
+  private static final Map<String, String> FEATURES =
+      Map.of(
+          "alert", "alerts|alarms?|alerting",
+          "breaker", "breakers|storms?",
+          "doctor", "checkups?",
+          "incident", "incident.+|coordination",
+          "lock", "locks|locking",
+          "pause", "pauses|switch.*|freezes?",
+          "slack", "slack.+|chat");
+
+  private static final JavaClasses MAIN =
+      new ClassFileImporter()
+          .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+          .importPackages("dev.tasuki");
+
+  private static final DescribedPredicate<JavaClass> WORKFLOWS = in("workflows");
+  private static final DescribedPredicate<JavaClass> ACTIVITIES =
+      in("activities", "activity", "trust");
+  private static final DescribedPredicate<JavaClass> APPLICATIONS =
+      in("worker", "starter", "sandbox", "cli");
+  private static final DescribedPredicate<JavaClass> SHARED =
+      resideInAnyPackage("dev.tasuki..")
+          .and(
+              not(
+                  WORKFLOWS
+                      .or(ACTIVITIES)
+                      .or(APPLICATIONS)
+                      .or(in("journal.store", "journal.aws", "bench", "harness"))));
+
+  /** The calls that make a client or a connection, and the only classes that may have them. */
+  private static final Map<String, Set<String>> CLIENT_MAKERS =
+      Map.of(
+          "java.net.http.HttpClient.new(Builder|HttpClient)", Set.of("Outbound"),
+          "okhttp3.OkHttpClient(.Builder)?.<init>", Set.of("OutboundHttp"),
+          "com.slack.api.(Slack[.].*|.*SlackHttpClient.(<init>|build.*))",
+              Set.of("SlackApi", "SlackCalls"),
+          "software.amazon..*(HttpClient|DefaultCredentialsProvider).(builder|create)",
+              Set.of("AwsHttp"),
+          "io.fabric8..*KubernetesClientBuilder.<init>", Set.of("ConfiguredClusters"),
+          "java.net.Socket.<init>",
+              Set.of(
+                  "ProxyProbe",
+                  "GuardedSockets",
+                  "BoundedSockets", /* asks only the ports of its own parts */
+                  "ServerPort"),
+          "java.net.URL.open(Connection|Stream)|com.nimbusds..*(DefaultResourceRetriever.<init>|HTTPRequest.send|Metadata.resolve)",
+              Set.of());
+
+  private static DescribedPredicate<JavaClass> in(String... packages) {
+    return resideInAnyPackage(
+        Stream.of(packages).map(name -> "dev.tasuki." + name + "..").toArray(String[]::new));
+  }
+
+  private static void assertUseNone(
+      DescribedPredicate<JavaClass> these, DescribedPredicate<JavaClass> others) {
+    noClasses().that(these).should().dependOnClassesThat(others).check(MAIN);
+  }
+
+  /** Without nested classes, package-info, and those that Micronaut generates. */
+  private static Stream<JavaClass> writtenTypes() {
+    return MAIN.stream().filter(type -> type.getName().matches("[\\w.]+"));
+  }
+
+  private static String rootPackageOfModule(JavaClass type) {
+    Matcher module =
+        Pattern.compile("([\\w-]+)/target/(classes/|[^/]+\\.jar!)")
+            .matcher(type.getSource().orElseThrow().getUri().toString());
+    assertThat(module.find()).as("%s comes from a module", type.getName()).isTrue();
+    return "dev.tasuki." + module.group(1).replace("runbook-defs", "runbook");
+  }
+
+  /** These read what was stored without a key, by earlier releases or in Temporal's own fields. */
+  @Test
+  void onlyReadersOfStoredEnglishTranslateItByMatching() {
+    assertThat(
+            MAIN.stream()
+                .flatMap(type -> type.getAccessesFromSelf().stream())
+                .filter(
+                    call ->
+                        call.getTarget()
+                            .getFullName()
+                            .matches(
+                                ".*[.](Text.unkeyed|Sentences[.]|RunbookException.<init>.*String).*"))
+                .map(call -> call.getOriginOwner().getSimpleName())
+                .distinct())
+        .containsExactlyInAnyOrder(
+            "ClosedApprovalRequest",
+            "EarlierViews",
+            "ErrorText",
+            "IncidentLanes",
+            "IncidentMachine",
+            "Pause",
+            "RefusalLines",
+            "RunHandlers",
+            "RunbookException",
+            "RunbookWorkflow",
+            "TemporalFailures",
+            "Text",
+            "TextForm");
+  }
+
+  @Test
+  void aModuleHoldsOnlyThePackagesOfItsName() {
+    assertThat(
+            writtenTypes()
+                .filter(type -> !type.getName().startsWith(rootPackageOfModule(type) + "."))
+                .map(JavaClass::getName))
+        .containsExactlyInAnyOrderElementsOf(RELEASED);
+  }
+
+  @Test
+  void aFeatureHasTheSamePackageNameInEveryModule() {
+    Set<String> names =
+        writtenTypes()
+            .map(type -> type.getPackageName().split("\\.", -1))
+            .filter(parts -> parts.length > 3)
+            .map(parts -> parts[3])
+            .collect(Collectors.toUnmodifiableSet());
+    assertThat(names).containsAll(FEATURES.keySet());
+    FEATURES.forEach(
+        (feature, others) ->
+            assertThat(names).as("call it %s", feature).noneMatch(name -> name.matches(others)));
+  }
+
+  @Test
+  void noPackageHasMoreThanThirtyTypes() {
+    assertThat(
+            writtenTypes()
+                .collect(Collectors.groupingBy(JavaClass::getPackageName, Collectors.counting()))
+                .entrySet())
+        .as("split it by subject")
+        .filteredOn(size -> size.getValue() > MOST_TYPES)
+        .isEmpty();
+  }
+
+  @Test
+  void theClassesThatTheArchitecturePageStartsAtExist() throws IOException {
+    String page =
+        Files.readString(
+            Path.of(System.getProperty("tasuki.home", "../.."), "docs/develop/architecture.md"));
+    List<String> named =
+        Pattern.compile("`((?:[a-z]+\\.)+[A-Z]\\w+)`")
+            .matcher(page)
+            .results()
+            .map(name -> "dev.tasuki." + name.group(1))
+            .toList();
+    assertThat(named).isNotEmpty().isSubsetOf(writtenTypes().map(JavaClass::getName).toList());
+  }
+
+  @Test
+  void theSharedModulesUseNothingAboveThem() {
+    assertUseNone(SHARED, WORKFLOWS.or(ACTIVITIES).or(APPLICATIONS));
+    assertUseNone(
+        SHARED,
+        resideInAnyPackage(
+            "io.temporal..", "software.amazon..", "io.fabric8..", "com.slack..", "io.micronaut.."));
+  }
+
+  @Test
+  void workflowsUseOnlyTheSharedModules() {
+    assertUseNone(WORKFLOWS, ACTIVITIES.or(APPLICATIONS));
+  }
+
+  @Test
+  void nothingUsesTheBench() {
+    assertUseNone(not(in("bench")), in("bench"));
+  }
+
+  @Test
+  void theInterpreterUsesNoTemporal() {
+    assertUseNone(
+        in("workflows.interpreter"),
+        in("workflows.run", "workflows.handler").or(resideInAnyPackage("io.temporal..")));
+  }
+
+  @Test
+  void handlersUseNeitherWorkflowsNorApplications() {
+    assertUseNone(ACTIVITIES, WORKFLOWS.or(APPLICATIONS).or(resideInAnyPackage("io.micronaut..")));
+  }
+
+  @Test
+  void eachSystemsClientStaysInItsPackage() {
+    assertUseNone(
+        ACTIVITIES.and(not(in("activities.aws", "activities.dispatch"))),
+        resideInAnyPackage("software.amazon.."));
+    assertUseNone(
+        ACTIVITIES.and(not(in("activities.slack", "activities.dispatch"))),
+        resideInAnyPackage("com.slack.."));
+  }
+
+  @Test
+  void theStarterHoldsNoHandlersAndNoCloudClients() {
+    assertUseNone(
+        in("starter"),
+        ACTIVITIES.or(in("worker")).or(resideInAnyPackage("software.amazon..", "io.fabric8..")));
+  }
+
+  /** The sandbox and the bench call only their own servers. */
+  private static Stream<JavaCodeUnitAccess<?>> callsOfTheProduct() {
+    return MAIN.that(not(in("sandbox", "bench", "harness"))).stream()
+        .flatMap(type -> type.getCodeUnitAccessesFromSelf().stream());
+  }
+
+  private static Set<String> callersOf(String call) {
+    return callsOfTheProduct()
+        .filter(one -> (one.getTargetOwner().getName() + "." + one.getName()).matches(call))
+        .map(one -> one.getOriginOwner().getName().replaceAll(".*[.]|[$].*", ""))
+        .collect(Collectors.toSet());
+  }
+
+  @Test
+  void onlyTheClassesThatFollowOutboundMakeClients() {
+    CLIENT_MAKERS.forEach(
+        (call, allowed) ->
+            assertThat(callersOf(call)).as("%s: use Outbound or AwsHttp", call).isEqualTo(allowed));
+    assertThat(callersOf("software.amazon.awssdk.services..*Client.(builder|create)"))
+        .as("give the client AwsHttp.builder")
+        .isSubsetOf(callersOf(".*AwsHttp.builder"));
+  }
+
+  @Test
+  void noProcessUsesAConstructorThatIgnoresOutbound() {
+    Set<String> ignoring =
+        MAIN.get(Outbound.class).getField("UNSET").getAccessesToSelf().stream()
+            .map(JavaAccess::getOrigin)
+            .filter(JavaCodeUnit::isConstructor)
+            .map(JavaCodeUnit::getFullName)
+            .collect(Collectors.toSet());
+    assertThat(
+            callsOfTheProduct()
+                .filter(call -> ignoring.contains(call.getTarget().getFullName()))
+                .map(
+                    call ->
+                        call.getOriginOwner().getSimpleName() + "." + call.getOrigin().getName()))
+        .as("these connect to nobody")
+        .containsOnly(
+            "SdkCalls.<clinit>",
+            "Systems.<clinit>",
+            "ConfiguredClusters.<init>",
+            "AlertSimulationApplication.run");
+  }
+
+  @Test
+  void onlyWorkerAndStarterUseMicronaut() {
+    assertUseNone(not(in("worker", "starter")), resideInAnyPackage("io.micronaut.."));
+  }
+
+  @Test
+  void thePackagesOfALibraryModuleHaveNoCycles() {
+    for (String module :
+        List.of(
+            "values",
+            "runs",
+            "incidents",
+            "runbook",
+            "protocol",
+            "slack",
+            "journal",
+            "workflows",
+            "activities")) {
+      slices().matching("dev.tasuki." + module + ".(*)..").should().beFreeOfCycles().check(MAIN);
+    }
+  }
+
+  @Test
+  void onlyTheCommandLineSpeaksToStandardStreams() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackages("dev.tasuki.cli..", "dev.tasuki.sandbox..")
+        .and()
+        .haveSimpleNameNotEndingWith("Application")
+        .should()
+        .accessField(System.class, "out")
+        .orShould()
+        .accessField(System.class, "err")
+        .check(MAIN);
+    // RunbookTestServer only sets the level of a logger of gRPC.
+    NO_CLASSES_SHOULD_USE_JAVA_UTIL_LOGGING.check(MAIN.that(not(simpleName("RunbookTestServer"))));
+  }
+
+  @Test
+  void classesAreLoadedByForNameWhereNoVirtualThreadCanLoseItsCarrier() {
+    noClasses()
+        .should()
+        .callMethodWhere(JavaCall.Predicates.target(HasName.Predicates.name("loadClass")))
+        .check(MAIN);
+  }
+
+  @Test
+  void noClassNameExistsTwice() {
+    assertThat(
+            MAIN.stream()
+                // Nested classes have it in their names, and those that Micronaut generates.
+                .filter(type -> !type.getName().contains("$"))
+                .filter(type -> !type.isAnnotatedWith(Deprecated.class))
+                .map(JavaClass::getSimpleName)
+                .filter(name -> !name.equals("package-info")))
+        .doesNotHaveDuplicates();
+  }
+
+  @Test
+  void everyPackageIsNullMarked() {
+    assertThat(MAIN).allMatch(type -> type.getPackage().isAnnotatedWith(NullMarked.class));
+  }
+
+  @Test
+  void noCommittedFileNamesAPackageRegistry() throws Exception {
+    Path home = Path.of(System.getProperty("tasuki.home", "../.."));
+    // Written in two parts, so that this file does not name them either.
+    List<String> hosts =
+        List.of(
+            "repo.maven." + "apache", "pypi." + "org", "registry." + "npmjs", "proxy." + "golang");
+    List<String> files =
+        ProgramOutput.of(List.of("git", "-C", home.toString(), "ls-files"))
+            .ofSuccess()
+            .lines()
+            .toList();
+    assertThat(files)
+        .isNotEmpty()
+        .allSatisfy(
+            file -> {
+              Path path = home.resolve(file);
+              if (Files.isRegularFile(path)) {
+                assertThat(new String(Files.readAllBytes(path), StandardCharsets.ISO_8859_1))
+                    .as(file)
+                    .doesNotContain(hosts);
+              }
+            });
+  }
+}

@@ -1,0 +1,123 @@
+package dev.tasuki.e2e.upgrade;
+
+import dev.tasuki.harness.TestTools;
+import dev.tasuki.sandbox.process.ChildProcess;
+import dev.tasuki.sandbox.process.ProgramOutput;
+import dev.tasuki.sandbox.tools.ToolsCache;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
+
+/**
+ * A release, as {@code tools/released} builds it from the history of this checkout.
+ *
+ * @param format its format version: 1 for the first release
+ * @param folder with a class path for each application
+ */
+record ReleasedBuild(int format, Path folder) {
+  static final Path HOME =
+      Path.of(System.getProperty("tasuki.home", "../..")).toAbsolutePath().normalize();
+
+  /** The format versions of all releases, oldest first. */
+  static List<Integer> formats() throws IOException {
+    return IntStream.rangeClosed(1, commits().size()).boxed().toList();
+  }
+
+  private static List<String> commits() throws IOException {
+    return Files.readAllLines(HOME.resolve("tools/released/commit"));
+  }
+
+  /** From the tools cache; built if it is not there. Skips the test in a clone without history. */
+  static ReleasedBuild fetch(int format) throws IOException {
+    String commit = commits().get(format - 1);
+    if (ProgramOutput.of(List.of("git", "-C", HOME.toString(), "cat-file", "-e", commit)).code()
+        != 0) {
+      String why =
+          "Skipping the upgrade from %s, which is not in the history of this checkout"
+              .formatted(commit);
+      System.out.println(why);
+      Assumptions.abort(why);
+    }
+    ToolsCache tools = new ToolsCache(HOME, System.getenv(), System.out::println, Locale.ENGLISH);
+    return new ReleasedBuild(format, TestTools.fetchRelease(tools, commit));
+  }
+
+  ChildProcess worker(Path configuration, Path log) {
+    return start("worker", "dev.tasuki.worker.WorkerApplication", configuration, log);
+  }
+
+  ChildProcess starter(Path configuration, Path log) {
+    return start("starter", "dev.tasuki.starter.StarterApplication", configuration, log);
+  }
+
+  private ChildProcess start(String module, String main, Path configuration, Path log) {
+    List<String> command = java(module, main, List.of("--config", configuration.toString()));
+    return ChildProcess.start(
+        new ChildProcess.Launch("released " + module, command, new TreeMap<>(), log));
+  }
+
+  /** What the released {@code tasuki} prints. */
+  String tasuki(String... arguments) {
+    ProcessBuilder builder =
+        new ProcessBuilder(java("cli", "dev.tasuki.cli.Tasuki", List.of(arguments)));
+    builder.environment().put("LC_ALL", "C.UTF-8");
+    return ProgramOutput.of(builder).ofSuccess();
+  }
+
+  /** A file of the released library. */
+  String libraryFile(String name) throws IOException {
+    Path jar =
+        Stream.of(classPath("worker").split(File.pathSeparator))
+            .map(Path::of)
+            .filter(file -> String.valueOf(file.getFileName()).startsWith("runbook-defs-"))
+            .findFirst()
+            .orElseThrow();
+    try (FileSystem files = FileSystems.newFileSystem(jar);
+        Stream<Path> library = Files.walk(files.getPath("dev", "tasuki"))) {
+      return Files.readString(
+          library.filter(file -> file.endsWith(name)).findFirst().orElseThrow());
+    }
+  }
+
+  private List<String> java(String module, String main, List<String> arguments) {
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx160m",
+                "-Xss512k",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+AutoCreateSharedArchive",
+                "-XX:SharedArchiveFile=" + folder.resolve(module + ".jsa"),
+                "-Xlog:disable",
+                "-Xlog:all=off",
+                "--sun-misc-unsafe-memory-access=allow",
+                "--enable-native-access=ALL-UNNAMED",
+                "-cp",
+                classPath(module),
+                main));
+    command.addAll(arguments);
+    return List.copyOf(command);
+  }
+
+  private String classPath(String module) {
+    Path file = folder.resolve(module + ".classpath");
+    try {
+      return Files.readString(file).strip();
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read " + file, e);
+    }
+  }
+}
