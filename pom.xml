@@ -20,7 +20,6 @@
     <module>libs/texts</module>
     <module>libs/values</module>
     <module>tests/testing</module>
-    <module>tests/checks</module>
     <module>libs/catalogue</module>
     <module>libs/diagnosis</module>
     <module>libs/runs</module>

@@ -10,7 +10,7 @@
   </parent>
 
   <artifactId>testing</artifactId>
-  <description>What the tests of all modules share: the watchdog that ends a test that hangs, the pages of the checkout, and a sample alert. Never shipped.</description>
+  <description>What the tests of all modules share: the watchdog that ends a test that hangs, the pages of the checkout, and a sample alert. Its own tests check the links, translations and words of the checkout. Never shipped.</description>
 
   <dependencies>
     <dependency>
