@@ -89,7 +89,6 @@
         <include>libs/catalogue/src/main/resources/dev/tasuki/catalogue/aws/operation/reviewed/**</include>
         <include>sandbox/src/main/resources/dev/tasuki/sandbox/aws/scenarios/**</include>
         <include>sandbox/src/main/resources/dev/tasuki/sandbox/scenarios/**</include>
-        <include>tests/e2e/src/test/resources/dev/tasuki/e2e/roll-back.yaml</include>
         <!-- What "tasuki demo" fetches its programs with. -->
         <include>tools/requirements.txt</include>
         <include>tools/kubernetes/*/go.*</include>
