@@ -13,4 +13,4 @@ steps:
     run: argocd-autosync-restore
     wait: false
     with: { namespace: "${params.namespace}", application: "${params.application}", revision: "${params.revision}", object: "${params.object}",
-            fix: "${params.fix}", every: '${params.steady < duration("1m") ? duration("5s") : duration("1m")}' }
+            fix: "${params.fix}", every: '${unlessBrief(params.steady, "1m")}' }

@@ -22,9 +22,9 @@ steps:
       when: result.by in params.ignore && !result.remains
       message: Nothing that can be measured shows this harm.
     status: ${result.summary.en}
-    every: '${params.steady < duration("1m") ? duration("5s") : duration("30s")}'
-    stable: '${params.steady < duration("1m") ? duration("5s") : duration("1m")}'
-    within: '${params.steady < duration("1m") ? duration("1m") : duration("15m")}'
+    every: ${unlessBrief(params.steady, "30s")}
+    stable: ${unlessBrief(params.steady, "1m")}
+    within: ${unlessBrief(params.steady, "15m", "1m")}
     on-timeout: continue
     on-failure: continue
   - set:

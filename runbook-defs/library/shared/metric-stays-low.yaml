@@ -14,7 +14,7 @@ steps:
     with: { query: "${params.query}" }
     until: result.found && result.value < params.below
     status: '${result.found ? "the value is " + string(result.value) : "Prometheus has no value"}'
-    every: '${params.steady < duration("1m") ? duration("5s") : duration("30s")}'
+    every: ${unlessBrief(params.steady, "30s")}
     stable: ${params.steady}
     within: ${params.steady + duration("10m")}
     on-failure: continue                  # otherwise no run could start without Prometheus

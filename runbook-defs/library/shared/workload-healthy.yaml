@@ -16,6 +16,6 @@ steps:
     until: result.done && result.available > 0 && result.failing == 0 && !result.evicted
     status: ${result.seen.en}
     give-up: { when: result.hopeless, message: "${params.workload} does not recover: ${result.seen.en}" }
-    every: '${params.steady < duration("1m") ? duration("5s") : duration("20s")}'
+    every: ${unlessBrief(params.steady, "20s")}
     stable: ${params.steady}
     within: ${params.steady + duration("15m")}

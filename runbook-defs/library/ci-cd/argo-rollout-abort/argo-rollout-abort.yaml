@@ -105,7 +105,7 @@ verify:
       wanted: sum([0] + result.items.filter(s, s.owner == "Rollout/" + params.rollout).map(s, s.replicas))
     until: size(result.sets) == 1
     status: the stable version has ${result.ready} of ${result.wanted} pods Ready
-    every: '${params.steady < duration("1m") ? duration("5s") : duration("20s")}'
+    every: ${unlessBrief(params.steady, "20s")}
     stable: ${params.steady}
     within: ${params.steady + duration("15m")}
   - id: seen

@@ -24,7 +24,7 @@ steps:
           says: 'result.reachable ? "HTTP " + string(result.status) : result.error'
         until: result.ok
         status: the partner gives ${result.says}
-        every: '${params.steady < duration("1m") ? duration("5s") : duration("1m")}'
+        every: ${unlessBrief(params.steady, "1m")}
         stable: ${params.steady}
         within: 48h                       # then the run is held here, inside the group, so "finally" does not run yet
     finally:

@@ -56,6 +56,6 @@ steps:
                 params: { queueUrl: "${steps.letters.url}", attributeNames: [ApproximateNumberOfMessages] } }
         until: int(result.attributes["ApproximateNumberOfMessages"]) <= steps.letters.messages - steps.halted.sent
         status: ${result.attributes["ApproximateNumberOfMessages"]} dead letters; at most ${steps.letters.messages - steps.halted.sent} are expected
-        every: '${params.steady < duration("1m") ? duration("5s") : duration("1m")}'
+        every: ${unlessBrief(params.steady, "1m")}
         stable: ${params.steady}
         within: ${params.steady + duration("5m")}

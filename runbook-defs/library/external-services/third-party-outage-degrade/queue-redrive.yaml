@@ -8,7 +8,7 @@ parameters:
   steady: { type: duration, min: 5s, max: 1h, description: How long it must stay healthy }
 steps:
   - { id: dead, run: queue-state, with: { name: "${params.name}" } }
-  - set: { every: 'params.steady < duration("1m") ? duration("5s") : duration("1m")' }
+  - set: { every: 'unlessBrief(params.steady, "1m")' }
   - when: steps.dead.messages > 0
     steps:
       - id: move

@@ -134,7 +134,7 @@ verify:
     keep: { back: 'result.items.filter(b, steps.access.bindings.exists(old, old.space == "" && old.name == b.name)).map(b, b.name)' }
     until: size(result.back) == 0
     status: 'bindings that are back: ${listed(result.back, "none")}'
-    every: '${params.steady < duration("1m") ? duration("5s") : duration("30s")}'
+    every: ${unlessBrief(params.steady, "30s")}
     stable: ${params.steady}
     within: ${params.steady + duration("2m")}
   - { id: after, run: kubernetes-access-state, with: { user: "${params.user}", binding: "${params.binding}" } }

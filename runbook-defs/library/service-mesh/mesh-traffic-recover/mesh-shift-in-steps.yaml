@@ -48,7 +48,7 @@ steps:
           result.destinations.map(d, d.weight) == steps.shift.weights
           && result.destinations.exists(d, d.name == params.to && d.ready >= params.pods)
         status: ${listed(result.destinations.map(d, fill("{0} has weight {1} and {2} Ready pods", d.name, d.weight, d.ready)), "no route")}
-        every: '${params.hold < duration("1m") ? duration("5s") : duration("20s")}'
+        every: ${unlessBrief(params.hold, "20s")}
         stable: ${params.hold}
         within: ${params.hold + duration("5m")}
       - id: noWorse

@@ -40,6 +40,7 @@ public final class FunctionNames {
           "toJson",
           "translated",
           "type",
+          "unlessBrief",
           "uuid");
   private static final List<String> MEMBER =
       List.of(

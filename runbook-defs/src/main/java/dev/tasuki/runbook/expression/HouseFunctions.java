@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
  * waves of which the last size repeats, {@code json(text)}, {@code toJson(value)}, {@code
  * uuid(text)}, {@code tier("Tier 1")} → {@code "1"}, {@code listed(names, "none")}, {@link
  * CountedFunction}, {@link CompactFunction}, {@link LastDayFunction}, {@link FixChoiceFunction},
- * and those of {@link ListFunctions} and {@link WordFunctions}.
+ * {@link UnlessBriefFunction}, and those of {@link ListFunctions} and {@link WordFunctions}.
  */
 final class HouseFunctions {
   private static final Pattern QUANTITY =
@@ -53,6 +53,7 @@ final class HouseFunctions {
     TypeParamType item = TypeParamType.create("T");
     List<CelFunctionDecl> all = new ArrayList<>(ListFunctions.declarations());
     all.addAll(WordFunctions.declarations());
+    all.add(UnlessBriefFunction.declaration());
     all.add(CompactFunction.declaration());
     all.add(CountedFunction.declaration());
     all.add(LastDayFunction.declaration());
@@ -104,6 +105,7 @@ final class HouseFunctions {
   static List<CelFunctionBinding> bindings() {
     List<CelFunctionBinding> bindings = new ArrayList<>(ListFunctions.bindings());
     bindings.addAll(WordFunctions.bindings());
+    bindings.addAll(UnlessBriefFunction.bindings());
     bindings.addAll(CompactFunction.bindings());
     bindings.addAll(CountedFunction.bindings());
     bindings.addAll(LastDayFunction.bindings());
