@@ -3,7 +3,7 @@ package dev.tasuki.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.configuration.ConfigurationReader;
-import dev.tasuki.configuration.secret.Keys;
+import dev.tasuki.configuration.keys.Keys;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.protocol.doctor.HistoryCheckup;
 import java.io.IOException;

@@ -86,7 +86,8 @@ final class StarterBeans {
   @Singleton
   OidcLogins logins(
       TasukiConfiguration configuration, Signer signer, Secrets secrets, Clock clock) {
-    return new OidcLogins(configuration, signer, Outbound.of(configuration, secrets), clock);
+    return new OidcLogins(
+        configuration, signer, Outbound.of(configuration.outbound(), secrets), clock);
   }
 
   @Singleton
@@ -304,7 +305,7 @@ final class StarterBeans {
         restore,
         heartbeats,
         polls,
-        new Ways(configuration, Outbound.of(configuration, secrets), Locale.ENGLISH),
+        new Ways(configuration, Outbound.of(configuration.outbound(), secrets), Locale.ENGLISH),
         List.of(
             TemporalCredentials.checkup(configuration.temporal(), secrets, clock, Locale.ENGLISH),
             ExpiryCheckup.ofTokens(configuration, clock, Locale.ENGLISH)));

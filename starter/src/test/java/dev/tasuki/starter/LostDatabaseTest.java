@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.configuration.JournalSettings;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.installation.Ports;
-import dev.tasuki.configuration.secret.Keys;
+import dev.tasuki.configuration.keys.Keys;
 import dev.tasuki.configuration.secret.SecretReference;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.journal.store.Journals;

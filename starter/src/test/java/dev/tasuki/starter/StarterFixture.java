@@ -2,6 +2,7 @@ package dev.tasuki.starter;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.configuration.EvidenceSettings;
+import dev.tasuki.configuration.LiveSettings;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.TelemetrySettings;
 import dev.tasuki.configuration.WorkerSettings;
@@ -9,6 +10,7 @@ import dev.tasuki.configuration.alert.AlertSettings;
 import dev.tasuki.configuration.alert.Integration;
 import dev.tasuki.configuration.incident.IncidentSettings;
 import dev.tasuki.configuration.installation.Ports;
+import dev.tasuki.configuration.keys.Keys;
 import dev.tasuki.configuration.outbound.OutboundSettings;
 import dev.tasuki.configuration.policy.Allowance;
 import dev.tasuki.configuration.policy.ApiSettings;
@@ -18,8 +20,6 @@ import dev.tasuki.configuration.policy.People;
 import dev.tasuki.configuration.policy.Policy;
 import dev.tasuki.configuration.policy.SlackConfiguration;
 import dev.tasuki.configuration.policy.Token;
-import dev.tasuki.configuration.reload.LiveSettings;
-import dev.tasuki.configuration.secret.Keys;
 import dev.tasuki.configuration.secret.SecretReference;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.configuration.systems.NamedSystems;
@@ -27,6 +27,7 @@ import dev.tasuki.configuration.systems.ProbeSettings;
 import dev.tasuki.configuration.targets.ClusterAccess;
 import dev.tasuki.configuration.targets.ClusterSettings;
 import dev.tasuki.configuration.targets.PodWork;
+import dev.tasuki.configuration.temporal.TemporalSettings;
 import dev.tasuki.runs.breaker.StormLimits;
 import dev.tasuki.runs.breaker.Storms;
 import dev.tasuki.runs.signature.SigningKeys;
@@ -317,7 +318,7 @@ final class StarterFixture implements AutoCloseable {
     alerts.put("am-without-rule", integration("am-without-rule", "execute"));
     alerts.put("am-careful", integration("am-careful", "diagnose"));
     return new TasukiConfiguration(
-        new TasukiConfiguration.Temporal(temporalAddress, "default"),
+        new TemporalSettings(temporalAddress, "default"),
         new TasukiConfiguration.Links("http://ui:8233/", "http://starter:8080"),
         List.<Path>of(),
         clusters,

@@ -1,8 +1,8 @@
 package dev.tasuki.worker;
 
 import dev.tasuki.activities.dispatch.EngineActivity;
+import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.targets.TargetLookup;
 import dev.tasuki.protocol.activity.ActivityNames;
 import dev.tasuki.protocol.approval.GatePolicy;
 import dev.tasuki.protocol.approval.GateRequest;

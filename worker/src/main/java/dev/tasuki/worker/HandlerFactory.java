@@ -43,10 +43,10 @@ import dev.tasuki.activities.trust.Trust;
 import dev.tasuki.activities.webhook.ChatWebhooks;
 import dev.tasuki.activities.webhook.RunNotices;
 import dev.tasuki.activities.webhook.WebhookAnnouncer;
-import dev.tasuki.configuration.HistorySettings;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.console.ConsoleLinks;
 import dev.tasuki.configuration.console.RunPageLinks;
+import dev.tasuki.configuration.keys.HistorySettings;
 import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.policy.Group;
 import dev.tasuki.configuration.policy.SlackConfiguration;
@@ -114,14 +114,14 @@ final class HandlerFactory {
   ConfiguredClusters clusters(
       TasukiConfiguration configuration, PresignedTokens tokens, Secrets secrets) {
     return new ConfiguredClusters(
-        configuration.clusters(), tokens, Outbound.of(configuration, secrets));
+        configuration.clusters(), tokens, Outbound.of(configuration.outbound(), secrets));
   }
 
   @Singleton
   @Bean(preDestroy = "close")
   ConfiguredAccounts accounts(TasukiConfiguration configuration, Secrets secrets) {
     return new ConfiguredAccounts(
-        configuration.accounts(), secrets::find, Outbound.of(configuration, secrets));
+        configuration.accounts(), secrets::find, Outbound.of(configuration.outbound(), secrets));
   }
 
   @Singleton
@@ -139,7 +139,8 @@ final class HandlerFactory {
 
   @Singleton
   Systems systems(TasukiConfiguration configuration, Secrets secrets) {
-    return new Systems(configuration.systems(), secrets::find, Outbound.of(configuration, secrets));
+    return new Systems(
+        configuration.systems(), secrets::find, Outbound.of(configuration.outbound(), secrets));
   }
 
   @Singleton
@@ -218,7 +219,7 @@ final class HandlerFactory {
     engine.add(new AskForPolicy(configuration, new PresentSeverities(configuration, incidents)));
     StepTargets places = new StepTargets(configuration);
     engine.add(places);
-    Outbound outbound = Outbound.of(configuration, secrets);
+    Outbound outbound = Outbound.of(configuration.outbound(), secrets);
     PageGroups pager =
         new PageGroups(
             configuration.pagerApi(),

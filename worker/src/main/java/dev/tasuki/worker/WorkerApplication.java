@@ -1,11 +1,11 @@
 package dev.tasuki.worker;
 
 import dev.tasuki.catalogue.answer.Masks;
+import dev.tasuki.configuration.ConfigurationWatch;
+import dev.tasuki.configuration.LastGoodSettings;
 import dev.tasuki.configuration.Loaded;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.installation.InternalErrors;
-import dev.tasuki.configuration.reload.ConfigurationWatch;
-import dev.tasuki.configuration.reload.LastGoodSettings;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;

@@ -3,12 +3,13 @@ package dev.tasuki.worker;
 import dev.tasuki.activities.kubernetes.access.ClusterCheckup;
 import dev.tasuki.activities.kubernetes.access.ClusterCredentials;
 import dev.tasuki.activities.kubernetes.access.ConfiguredClusters;
+import dev.tasuki.configuration.FileState;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.WorkerSettings;
 import dev.tasuki.configuration.outbound.Outbound;
-import dev.tasuki.configuration.reload.FileState;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.configuration.targets.ClusterSettings;
+import dev.tasuki.configuration.targets.Pools;
 import dev.tasuki.journal.store.JournalCheckup;
 import dev.tasuki.journal.store.PayloadStores;
 import dev.tasuki.protocol.doctor.Checkup;
@@ -86,7 +87,8 @@ final class WorkerCheckups {
                     Stream.of(JournalCheckup.of(journal), protection.checkup(), ofTemporal))
                 .toList(),
             WorkerCheckups::warn);
-    Ways ways = new Ways(configuration, Outbound.of(configuration, secrets), Locale.ENGLISH);
+    Ways ways =
+        new Ways(configuration, Outbound.of(configuration.outbound(), secrets), Locale.ENGLISH);
     List<Checkup> others = new ArrayList<>(ways.settings());
     others.add(
         new AttributesCheckup(new Namespace(temporal, configuration.temporal()), Locale.ENGLISH));
@@ -110,7 +112,7 @@ final class WorkerCheckups {
   }
 
   private static boolean served(WorkerSettings worker, ClusterSettings cluster) {
-    return worker.pools().contains(cluster.pool().orElse(WorkerSettings.DEFAULT_POOL));
+    return worker.pools().contains(cluster.pool().orElse(Pools.DEFAULT));
   }
 
   private static void warn(Diagnosis outage) {

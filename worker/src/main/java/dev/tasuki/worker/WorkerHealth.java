@@ -1,6 +1,6 @@
 package dev.tasuki.worker;
 
-import dev.tasuki.configuration.reload.FileState;
+import dev.tasuki.configuration.FileState;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import java.util.List;
 import java.util.Locale;

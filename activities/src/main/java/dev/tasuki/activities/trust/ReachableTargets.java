@@ -1,12 +1,12 @@
 package dev.tasuki.activities.trust;
 
 import dev.tasuki.catalogue.TargetKind;
+import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.ValueForms;
+import dev.tasuki.configuration.binding.ValueForms;
 import dev.tasuki.configuration.policy.Verb;
 import dev.tasuki.configuration.targets.Account;
 import dev.tasuki.configuration.targets.ClusterSettings;
-import dev.tasuki.configuration.targets.TargetLookup;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.policy.Allowances;

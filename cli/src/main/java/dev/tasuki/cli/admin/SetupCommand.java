@@ -8,7 +8,7 @@ import dev.tasuki.cli.settings.SettingsFile;
 import dev.tasuki.cli.settings.WriteOption;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.installation.Program;
-import dev.tasuki.configuration.secret.Keys;
+import dev.tasuki.configuration.keys.Keys;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.journal.store.PayloadCopy;
 import dev.tasuki.journal.store.PayloadStores;

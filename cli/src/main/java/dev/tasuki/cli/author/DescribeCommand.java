@@ -5,7 +5,7 @@ import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.Output;
 import dev.tasuki.cli.customise.CustomiseTexts;
-import dev.tasuki.configuration.targets.TargetLookup;
+import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.parameter.ParameterValues;

@@ -6,9 +6,10 @@ import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.SecretFile;
 import dev.tasuki.cli.settings.SettingsFile;
 import dev.tasuki.configuration.ConfigurationReader;
+import dev.tasuki.configuration.ConfigurationWatch;
+import dev.tasuki.configuration.FileState;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.reload.ConfigurationWatch;
-import dev.tasuki.configuration.reload.FileState;
+import dev.tasuki.configuration.temporal.TemporalSettings;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.problem.ErrorText;
 import java.io.IOException;
@@ -143,8 +144,7 @@ public final class AllInOneCommand extends ConfiguredCommand {
     }
   }
 
-  private static boolean leavesRunsBehind(
-      TasukiConfiguration.Temporal present, TasukiConfiguration.Temporal next) {
+  private static boolean leavesRunsBehind(TemporalSettings present, TemporalSettings next) {
     return !present.database().equals(next.database())
         || (present.database().isPresent() && !present.namespace().equals(next.namespace()));
   }

@@ -1,6 +1,7 @@
 package dev.tasuki.cli.install;
 
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.temporal.TemporalSettings;
 import dev.tasuki.runs.view.RunAttribute;
 import dev.tasuki.sandbox.process.TemporalServer;
 import java.io.IOException;
@@ -15,7 +16,7 @@ record EmbeddedTemporal(Path database, String namespace, int port) {
 
   /** Empty if the settings name a Temporal that runs elsewhere. */
   static Optional<EmbeddedTemporal> of(TasukiConfiguration settings) {
-    TasukiConfiguration.Temporal temporal = settings.temporal();
+    TemporalSettings temporal = settings.temporal();
     String port = temporal.address().substring(temporal.address().lastIndexOf(':') + 1);
     return temporal
         .database()

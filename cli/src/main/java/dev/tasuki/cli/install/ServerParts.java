@@ -5,11 +5,11 @@ import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.SecretFile;
 import dev.tasuki.cli.TerminalCommand;
+import dev.tasuki.configuration.LastGoodSettings;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.installation.Installation;
 import dev.tasuki.configuration.installation.JavaOptions;
 import dev.tasuki.configuration.installation.Program;
-import dev.tasuki.configuration.reload.LastGoodSettings;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.sandbox.process.ChildProcess;
@@ -181,7 +181,7 @@ final class ServerParts implements AutoCloseable {
 
   private ChildProcess launch(Program program, TasukiConfiguration settings) {
     try {
-      String text = Json.write(settings.live().lastGood());
+      String text = Json.write(LastGoodSettings.of(settings.live()));
       // Writing only what has changed lets a part come back on a full disk.
       if (!Files.exists(lastGood)
           || !Arrays.equals(Files.readAllBytes(lastGood), text.getBytes(StandardCharsets.UTF_8))) {

@@ -49,7 +49,8 @@ final class SlackChecks implements AutoCloseable {
     this.configuration = configuration;
     this.command = command;
     this.http =
-        Outbound.of(configuration, Secrets.of(command.terminal().environment())).http(PATIENCE);
+        Outbound.of(configuration.outbound(), Secrets.of(command.terminal().environment()))
+            .http(PATIENCE);
   }
 
   String workspaceOf(String bot) throws InterruptedException {

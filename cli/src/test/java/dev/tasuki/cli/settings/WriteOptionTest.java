@@ -6,7 +6,7 @@ import dev.tasuki.cli.CommandRun;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.alert.Integration;
-import dev.tasuki.configuration.secret.Keys;
+import dev.tasuki.configuration.keys.Keys;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;

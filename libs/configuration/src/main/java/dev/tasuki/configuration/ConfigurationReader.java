@@ -3,11 +3,15 @@ package dev.tasuki.configuration;
 import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.configuration.TasukiConfiguration.Links;
 import dev.tasuki.configuration.TasukiConfiguration.Listen;
+import dev.tasuki.configuration.alert.IntegrationsReader;
 import dev.tasuki.configuration.alert.StormsReader;
-import dev.tasuki.configuration.console.ConsoleSettings;
+import dev.tasuki.configuration.binding.Binder;
+import dev.tasuki.configuration.binding.Binder.ValueForm;
+import dev.tasuki.configuration.binding.ValueForms;
 import dev.tasuki.configuration.customise.RunbookSettingsReader;
 import dev.tasuki.configuration.incident.IncidentsReader;
-import dev.tasuki.configuration.incident.OnCallScheduleReader;
+import dev.tasuki.configuration.keys.Keys;
+import dev.tasuki.configuration.keys.KeysReader;
 import dev.tasuki.configuration.outbound.OutboundReader;
 import dev.tasuki.configuration.outbound.OutboundSettings;
 import dev.tasuki.configuration.policy.ApiReader;
@@ -15,12 +19,9 @@ import dev.tasuki.configuration.policy.ChannelsReader;
 import dev.tasuki.configuration.policy.EarlierAllowRules;
 import dev.tasuki.configuration.policy.FreezesReader;
 import dev.tasuki.configuration.policy.MembersReader;
+import dev.tasuki.configuration.policy.OnCallScheduleReader;
 import dev.tasuki.configuration.policy.People;
 import dev.tasuki.configuration.policy.PolicyReader;
-import dev.tasuki.configuration.reload.FileVersion;
-import dev.tasuki.configuration.reload.LiveSettings;
-import dev.tasuki.configuration.secret.Keys;
-import dev.tasuki.configuration.secret.KeysReader;
 import dev.tasuki.configuration.systems.DeclaredDatabase;
 import dev.tasuki.configuration.systems.ProbesReader;
 import dev.tasuki.configuration.systems.SystemsReader;
@@ -28,6 +29,7 @@ import dev.tasuki.configuration.targets.Account;
 import dev.tasuki.configuration.targets.ClusterSettings;
 import dev.tasuki.configuration.targets.Environments;
 import dev.tasuki.configuration.targets.PodWorkReader;
+import dev.tasuki.configuration.targets.Pools;
 import dev.tasuki.configuration.targets.RingsReader;
 import dev.tasuki.configuration.targets.TargetsReader;
 import dev.tasuki.configuration.temporal.TemporalReader;
@@ -52,7 +54,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
@@ -61,18 +62,13 @@ import java.util.function.Consumer;
  */
 public final class ConfigurationReader {
   private static final String LOOPBACK = "127.0.0.1";
-  public static final SortedMap<String, Locale> LANGUAGES =
-      new TreeMap<>(Map.of("en", Locale.ENGLISH, "ja", Locale.JAPANESE));
   private static final String PAGER_API = "https://events.pagerduty.com";
   private static final int STARTER_PORT = 8080;
   private static final int STARTER_MANAGEMENT_PORT = 9090;
   private static final int WORKER_MANAGEMENT_PORT = 9091;
 
-  private static final int LAST_PORT = 65_535;
-  public static final ValueForm<Integer> PORT =
-      ValueForm.number(5, 1, LAST_PORT, Text.of("noun.port"), Text.of("write.range", 1, LAST_PORT));
   private static final ValueForm<Integer> CACHED_RUNS =
-      ValueForm.number(
+      ValueForms.number(
           6,
           WorkerSettings.FEWEST_CACHED_RUNS,
           WorkerSettings.MOST_CACHED_RUNS,
@@ -161,7 +157,7 @@ public final class ConfigurationReader {
             .orElseGet(() -> new Mapping(Place.ofFile("tasuki.yml"), List.of()));
     if (!(EnvironmentOverrides.apply(root, environment, elsewhere) instanceof Mapping whole)
         || whole.entry("outbound").isEmpty()) {
-      return OutboundSettings.of(environment);
+      return OutboundReader.ofVariables(environment);
     }
     Path folder =
         file.map(path -> path.toAbsolutePath().getParent())
@@ -253,7 +249,7 @@ public final class ConfigurationReader {
                 journal ->
                     JournalSettingsReader.journal(
                         journal, keys, evidence.folder(), outbound.settings())),
-            in.yaml().word("language", LANGUAGES).orElse(Locale.ENGLISH),
+            in.yaml().word("language", ValueForms.LANGUAGES).orElse(Locale.ENGLISH),
             zone,
             bundled
                 ? in.section("runbooks", runbooks -> runbooks.required("bundle", ValueForms::path))
@@ -293,7 +289,7 @@ public final class ConfigurationReader {
         Optional.of(in.yaml().texts("shipped").stream().map(Scalar::text).toList())
             .filter(_ -> in.has("shipped") || in.isBlank("shipped", "[]")),
         RunbookSettingsReader.settings(in, environments.used()),
-        ChannelsReader.alerts(in));
+        IntegrationsReader.alerts(in));
   }
 
   private static Optional<String> maskedPattern(YamlNode.Scalar pattern, Binder in) {
@@ -312,17 +308,15 @@ public final class ConfigurationReader {
     in.refuseEmpty("pools", Text.of("worker.no-pool"), Text.of("write.at-least-one", "[default]"));
     return new WorkerSettings(
         in.yaml().text("host").orElse(LOOPBACK),
-        in.value("management-port", PORT).orElse(WORKER_MANAGEMENT_PORT),
-        in.has("pools")
-            ? in.values("pools", ValueForms.POOL)
-            : List.of(WorkerSettings.DEFAULT_POOL),
+        in.value("management-port", ValueForms.PORT).orElse(WORKER_MANAGEMENT_PORT),
+        in.has("pools") ? in.values("pools", Pools.NAME) : List.of(Pools.DEFAULT),
         in.value("restored-at", ValueForms::instant),
         in.value("cached-runs", CACHED_RUNS).orElse(WorkerSettings.CACHED_RUNS));
   }
 
   private static Listen starter(Binder in) {
-    int port = in.value("port", PORT).orElse(STARTER_PORT);
-    int management = in.value("management-port", PORT).orElse(STARTER_MANAGEMENT_PORT);
+    int port = in.value("port", ValueForms.PORT).orElse(STARTER_PORT);
+    int management = in.value("management-port", ValueForms.PORT).orElse(STARTER_MANAGEMENT_PORT);
     if (port == management) {
       in.refuse(
           "management-port", Text.of("starter.same-port", port), Text.of("starter.same-port.hint"));

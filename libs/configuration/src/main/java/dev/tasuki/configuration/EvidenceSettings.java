@@ -1,6 +1,10 @@
 package dev.tasuki.configuration;
 
+import dev.tasuki.configuration.binding.Binder;
+import dev.tasuki.configuration.binding.Binder.ValueForm;
+import dev.tasuki.configuration.binding.ValueForms;
 import dev.tasuki.configuration.secret.SecretReference;
+import dev.tasuki.values.message.Text;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -13,6 +17,12 @@ import java.util.Optional;
 public record EvidenceSettings(Optional<Path> folder, Optional<Bucket> s3) {
   public static final EvidenceSettings NONE =
       new EvidenceSettings(Optional.empty(), Optional.empty());
+  private static final ValueForm<String> BUCKET =
+      ValueForms.matching(
+          "[a-z0-9][a-z0-9.-]{2,62}", Text.of("noun.bucket"), Text.of("journal.bucket.hint"));
+  private static final ValueForm<String> PREFIX =
+      ValueForms.matching(
+          "[\\w-]+(/[\\w-]+)*", Text.of("noun.object-prefix"), Text.of("journal.prefix.hint"));
 
   /**
    * A bucket of S3.
@@ -30,7 +40,18 @@ public record EvidenceSettings(Optional<Path> folder, Optional<Bucket> s3) {
 
   static EvidenceSettings read(Binder in) {
     return new EvidenceSettings(
-        in.value("folder", ValueForms::path),
-        in.optional("s3", s3 -> JournalSettingsReader.bucket(s3, "payloads")));
+        in.value("folder", ValueForms::path), in.optional("s3", s3 -> bucket(s3, "payloads")));
+  }
+
+  /** The keys that the buckets of the journal and of the payload store have alike. */
+  static Bucket bucket(Binder in, String usualPrefix) {
+    boolean fixed = in.has("access-key-id") || in.has("secret-access-key");
+    return new Bucket(
+        in.required("bucket", BUCKET).orElse(""),
+        in.value("prefix", PREFIX).orElse(usualPrefix),
+        in.required("region", ValueForms.REGION).orElse(""),
+        in.value("endpoint", ValueForms::baseUrl),
+        fixed ? Optional.of(ValueForms.requiredSecret(in, "access-key-id")) : Optional.empty(),
+        fixed ? Optional.of(ValueForms.requiredSecret(in, "secret-access-key")) : Optional.empty());
   }
 }

@@ -1,7 +1,8 @@
 package dev.tasuki.configuration;
 
+import dev.tasuki.configuration.binding.SortedMaps;
+import dev.tasuki.configuration.keys.Keys;
 import dev.tasuki.configuration.outbound.OutboundSettings;
-import dev.tasuki.configuration.secret.Keys;
 import dev.tasuki.configuration.secret.SecretReference;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,7 +24,7 @@ public record JournalSettings(
     boolean holds,
     Optional<Path> spool) {
   public JournalSettings {
-    verifying = TasukiConfiguration.sorted(verifying);
+    verifying = SortedMaps.copyOf(verifying);
   }
 
   /** One of the stores. */

@@ -1,9 +1,11 @@
 package dev.tasuki.configuration;
 
+import dev.tasuki.configuration.binding.Binder;
+import dev.tasuki.configuration.binding.Binder.ValueForm;
+import dev.tasuki.configuration.binding.ValueForms;
+import dev.tasuki.configuration.keys.Keys;
+import dev.tasuki.configuration.keys.KeysReader;
 import dev.tasuki.configuration.outbound.OutboundSettings;
-import dev.tasuki.configuration.secret.Keys;
-import dev.tasuki.configuration.secret.KeysReader;
-import dev.tasuki.configuration.secret.SecretReference;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import java.nio.file.Path;
@@ -18,14 +20,8 @@ import java.util.stream.Stream;
 
 /** Reads {@code journal}. */
 final class JournalSettingsReader {
-  private static final ValueForm<String> BUCKET =
-      ValueForm.matching(
-          "[a-z0-9][a-z0-9.-]{2,62}", Text.of("noun.bucket"), Text.of("journal.bucket.hint"));
-  private static final ValueForm<String> PREFIX =
-      ValueForm.matching(
-          "[\\w-]+(/[\\w-]+)*", Text.of("noun.object-prefix"), Text.of("journal.prefix.hint"));
   private static final ValueForm<Integer> DAYS =
-      ValueForm.number(5, 1, 36_500, Text.of("noun.day-count"), Text.of("write.range", 1, 36500));
+      ValueForms.number(5, 1, 36_500, Text.of("noun.day-count"), Text.of("write.range", 1, 36500));
 
   private JournalSettingsReader() {}
 
@@ -52,7 +48,9 @@ final class JournalSettingsReader {
         in.optional(
             "signing",
             key ->
-                new Keys.Signing(key.required("id", KeysReader.ID).orElse(""), secret(key, "key"))),
+                new Keys.Signing(
+                    key.required("id", KeysReader.ID).orElse(""),
+                    ValueForms.requiredSecret(key, "key"))),
         verifying,
         in.yaml()
             .word("when-away", new TreeMap<>(Map.of("hold", true, "go-on", false)))
@@ -62,7 +60,7 @@ final class JournalSettingsReader {
   }
 
   private static JournalSettings.InS3 s3(Binder in, OutboundSettings outbound) {
-    EvidenceSettings.Bucket bucket = bucket(in, "journal");
+    EvidenceSettings.Bucket bucket = EvidenceSettings.bucket(in, "journal");
     return new JournalSettings.InS3(
         bucket.name(),
         bucket.prefix(),
@@ -72,18 +70,6 @@ final class JournalSettingsReader {
         bucket.accessKeyId(),
         bucket.secretAccessKey(),
         outbound);
-  }
-
-  /** The keys that the buckets of the journal and of the payload store have alike. */
-  static EvidenceSettings.Bucket bucket(Binder in, String usualPrefix) {
-    boolean fixed = in.has("access-key-id") || in.has("secret-access-key");
-    return new EvidenceSettings.Bucket(
-        in.required("bucket", BUCKET).orElse(""),
-        in.value("prefix", PREFIX).orElse(usualPrefix),
-        in.required("region", ValueForms.REGION).orElse(""),
-        in.value("endpoint", ValueForms::baseUrl),
-        fixed ? Optional.of(secret(in, "access-key-id")) : Optional.empty(),
-        fixed ? Optional.of(secret(in, "secret-access-key")) : Optional.empty());
   }
 
   private static JournalSettings.InPostgresql postgresql(Binder in) {
@@ -102,10 +88,6 @@ final class JournalSettingsReader {
     return new JournalSettings.InPostgresql(
         in.required("url", url).orElse(""),
         in.yaml().text("user").orElse(""),
-        secret(in, "password"));
-  }
-
-  private static SecretReference secret(Binder in, String key) {
-    return in.required(key, ValueForms.secret(key)).orElse(new SecretReference(""));
+        ValueForms.requiredSecret(in, "password"));
   }
 }

@@ -1,6 +1,9 @@
 package dev.tasuki.configuration;
 
-import dev.tasuki.configuration.CrossReferences.Kind;
+import dev.tasuki.configuration.binding.Binder;
+import dev.tasuki.configuration.binding.Binder.ValueForm;
+import dev.tasuki.configuration.binding.CrossReferences.Kind;
+import dev.tasuki.configuration.binding.ValueForms;
 import dev.tasuki.configuration.policy.ApiReader;
 import dev.tasuki.record.Mode;
 import dev.tasuki.values.message.Text;
@@ -17,11 +20,11 @@ import java.util.TreeMap;
 /** Reads {@code readiness}. */
 final class ReadinessReader {
   private static final ValueForm<LocalTime> TIME =
-      ValueForm.time(
+      ValueForms.time(
           text -> LocalTime.parse(text, DateTimeFormatter.ofPattern("H:mm")),
           Text.of("noun.time"),
           Text.of("write.quoted-example", "03:00"));
-  private static final ValueForm<String> RUNBOOK = ValueForms.name(Text.of("noun.runbook"));
+  private static final ValueForm<String> RUNBOOK = Binder.name(Text.of("noun.runbook"));
   private static final SortedMap<String, Mode> MODES =
       new TreeMap<>(Map.of("diagnose", Mode.DIAGNOSE, "dry-run", Mode.DRY_RUN));
 
@@ -34,7 +37,7 @@ final class ReadinessReader {
         in.required("zone", ReadinessReader::zone).orElse(ZoneOffset.UTC),
         in.yaml().word("mode", MODES).orElse(Mode.DRY_RUN),
         in.values("runbooks", RUNBOOK),
-        in.values("targets", Kind.TARGET),
+        in.values("targets", ValueForms.declared(Kind.TARGET)),
         in.list("samples", Text.of("subject.a.sample"), ReadinessReader::sample));
   }
 
@@ -48,7 +51,7 @@ final class ReadinessReader {
   private static ReadinessSettings.Sample sample(Binder in) {
     return new ReadinessSettings.Sample(
         in.required("runbook", RUNBOOK).orElse(""),
-        in.values("targets", Kind.TARGET),
+        in.values("targets", ValueForms.declared(Kind.TARGET)),
         in.entries("with", entry -> ApiReader.text(entry, in)));
   }
 }

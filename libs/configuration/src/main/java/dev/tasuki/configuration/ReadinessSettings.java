@@ -1,5 +1,6 @@
 package dev.tasuki.configuration;
 
+import dev.tasuki.configuration.binding.SortedMaps;
 import dev.tasuki.record.Mode;
 import java.time.LocalTime;
 import java.time.ZoneId;
@@ -41,7 +42,7 @@ public record ReadinessSettings(
   public record Sample(String runbook, List<String> targets, SortedMap<String, String> with) {
     public Sample {
       targets = List.copyOf(targets);
-      with = TasukiConfiguration.sorted(with);
+      with = SortedMaps.copyOf(with);
     }
   }
 

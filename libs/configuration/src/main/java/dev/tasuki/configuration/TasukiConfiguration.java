@@ -1,17 +1,16 @@
 package dev.tasuki.configuration;
 
 import dev.tasuki.configuration.alert.Integration;
-import dev.tasuki.configuration.console.ConsoleSettings;
+import dev.tasuki.configuration.binding.SortedMaps;
 import dev.tasuki.configuration.customise.RunbookSettings;
 import dev.tasuki.configuration.incident.IncidentSettings;
+import dev.tasuki.configuration.keys.Keys;
 import dev.tasuki.configuration.outbound.OutboundSettings;
 import dev.tasuki.configuration.policy.ApiSettings;
 import dev.tasuki.configuration.policy.Freeze;
 import dev.tasuki.configuration.policy.People;
 import dev.tasuki.configuration.policy.Policy;
 import dev.tasuki.configuration.policy.SlackConfiguration;
-import dev.tasuki.configuration.reload.LiveSettings;
-import dev.tasuki.configuration.secret.Keys;
 import dev.tasuki.configuration.systems.DeclaredDatabase;
 import dev.tasuki.configuration.systems.NamedSystems;
 import dev.tasuki.configuration.systems.ProbeSettings;
@@ -19,16 +18,14 @@ import dev.tasuki.configuration.targets.Account;
 import dev.tasuki.configuration.targets.ClusterSettings;
 import dev.tasuki.configuration.targets.PodWork;
 import dev.tasuki.configuration.targets.Ring;
-import dev.tasuki.configuration.temporal.TemporalAccess;
+import dev.tasuki.configuration.temporal.TemporalSettings;
 import dev.tasuki.runs.breaker.Storms;
 import java.nio.file.Path;
 import java.time.ZoneId;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * {@code tasuki.yml}, read and checked. Secrets are still references.
@@ -47,7 +44,7 @@ import java.util.TreeMap;
  * @param maskedPatterns the team's own regular expressions for what is masked in outside text
  */
 public record TasukiConfiguration(
-    Temporal temporal,
+    TemporalSettings temporal,
     Links links,
     List<Path> runbooks,
     SortedMap<String, ClusterSettings> clusters,
@@ -78,11 +75,11 @@ public record TasukiConfiguration(
   public TasukiConfiguration {
     runbooks = List.copyOf(runbooks);
     maskedPatterns = List.copyOf(maskedPatterns);
-    clusters = sorted(clusters);
-    accounts = sorted(accounts);
-    rings = sorted(rings);
-    databases = sorted(databases);
-    freezes = sorted(freezes);
+    clusters = SortedMaps.copyOf(clusters);
+    accounts = SortedMaps.copyOf(accounts);
+    rings = SortedMaps.copyOf(rings);
+    databases = SortedMaps.copyOf(databases);
+    freezes = SortedMaps.copyOf(freezes);
   }
 
   public People people() {
@@ -112,26 +109,6 @@ public record TasukiConfiguration(
 
   public SortedMap<String, Integration> alerts() {
     return live.written().starts().alerts();
-  }
-
-  public static <V> SortedMap<String, V> sorted(SortedMap<String, V> map) {
-    return Collections.unmodifiableSortedMap(new TreeMap<>(map));
-  }
-
-  /**
-   * Where Temporal is: {@code host:port} and namespace.
-   *
-   * @param database the file on which {@code tasuki server} runs Temporal itself
-   */
-  public record Temporal(
-      String address, String namespace, TemporalAccess access, Optional<Path> database) {
-    public Temporal(String address, String namespace, TemporalAccess access) {
-      this(address, namespace, access, Optional.empty());
-    }
-
-    public Temporal(String address, String namespace) {
-      this(address, namespace, TemporalAccess.OPEN);
-    }
   }
 
   public record Links(String temporalUi, String starter) {}

@@ -1,5 +1,8 @@
 package dev.tasuki.configuration;
 
+import dev.tasuki.configuration.binding.Binder;
+import dev.tasuki.configuration.binding.SortedMaps;
+import dev.tasuki.configuration.binding.ValueForms;
 import dev.tasuki.configuration.secret.SecretReference;
 import dev.tasuki.configuration.systems.RequestsReader;
 import dev.tasuki.values.message.Text;
@@ -22,7 +25,7 @@ public record TelemetrySettings(boolean jsonLogs, Optional<Traces> traces) {
    */
   public record Traces(String url, SortedMap<String, SecretReference> headers) {
     public Traces {
-      headers = TasukiConfiguration.sorted(headers);
+      headers = SortedMaps.copyOf(headers);
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.tasuki.configuration;
 
+import dev.tasuki.configuration.targets.Pools;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -7,7 +8,7 @@ import java.util.Optional;
 /**
  * The worker's management address, pools and cache.
  *
- * @param pools the pools that it serves; {@value #DEFAULT_POOL} also runs the workflows
+ * @param pools the pools that it serves; {@value Pools#DEFAULT} also runs the workflows
  * @param restoredAt when Temporal's database was last restored from a backup; runs that started
  *     earlier may have done more than their histories show
  * @param cachedRuns how many open runs are kept in memory, {@value #FEWEST_CACHED_RUNS} to {@value
@@ -19,8 +20,6 @@ public record WorkerSettings(
     List<String> pools,
     Optional<Instant> restoredAt,
     int cachedRuns) {
-  /** The pool of places that name none. */
-  public static final String DEFAULT_POOL = "default";
 
   public static final int FEWEST_CACHED_RUNS = 10;
   public static final int MOST_CACHED_RUNS = 100_000;

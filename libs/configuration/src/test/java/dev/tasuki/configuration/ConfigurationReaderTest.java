@@ -4,14 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.tasuki.configuration.TasukiConfiguration.Listen;
-import dev.tasuki.configuration.TasukiConfiguration.Temporal;
 import dev.tasuki.configuration.policy.Freeze;
 import dev.tasuki.configuration.policy.GateRule;
 import dev.tasuki.configuration.policy.Group;
 import dev.tasuki.configuration.targets.ClusterAccess.Login;
 import dev.tasuki.configuration.targets.ClusterSettings;
 import dev.tasuki.configuration.targets.PodWork;
-import dev.tasuki.configuration.targets.TargetLookup;
+import dev.tasuki.configuration.temporal.TemporalSettings;
 import dev.tasuki.runs.breaker.StormLimits;
 import dev.tasuki.runs.breaker.Storms;
 import dev.tasuki.runs.signed.BreakGlass;
@@ -67,7 +66,7 @@ class ConfigurationReaderTest {
     Loaded loaded = read(page.substring(begin, page.indexOf("```", begin)), Map.of());
     assertThat(loaded.problems()).isEmpty();
     TasukiConfiguration read = loaded.configuration().orElseThrow();
-    assertThat(read.temporal()).isEqualTo(new Temporal("temporal.internal:7233", "tasuki"));
+    assertThat(read.temporal()).isEqualTo(new TemporalSettings("temporal.internal:7233", "tasuki"));
     assertThat(read.clusters().get("prod-a"))
         .satisfies(
             cluster -> {
@@ -242,7 +241,7 @@ class ConfigurationReaderTest {
   @Test
   void anEmptyFileIsAllDefaultsAndOnlyOwnersPassGates() throws IOException {
     TasukiConfiguration read = valid("");
-    assertThat(read.temporal()).isEqualTo(new Temporal("localhost:7233", "default"));
+    assertThat(read.temporal()).isEqualTo(new TemporalSettings("localhost:7233", "default"));
     assertThat(read.starter()).isEqualTo(new Listen("127.0.0.1", 8080, 9090));
     assertThat(read.slack()).isEmpty();
     Duration hour = Duration.ofHours(1);

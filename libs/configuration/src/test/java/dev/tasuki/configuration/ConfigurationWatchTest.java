@@ -3,9 +3,6 @@ package dev.tasuki.configuration;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.configuration.reload.ConfigurationWatch;
-import dev.tasuki.configuration.reload.FileState;
-import dev.tasuki.configuration.reload.LastGoodSettings;
 import dev.tasuki.incidents.rule.IncidentSeverity;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
@@ -225,7 +222,8 @@ final class ConfigurationWatchTest {
 
   private TasukiConfiguration restartedPart() throws IOException {
     Path handed =
-        Files.writeString(folder.resolve("handed"), Json.write(configuration.live().lastGood()));
+        Files.writeString(
+            folder.resolve("handed"), Json.write(LastGoodSettings.of(configuration.live())));
     return LastGoodSettings.orFile(
             file,
             new TreeMap<>(Map.of(LastGoodSettings.VARIABLE, handed.toString())),

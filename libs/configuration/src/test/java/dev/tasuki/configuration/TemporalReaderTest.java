@@ -2,9 +2,9 @@ package dev.tasuki.configuration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.configuration.TasukiConfiguration.Temporal;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.configuration.temporal.TemporalAccess;
+import dev.tasuki.configuration.temporal.TemporalSettings;
 import dev.tasuki.configuration.temporal.ValueSource;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,14 +53,14 @@ final class TemporalReaderTest {
         Files.writeString(folder.resolve("tasuki.yml"), text), environment);
   }
 
-  private Temporal read(String text, Map<String, String> variables) throws IOException {
+  private TemporalSettings read(String text, Map<String, String> variables) throws IOException {
     Loaded loaded = load(text, variables);
     return loaded.configuration().orElseThrow(() -> new AssertionError(loaded.text())).temporal();
   }
 
   @Test
   void theDefaultProfileIsUsedAndItsKeyIsNotKept() throws IOException {
-    Temporal read = read("", Map.of());
+    TemporalSettings read = read("", Map.of());
     assertThat(read.address()).isEqualTo("cloud.example.com:7233");
     assertThat(read.namespace()).isEqualTo("runs.a1b2c");
     assertThat(read.access().tls()).as("an API key turns TLS on").isPresent();
@@ -72,7 +72,7 @@ final class TemporalReaderTest {
 
   @Test
   void theFileGoesBeforeVariablesAndTheyBeforeTheProfile() throws IOException {
-    Temporal read =
+    TemporalSettings read =
         read(
             "temporal: { namespace: written }",
             Map.of(
@@ -90,7 +90,7 @@ final class TemporalReaderTest {
   @Test
   void credentialsForAnotherAddressAreUsedOnlyIfTheFileNamesTheirProfile() throws IOException {
     assertThat(read("temporal: { address: \"own:7233\" }", Map.of()))
-        .isEqualTo(new Temporal("own:7233", "default", TemporalAccess.OPEN));
+        .isEqualTo(new TemporalSettings("own:7233", "default", TemporalAccess.OPEN));
     assertThat(
             read("temporal: { address: \"own:7233\", profile: default }", Map.of())
                 .access()
@@ -101,13 +101,14 @@ final class TemporalReaderTest {
   @ParameterizedTest
   @CsvSource({"'', false", "1, true", "true, true", "0, false"})
   void theVariableForTlsIsReadAsTheCommandReadsIt(String value, boolean on) throws IOException {
-    Temporal read = read("", Map.of("TEMPORAL_PROFILE", "mesh", "TEMPORAL_TLS", value));
+    TemporalSettings read = read("", Map.of("TEMPORAL_PROFILE", "mesh", "TEMPORAL_TLS", value));
     assertThat(read.access().tls().isPresent()).isEqualTo(on);
   }
 
   @Test
   void theOlderVariablesForCertificatesWorkToo() throws IOException {
-    Temporal read = read("", Map.of("TEMPORAL_TLS_CERT", "/a.crt", "TEMPORAL_TLS_KEY", "/a.key"));
+    TemporalSettings read =
+        read("", Map.of("TEMPORAL_TLS_CERT", "/a.crt", "TEMPORAL_TLS_KEY", "/a.key"));
     assertThat(read.access().tls().flatMap(TemporalAccess.Tls::client))
         .hasValueSatisfying(own -> assertThat(own.key().where()).isEqualTo("/a.key"));
   }

@@ -1,11 +1,11 @@
 package dev.tasuki.runbook.customise;
 
 import dev.tasuki.catalogue.TargetKind;
+import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.customise.RunbookSettings;
 import dev.tasuki.configuration.customise.RunbookSettings.Narrowed;
 import dev.tasuki.configuration.customise.RunbookSettings.OwnStep;
-import dev.tasuki.configuration.targets.TargetLookup;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.check.Adjustment;

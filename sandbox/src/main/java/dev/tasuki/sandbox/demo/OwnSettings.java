@@ -2,8 +2,8 @@ package dev.tasuki.sandbox.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tasuki.configuration.LiveSettings;
 import dev.tasuki.configuration.Loaded;
-import dev.tasuki.configuration.reload.LiveSettings;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.sandbox.scenario.ScenarioFiles;

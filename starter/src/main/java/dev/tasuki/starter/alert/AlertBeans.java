@@ -66,7 +66,7 @@ final class AlertBeans {
     AlertCounts counts = new AlertCounts(() -> configuration.alerts().keySet(), meters);
     configuration.live().onChange(_ -> counts.register());
     return new AlertEndpoint(
-        new AlertSources(Outbound.of(configuration, secrets)),
+        new AlertSources(Outbound.of(configuration.outbound(), secrets)),
         new Integrations(configuration::alerts, secrets),
         alerts,
         heartbeats,

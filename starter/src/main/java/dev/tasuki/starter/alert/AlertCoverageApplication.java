@@ -65,7 +65,7 @@ public final class AlertCoverageApplication {
         ConfigurationReader.read(Path.of(arguments[0]), new TreeMap<>(System.getenv()))
             .configuration()
             .orElseThrow();
-    Outbound outbound = Outbound.of(configuration, Secrets.of(System.getenv()));
+    Outbound outbound = Outbound.of(configuration.outbound(), Secrets.of(System.getenv()));
     AlertCoverage coverage = new AlertCoverage(new AlertSources(outbound), language);
     Map<String, String> labels = new TreeMap<>();
     Json.read(arguments[3], JsonNode.class)

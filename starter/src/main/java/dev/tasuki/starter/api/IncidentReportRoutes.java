@@ -59,7 +59,9 @@ final class IncidentReportRoutes {
     this.configuration = configuration;
     this.wording =
         new SummaryWording(
-            configuration.incidents().model(), secrets::find, Outbound.of(configuration, secrets));
+            configuration.incidents().model(),
+            secrets::find,
+            Outbound.of(configuration.outbound(), secrets));
     this.clock = clock;
   }
 

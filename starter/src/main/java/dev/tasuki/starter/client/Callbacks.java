@@ -52,7 +52,7 @@ public final class Callbacks implements CallbackWorkflow.Steps {
       Secrets secrets,
       Audit audit,
       Clock clock) {
-    this.http = Outbound.of(configuration, secrets).http(ANSWER);
+    this.http = Outbound.of(configuration.outbound(), secrets).http(ANSWER);
     this.api = configuration::api;
     this.timeline = timeline;
     this.runs = runs;

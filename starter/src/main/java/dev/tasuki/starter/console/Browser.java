@@ -1,8 +1,8 @@
 package dev.tasuki.starter.console;
 
-import dev.tasuki.configuration.ConfigurationReader;
+import dev.tasuki.configuration.ConsoleSettings;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.console.ConsoleSettings;
+import dev.tasuki.configuration.binding.ValueForms;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.starter.api.ApiAuthentication;
@@ -66,7 +66,7 @@ record Browser(HttpRequest<?> request, ConsoleSettings console) {
   PageWords words(TasukiConfiguration configuration, Instant now) {
     Locale language =
         cookie(LANGUAGE)
-            .map(word -> ConfigurationReader.LANGUAGES.get(word))
+            .map(word -> ValueForms.LANGUAGES.get(word))
             .or(
                 () ->
                     request
@@ -88,7 +88,7 @@ record Browser(HttpRequest<?> request, ConsoleSettings console) {
   private static Optional<Locale> preferred(String accepted) {
     return Stream.of(accepted.toLowerCase(Locale.ROOT).split(",", -1))
         .map(range -> range.strip().split("[-;]", -1)[0])
-        .flatMap(word -> Stream.ofNullable(ConfigurationReader.LANGUAGES.get(word)))
+        .flatMap(word -> Stream.ofNullable(ValueForms.LANGUAGES.get(word)))
         .findFirst();
   }
 

@@ -1,9 +1,9 @@
 package dev.tasuki.starter.console;
 
+import dev.tasuki.configuration.ConsoleSettings;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.WebUi;
 import dev.tasuki.configuration.console.ConsoleLinks;
-import dev.tasuki.configuration.console.ConsoleSettings;
 import dev.tasuki.problem.ErrorCategory;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.starter.api.HttpProblems;

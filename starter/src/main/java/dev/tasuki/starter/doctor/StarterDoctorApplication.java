@@ -59,7 +59,7 @@ public final class StarterDoctorApplication {
   private static List<Checkup> checkups(
       TasukiConfiguration configuration, Secrets secrets, Locale language) {
     WorkflowServiceStubs temporal = TemporalConnection.open(configuration, secrets);
-    Outbound outbound = Outbound.of(configuration, secrets);
+    Outbound outbound = Outbound.of(configuration.outbound(), secrets);
     Ways ways = new Ways(configuration, outbound, language);
     List<Checkup> all = new ArrayList<>();
     all.add(new TemporalCheckup(new Namespace(temporal, configuration.temporal()), language));

@@ -1,9 +1,9 @@
 package dev.tasuki.starter.drill;
 
 import dev.tasuki.catalogue.TargetKind;
+import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.incident.IncidentSettings;
-import dev.tasuki.configuration.targets.TargetLookup;
 import dev.tasuki.incidents.drill.DrillRecord;
 import dev.tasuki.incidents.drill.Inject;
 import dev.tasuki.incidents.model.IncidentRun;

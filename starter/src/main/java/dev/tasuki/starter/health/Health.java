@@ -1,6 +1,6 @@
 package dev.tasuki.starter.health;
 
-import dev.tasuki.configuration.reload.FileState;
+import dev.tasuki.configuration.FileState;
 import dev.tasuki.runbook.library.BundleOrigin;
 import java.util.List;
 import java.util.Optional;

@@ -21,9 +21,9 @@ import com.nimbusds.oauth2.sdk.pkce.CodeChallengeMethod;
 import com.nimbusds.oauth2.sdk.pkce.CodeVerifier;
 import com.nimbusds.openid.connect.sdk.AuthenticationRequest;
 import com.nimbusds.openid.connect.sdk.Nonce;
+import dev.tasuki.configuration.ConsoleSettings;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.console.ConsoleLinks;
-import dev.tasuki.configuration.console.ConsoleSettings;
 import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.policy.ApiSettings;
 import dev.tasuki.configuration.secret.Secrets;
@@ -72,7 +72,7 @@ public final class BrowserLogins {
     this.secrets = secrets;
     this.logins = logins;
     this.sessions = sessions;
-    this.documents = new IssuerDocuments(Outbound.of(configuration, secrets));
+    this.documents = new IssuerDocuments(Outbound.of(configuration.outbound(), secrets));
   }
 
   /**

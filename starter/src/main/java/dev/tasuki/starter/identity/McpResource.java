@@ -1,8 +1,8 @@
 package dev.tasuki.starter.identity;
 
 import com.nimbusds.jwt.JWTClaimsSet;
+import dev.tasuki.configuration.ConsoleSettings;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.console.ConsoleSettings;
 import dev.tasuki.configuration.policy.ApiSettings;
 import java.util.List;
 import java.util.Optional;

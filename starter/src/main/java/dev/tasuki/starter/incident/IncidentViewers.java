@@ -1,6 +1,6 @@
 package dev.tasuki.starter.incident;
 
-import dev.tasuki.configuration.targets.TargetLookup;
+import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.incidents.model.IncidentCommand;
 import dev.tasuki.incidents.model.IncidentRun;
 import dev.tasuki.incidents.model.IncidentView;

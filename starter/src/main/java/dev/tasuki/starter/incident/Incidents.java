@@ -1,7 +1,7 @@
 package dev.tasuki.starter.incident;
 
+import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.targets.TargetLookup;
 import dev.tasuki.incidents.model.IncidentCommand;
 import dev.tasuki.incidents.model.IncidentIds;
 import dev.tasuki.incidents.model.IncidentOpening;

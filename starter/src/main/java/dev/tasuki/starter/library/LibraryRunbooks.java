@@ -1,8 +1,8 @@
 package dev.tasuki.starter.library;
 
 import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.configuration.LiveSettings;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.reload.LiveSettings;
 import dev.tasuki.configuration.targets.Account;
 import dev.tasuki.configuration.targets.ClusterSettings;
 import dev.tasuki.problem.RunbookError;

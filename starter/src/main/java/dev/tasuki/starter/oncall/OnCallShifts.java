@@ -1,7 +1,7 @@
 package dev.tasuki.starter.oncall;
 
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.incident.OnCallSchedule;
+import dev.tasuki.configuration.policy.OnCallSchedule;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.oncall.OnCallView;
@@ -138,7 +138,7 @@ public final class OnCallShifts {
       OnCallSchedule schedule,
       OnCallBoard board,
       Instant now) {
-    if (!schedule.mayTake(person.name(), configuration.people())) {
+    if (!schedule.mayTake(person.name(), configuration.people().groups())) {
       throw new RunbookException(
           RunbookError.NOT_ALLOWED, Text.of("on-call.not-allowed", person.name(), schedule.name()));
     }

@@ -1,7 +1,7 @@
 package dev.tasuki.starter.pause;
 
+import dev.tasuki.configuration.DeclaredFreezes;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.policy.DeclaredFreezes;
 import dev.tasuki.configuration.policy.Freeze;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;

@@ -1,10 +1,10 @@
 package dev.tasuki.starter.ring;
 
 import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.targets.Ring;
 import dev.tasuki.configuration.targets.RingMembers;
-import dev.tasuki.configuration.targets.TargetLookup;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.UnitsRequest;

@@ -1,8 +1,8 @@
 package dev.tasuki.starter.run;
 
 import dev.tasuki.catalogue.TargetKind;
+import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.targets.TargetLookup;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.StartRequest;

@@ -1,9 +1,9 @@
 package dev.tasuki.starter.schedule;
 
 import dev.tasuki.configuration.ReadinessSettings;
+import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.policy.Verb;
-import dev.tasuki.configuration.targets.TargetLookup;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.ScheduleRequest;

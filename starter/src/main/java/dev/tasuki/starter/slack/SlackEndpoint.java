@@ -88,7 +88,7 @@ public final class SlackEndpoint implements AutoCloseable {
                 new SlackSignature(
                     () -> slack.signingSecrets().stream().map(secrets::find).toList(),
                     settings.clock()));
-    Outbound outbound = Outbound.of(settings.configuration(), secrets);
+    Outbound outbound = Outbound.of(settings.configuration().outbound(), secrets);
     this.calls = new SlackCalls(slack.api(), () -> secrets.find(slack.botToken()), outbound);
     this.people = new SlackMembers(settings, calls);
     this.dialogs =

@@ -18,6 +18,8 @@ import com.tngtech.archunit.core.domain.JavaCodeUnitAccess;
 import com.tngtech.archunit.core.domain.properties.HasName;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.sandbox.process.ProgramOutput;
 import java.io.IOException;
@@ -330,6 +332,25 @@ final class ArchitectureTest {
             "activities")) {
       slices().matching("dev.tasuki." + module + ".(*)..").should().beFreeOfCycles().check(MAIN);
     }
+  }
+
+  @Test
+  void neitherThePackagesNorTheFilesOfTheConfigurationHaveCycles() {
+    JavaClasses configuration = MAIN.that(in("configuration"));
+    SliceAssignment files =
+        new SliceAssignment() {
+          @Override
+          public SliceIdentifier getIdentifierOf(JavaClass type) {
+            return SliceIdentifier.of(type.getName().replaceAll("[$].*", ""));
+          }
+
+          @Override
+          public String getDescription() {
+            return "source files";
+          }
+        };
+    slices().matching("dev.tasuki.(**)").should().beFreeOfCycles().check(configuration);
+    slices().assignedFrom(files).should().beFreeOfCycles().check(configuration);
   }
 
   @Test

@@ -166,8 +166,9 @@ final class ProxyIT {
         LoopbackHttp.start(0, _ -> Optional.of(LoopbackHttp.Response.text(401, "bad token")))) {
       TasukiConfiguration configuration =
           read("systems: { metrics: { kind: prometheus, url: '%s' } }".formatted(server.url()));
-      Outbound right = Outbound.of(configuration, Secrets.of(variables()));
-      Outbound wrong = Outbound.of(configuration, Secrets.of(proxy.variables("not-the-password")));
+      Outbound right = Outbound.of(configuration.outbound(), Secrets.of(variables()));
+      Outbound wrong =
+          Outbound.of(configuration.outbound(), Secrets.of(proxy.variables("not-the-password")));
 
       assertThatThrownBy(() -> askSystem(configuration, right))
           .hasMessageContaining("the system \"metrics\" denies the request");
@@ -228,7 +229,7 @@ final class ProxyIT {
         new ConfiguredClusters(
             configuration.clusters(),
             (_, _) -> new EksTokens.Token("any", Instant.MAX),
-            Outbound.of(configuration, Secrets.of(variables())))) {
+            Outbound.of(configuration.outbound(), Secrets.of(variables())))) {
       var _ =
           clusters
               .of("a", Identity.READ)

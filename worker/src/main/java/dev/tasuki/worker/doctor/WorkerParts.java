@@ -17,14 +17,14 @@ import dev.tasuki.activities.systems.pager.PagerDutySchedules;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.catalogue.aws.operation.SdkJars;
 import dev.tasuki.catalogue.permission.ClusterRoles;
+import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.WorkerSettings;
 import dev.tasuki.configuration.console.ConsoleLinks;
 import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.configuration.systems.NamedSystem;
 import dev.tasuki.configuration.targets.Account;
-import dev.tasuki.configuration.targets.TargetLookup;
+import dev.tasuki.configuration.targets.Pools;
 import dev.tasuki.journal.store.JournalCheckup;
 import dev.tasuki.journal.store.PayloadStores;
 import dev.tasuki.journal.store.SharedJournal;
@@ -79,7 +79,7 @@ final class WorkerParts implements AutoCloseable {
 
     this.messages = Messages.of(WorkerParts.class, language);
     this.temporal = TemporalConnection.open(configuration, secrets);
-    this.outbound = Outbound.of(configuration, secrets);
+    this.outbound = Outbound.of(configuration.outbound(), secrets);
     this.accounts = new ConfiguredAccounts(configuration.accounts(), secrets::find, outbound);
     this.tokens = new PresignedTokens(accounts, Clock.systemUTC());
     this.clusters = new ConfiguredClusters(configuration.clusters(), tokens, outbound);
@@ -214,7 +214,7 @@ final class WorkerParts implements AutoCloseable {
   private Optional<String> poolOf(NamedSystem system) {
     TargetLookup targets = new TargetLookup(configuration);
     return system.targets().stream()
-        .map(name -> targets.find(name).flatMap(Target::pool).orElse(WorkerSettings.DEFAULT_POOL))
+        .map(name -> targets.find(name).flatMap(Target::pool).orElse(Pools.DEFAULT))
         .max(Comparator.comparing(configuration.worker().pools()::contains));
   }
 
@@ -224,7 +224,7 @@ final class WorkerParts implements AutoCloseable {
 
   /** Skips the check if it belongs to another pool, whose workers hold the credentials. */
   private Checkup served(String part, Optional<String> pool, Checkup checkup) {
-    String name = pool.orElse(WorkerSettings.DEFAULT_POOL);
+    String name = pool.orElse(Pools.DEFAULT);
     return configuration.worker().pools().contains(name)
         ? checkup
         : new LeftOut(part, messages.text("pool.other", name));

@@ -3,7 +3,7 @@ package dev.tasuki.worker.oncall;
 import dev.tasuki.activities.outbound.Systems;
 import dev.tasuki.activities.systems.pager.PagerDutySchedules;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.WorkerSettings;
+import dev.tasuki.configuration.targets.Pools;
 import dev.tasuki.runs.signature.Verifier;
 import dev.tasuki.workflows.oncall.OnCallFollower;
 import io.micronaut.context.annotation.Bean;
@@ -32,7 +32,7 @@ final class OnCallBeans {
             new PagerDutySchedules(systems),
             follower,
             InstantSource.system());
-    if (configuration.worker().pools().contains(WorkerSettings.DEFAULT_POOL)) {
+    if (configuration.worker().pools().contains(Pools.DEFAULT)) {
       polling.begin();
     }
     return polling;

@@ -2,8 +2,8 @@ package dev.tasuki.worker.oncall;
 
 import dev.tasuki.activities.outbound.SystemFailure;
 import dev.tasuki.activities.systems.pager.PagerDutySchedules;
-import dev.tasuki.configuration.incident.OnCallSchedule.InPagerDuty;
-import dev.tasuki.configuration.reload.LiveSettings;
+import dev.tasuki.configuration.LiveSettings;
+import dev.tasuki.configuration.policy.OnCallSchedule.InPagerDuty;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.oncall.OnCallBoard;
 import dev.tasuki.runs.oncall.PagerShifts;

@@ -31,7 +31,7 @@ final class AlertPosts {
   AlertPosts(TasukiConfiguration configuration, Secrets secrets) {
     this.configuration = configuration;
     this.secrets = secrets;
-    this.http = Suppliers.memoize(() -> Outbound.of(configuration, secrets).http(POST));
+    this.http = Suppliers.memoize(() -> Outbound.of(configuration.outbound(), secrets).http(POST));
   }
 
   /** Whether sending the same again would change nothing. */

@@ -8,13 +8,13 @@ import dev.tasuki.activities.systems.monitoring.PolledAlertmanager;
 import dev.tasuki.activities.systems.service.ServiceConnector;
 import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.WorkerSettings;
 import dev.tasuki.configuration.alert.AlertSettings;
 import dev.tasuki.configuration.alert.AlertSettings.Poll;
 import dev.tasuki.configuration.alert.Integration;
 import dev.tasuki.configuration.alert.ReplicaLabels;
 import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.secret.Secrets;
+import dev.tasuki.configuration.targets.Pools;
 import dev.tasuki.journal.store.PayloadStores;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.doctor.Diagnosis;
@@ -65,7 +65,7 @@ public final class AlertmanagerRelay {
     this.configuration = configuration;
     this.clusters = clusters;
     this.store = payloads.store();
-    this.outbound = Outbound.of(configuration, secrets);
+    this.outbound = Outbound.of(configuration.outbound(), secrets);
     this.posts = new AlertPosts(configuration, secrets);
   }
 
@@ -99,7 +99,7 @@ public final class AlertmanagerRelay {
   private boolean isServedHere(Poll poll) {
     Optional<String> pool =
         Objects.requireNonNull(configuration.clusters().get(poll.cluster())).pool();
-    return configuration.worker().pools().contains(pool.orElse(WorkerSettings.DEFAULT_POOL));
+    return configuration.worker().pools().contains(pool.orElse(Pools.DEFAULT));
   }
 
   /** For health; it asks nobody. */

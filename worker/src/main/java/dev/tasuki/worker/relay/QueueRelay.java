@@ -5,10 +5,10 @@ import dev.tasuki.activities.aws.AlertQueue.QueuedMessage;
 import dev.tasuki.activities.aws.ConfiguredAccounts;
 import dev.tasuki.activities.aws.sdk.SdkCalls;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.WorkerSettings;
 import dev.tasuki.configuration.alert.AlertSettings.SqsQueue;
 import dev.tasuki.configuration.alert.Integration;
 import dev.tasuki.configuration.secret.Secrets;
+import dev.tasuki.configuration.targets.Pools;
 import io.micronaut.context.annotation.Context;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
@@ -70,7 +70,7 @@ final class QueueRelay {
         .contains(
             Objects.requireNonNull(configuration.accounts().get(queue.account()))
                 .pool()
-                .orElse(WorkerSettings.DEFAULT_POOL));
+                .orElse(Pools.DEFAULT));
   }
 
   /** Reads until SQS or the starter fails. */

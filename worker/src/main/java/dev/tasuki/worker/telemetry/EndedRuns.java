@@ -47,7 +47,9 @@ public final class EndedRuns {
             .traces()
             .map(
                 to ->
-                    new RunTraces(OtlpExport.to(to, Outbound.of(configuration, secrets), secrets)));
+                    new RunTraces(
+                        OtlpExport.to(
+                            to, Outbound.of(configuration.outbound(), secrets), secrets)));
   }
 
   public void report(RunView run) {

@@ -1,6 +1,6 @@
 package dev.tasuki.workflows.namespace;
 
-import dev.tasuki.configuration.TasukiConfiguration.Temporal;
+import dev.tasuki.configuration.temporal.TemporalSettings;
 import dev.tasuki.runs.view.RunAttribute;
 import io.grpc.StatusRuntimeException;
 import io.temporal.api.enums.v1.TaskQueueType;
@@ -24,15 +24,15 @@ public final class Namespace {
   private static final long ANSWER_SECONDS = 10;
 
   private final WorkflowServiceStubs stubs;
-  private final Temporal place;
+  private final TemporalSettings place;
 
   /** The one that tasuki.yml names, by a connection that is there. */
-  public Namespace(WorkflowServiceStubs stubs, Temporal place) {
+  public Namespace(WorkflowServiceStubs stubs, TemporalSettings place) {
     this.stubs = stubs;
     this.place = place;
   }
 
-  public Temporal place() {
+  public TemporalSettings place() {
     return place;
   }
 

@@ -1,6 +1,6 @@
 package dev.tasuki.workflows.namespace;
 
-import dev.tasuki.configuration.TasukiConfiguration.Temporal;
+import dev.tasuki.configuration.temporal.TemporalSettings;
 import dev.tasuki.protocol.doctor.Checkup;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.protocol.doctor.Diagnosis.Condition;
@@ -62,11 +62,11 @@ public final class TemporalCheckup implements Checkup {
   }
 
   /** Why a worker or starter cannot work: what Temporal answered, or that it did not. */
-  public static Diagnosis refused(Temporal place, Status status, Locale language) {
+  public static Diagnosis refused(TemporalSettings place, Status status, Locale language) {
     return refused(place, status, messages(language));
   }
 
-  private static Diagnosis refused(Temporal place, Status status, Messages messages) {
+  private static Diagnosis refused(TemporalSettings place, Status status, Messages messages) {
     Optional<ConnectionFailures.Explanation> known = ConnectionFailures.of(status);
     if (known.isPresent()) {
       return Diagnosis.broken(
@@ -95,7 +95,7 @@ public final class TemporalCheckup implements Checkup {
   }
 
   /** A server that requires TLS accepts a connection without it, and closes it without a word. */
-  private static String awayFix(Temporal place, Status status) {
+  private static String awayFix(TemporalSettings place, Status status) {
     boolean closed =
         !(status.getCause() instanceof ConnectException)
             && !(status.getCause() instanceof UnknownHostException);
@@ -103,7 +103,7 @@ public final class TemporalCheckup implements Checkup {
   }
 
   private Diagnosis kept(Duration retention) {
-    Temporal place = namespace.place();
+    TemporalSettings place = namespace.place();
     return retention.isZero() || retention.compareTo(LEAST) >= 0
         ? Diagnosis.good(
             ADDRESS,

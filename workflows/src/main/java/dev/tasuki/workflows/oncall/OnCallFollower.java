@@ -1,6 +1,6 @@
 package dev.tasuki.workflows.oncall;
 
-import dev.tasuki.configuration.reload.LiveSettings;
+import dev.tasuki.configuration.LiveSettings;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.oncall.OnCallBoard;
 import dev.tasuki.runs.oncall.PagerShifts;

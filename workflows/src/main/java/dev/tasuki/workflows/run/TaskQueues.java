@@ -1,6 +1,6 @@
 package dev.tasuki.workflows.run;
 
-import dev.tasuki.configuration.WorkerSettings;
+import dev.tasuki.configuration.targets.Pools;
 import java.time.Duration;
 
 /** The task queues that workers poll. */
@@ -24,6 +24,6 @@ public final class TaskQueues {
 
   /** Where the workers of a pool take their activities from. */
   public static String ofPool(String pool) {
-    return pool.equals(WorkerSettings.DEFAULT_POOL) ? DEFAULT : DEFAULT + "-" + pool;
+    return pool.equals(Pools.DEFAULT) ? DEFAULT : DEFAULT + "-" + pool;
   }
 }

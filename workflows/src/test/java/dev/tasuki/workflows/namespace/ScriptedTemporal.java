@@ -1,9 +1,9 @@
 package dev.tasuki.workflows.namespace;
 
 import com.google.protobuf.Duration;
-import dev.tasuki.configuration.TasukiConfiguration.Temporal;
 import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.secret.Secrets;
+import dev.tasuki.configuration.temporal.TemporalSettings;
 import dev.tasuki.workflows.namespace.connection.TemporalConnection;
 import io.grpc.Server;
 import io.grpc.Status;
@@ -55,8 +55,8 @@ final class ScriptedTemporal implements AutoCloseable {
                 .build());
   }
 
-  private Temporal place(String namespace) {
-    return new Temporal("127.0.0.1:" + server.getPort(), namespace);
+  private TemporalSettings place(String namespace) {
+    return new TemporalSettings("127.0.0.1:" + server.getPort(), namespace);
   }
 
   /** Only {@code runs} is there. */
@@ -77,7 +77,7 @@ final class ScriptedTemporal implements AutoCloseable {
 
   /** The namespace {@code runs}, under an address of Temporal Cloud that nothing connects to. */
   Namespace onCloud() {
-    return new Namespace(stubs, new Temporal("runs.a1b2c.tmprl.cloud:7233", "runs"));
+    return new Namespace(stubs, new TemporalSettings("runs.a1b2c.tmprl.cloud:7233", "runs"));
   }
 
   void keep(java.time.Duration retention) {

@@ -15,7 +15,7 @@ import dev.tasuki.activity.PreparingHandler;
 import dev.tasuki.catalogue.systems.SendMail;
 import dev.tasuki.catalogue.systems.SendMail.Input;
 import dev.tasuki.catalogue.systems.SendMail.Output;
-import dev.tasuki.configuration.policy.Contact;
+import dev.tasuki.configuration.binding.ValueForms;
 import dev.tasuki.configuration.policy.Member;
 import dev.tasuki.configuration.systems.NamedSystem;
 import dev.tasuki.configuration.systems.SystemKind;
@@ -110,7 +110,7 @@ public record SendMailHandler(Systems systems, AwsCalls aws, Addressees people)
   }
 
   private static String allowed(String address, NamedSystem system) {
-    if (!address.matches(Contact.MAIL_ADDRESS)
+    if (!address.matches(ValueForms.MAIL_ADDRESS)
         || !system.namesIn("domains").contains(PlainMail.domainOf(address))) {
       throw new RunbookException(
           RunbookError.ADDRESS_REFUSED,

@@ -1,8 +1,8 @@
 package dev.tasuki.activities.systems.pager;
 
 import dev.tasuki.activities.outbound.SystemFailure;
-import dev.tasuki.configuration.incident.OnCallSchedule;
-import dev.tasuki.configuration.incident.OutsideShifts;
+import dev.tasuki.configuration.policy.BoardShifts;
+import dev.tasuki.configuration.policy.OnCallSchedule;
 import dev.tasuki.configuration.policy.People;
 import dev.tasuki.protocol.doctor.Checkup;
 import dev.tasuki.protocol.doctor.Diagnosis;
@@ -36,7 +36,7 @@ public record PagerDutyScheduleCheckup(
     }
     List<String> strangers =
         coming.stream()
-            .filter(entry -> OutsideShifts.memberOf(entry, people).isEmpty())
+            .filter(entry -> BoardShifts.memberOf(entry, people).isEmpty())
             .map(PagerShifts.Entry::name)
             .distinct()
             .toList();

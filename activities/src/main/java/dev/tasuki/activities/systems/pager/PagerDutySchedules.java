@@ -4,7 +4,7 @@ import dev.tasuki.activities.outbound.SystemAnswer;
 import dev.tasuki.activities.outbound.SystemFailure;
 import dev.tasuki.activities.outbound.SystemRequest;
 import dev.tasuki.activities.outbound.Systems;
-import dev.tasuki.configuration.incident.OnCallSchedule.InPagerDuty;
+import dev.tasuki.configuration.policy.OnCallSchedule.InPagerDuty;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runs.oncall.OnCallBoard;
 import dev.tasuki.runs.oncall.PagerShifts;

@@ -1,6 +1,6 @@
 package dev.tasuki.configuration.alert;
 
-import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.binding.SortedMaps;
 import dev.tasuki.configuration.secret.SecretReference;
 import java.time.Duration;
 import java.util.List;
@@ -70,7 +70,7 @@ public record AlertSettings(
 
   public AlertSettings {
     topics = List.copyOf(topics);
-    mapping = TasukiConfiguration.sorted(mapping);
+    mapping = SortedMaps.copyOf(mapping);
   }
 
   /**

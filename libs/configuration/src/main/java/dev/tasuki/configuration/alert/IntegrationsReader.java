@@ -1,12 +1,11 @@
 package dev.tasuki.configuration.alert;
 
-import dev.tasuki.configuration.Binder;
-import dev.tasuki.configuration.CrossReferences.Kind;
-import dev.tasuki.configuration.ValueForm;
-import dev.tasuki.configuration.ValueForms;
 import dev.tasuki.configuration.alert.AlertSettings.Hmac;
 import dev.tasuki.configuration.alert.AlertSettings.SqsQueue;
-import dev.tasuki.configuration.policy.ChannelsReader;
+import dev.tasuki.configuration.binding.Binder;
+import dev.tasuki.configuration.binding.Binder.ValueForm;
+import dev.tasuki.configuration.binding.CrossReferences.Kind;
+import dev.tasuki.configuration.binding.ValueForms;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.Collection;
@@ -18,16 +17,16 @@ import java.util.TreeMap;
 /** Reads {@code alerts}. A key that means nothing for a source is not asked for, and so refused. */
 public final class IntegrationsReader {
   private static final ValueForm<String> HEADER =
-      ValueForm.matching(
+      ValueForms.matching(
           "[A-Za-z][-A-Za-z0-9_]{0,99}",
           Text.of("noun.http-header"),
           Text.of("integration.header.hint"));
   private static final ValueForm<String> TOPIC =
-      ValueForm.matching(
+      ValueForms.matching(
           "arn:aws(?:-cn|-us-gov)?:sns:[a-z]{2}(?:-[a-z]+)+-\\d:\\d{12}:[-\\w]{1,256}(?:\\.fifo)?",
           Text.of("noun.sns-topic"), Text.of("integration.topic.hint"));
   private static final ValueForm<String> SERVICE =
-      ValueForm.matching(
+      ValueForms.matching(
           "[-a-z0-9]+/[-a-z0-9]+:[0-9]{1,5}(/[-\\w]+)*",
           Text.of("noun.service-with-port"),
           Text.of("write.example", "monitoring/alertmanager:9093"));
@@ -53,14 +52,14 @@ public final class IntegrationsReader {
 
   public static Integration integration(String name, Binder in) {
     in.yaml().require("source");
-    List<String> targets = in.requiredValues("targets", Kind.TARGET);
+    List<String> targets = in.requiredValues("targets", ValueForms.declared(Kind.TARGET));
     String source = word(in, "source", AlertSettings.SOURCES).orElse("");
     AlertSettings settings = settings(source, in);
     boolean signedOnly = source.equals("sns") || (settings.hmac().isPresent() && !in.has("tokens"));
     return new Integration(
         name,
         source,
-        signedOnly ? List.of() : ChannelsReader.secrets(in, "tokens"),
+        signedOnly ? List.of() : ValueForms.secrets(in, "tokens"),
         targets,
         word(in, "start", List.of("diagnose", "execute")).orElse("diagnose"),
         settings);
@@ -109,7 +108,7 @@ public final class IntegrationsReader {
         "poll",
         poll ->
             new AlertSettings.Poll(
-                poll.required("cluster", Kind.CLUSTER).orElse(""),
+                poll.required("cluster", ValueForms.declared(Kind.CLUSTER)).orElse(""),
                 poll.value("service", SERVICE),
                 pollUrl(poll),
                 StormsReader.duration(poll, "every", Duration.ofSeconds(1))
@@ -153,7 +152,7 @@ public final class IntegrationsReader {
   private static SqsQueue queue(Binder in) {
     return new SqsQueue(
         in.required("queue", ValueForms::url).orElse(""),
-        in.required("account", Kind.ACCOUNT).orElse(""),
+        in.required("account", ValueForms.declared(Kind.ACCOUNT)).orElse(""),
         in.value("starter", ValueForms::baseUrl));
   }
 
@@ -164,7 +163,7 @@ public final class IntegrationsReader {
     return Optional.of(
         new Hmac(
             in.section("signature", form -> form(source, form)),
-            ChannelsReader.secrets(in, "signing-secrets")));
+            ValueForms.secrets(in, "signing-secrets")));
   }
 
   private static HmacForm form(String source, Binder in) {
@@ -215,5 +214,14 @@ public final class IntegrationsReader {
     SortedMap<String, String> known = new TreeMap<>();
     words.forEach(word -> known.put(word, word));
     return in.yaml().word(key, known);
+  }
+
+  public static SortedMap<String, Integration> alerts(Binder root) {
+    root.declare("alerts", Kind.INTEGRATION);
+    return root.named(
+        "alerts",
+        Text.of("noun.integration"),
+        name -> Text.of("subject.integration", name),
+        IntegrationsReader::integration);
   }
 }

@@ -1,7 +1,7 @@
 package dev.tasuki.configuration.alert;
 
-import dev.tasuki.configuration.Binder;
-import dev.tasuki.configuration.ValueForm;
+import dev.tasuki.configuration.binding.Binder;
+import dev.tasuki.configuration.binding.ValueForms;
 import dev.tasuki.runs.breaker.StormLimits;
 import dev.tasuki.runs.breaker.Storms;
 import dev.tasuki.values.message.Text;
@@ -39,7 +39,7 @@ public final class StormsReader {
 
   private static Optional<Integer> number(Binder in, String key, int most) {
     Text hint = Text.of("write.whole", 1, most);
-    return in.value(key, ValueForm.number(6, 1, most, Text.of("noun.number", key), hint));
+    return in.value(key, ValueForms.number(6, 1, most, Text.of("noun.number", key), hint));
   }
 
   public static Optional<Duration> duration(Binder in, String key, Duration shortest) {

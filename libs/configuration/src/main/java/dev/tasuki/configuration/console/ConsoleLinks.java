@@ -1,5 +1,6 @@
 package dev.tasuki.configuration.console;
 
+import dev.tasuki.configuration.ConsoleSettings;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.WebUi;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-/** The web console in tasuki.yml: whether it is on, how users sign in, and its links. */
+/** Links to the pages of the web console. */
 @NullMarked
 package dev.tasuki.configuration.console;
 

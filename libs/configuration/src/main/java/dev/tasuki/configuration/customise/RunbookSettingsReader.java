@@ -1,7 +1,8 @@
 package dev.tasuki.configuration.customise;
 
-import dev.tasuki.configuration.Binder;
-import dev.tasuki.configuration.CrossReferences.Kind;
+import dev.tasuki.configuration.binding.Binder;
+import dev.tasuki.configuration.binding.CrossReferences.Kind;
+import dev.tasuki.configuration.binding.ValueForms;
 import dev.tasuki.configuration.customise.RunbookSettings.Narrowed;
 import dev.tasuki.configuration.customise.RunbookSettings.OwnStep;
 import dev.tasuki.configuration.customise.RunbookSettings.Point;
@@ -53,7 +54,7 @@ public final class RunbookSettingsReader {
         id,
         values(in),
         narrowed(in, "environments", name -> checkEnvironment(name, in, environments)),
-        narrowed(in, "targets", name -> Kind.TARGET.read(name, in)),
+        narrowed(in, "targets", name -> ValueForms.declared(Kind.TARGET).read(name, in)),
         in.section("steps", RunbookSettingsReader::steps));
   }
 
@@ -87,7 +88,7 @@ public final class RunbookSettingsReader {
 
   private static Values values(Binder in) {
     Optional<Scalar> owner = in.yaml().scalar("owner");
-    owner.ifPresent(group -> Kind.GROUP.read(group, in));
+    owner.ifPresent(group -> ValueForms.declared(Kind.GROUP).read(group, in));
     return new Values(
         withValues(in, "limits"),
         withValues(in, "parameters"),

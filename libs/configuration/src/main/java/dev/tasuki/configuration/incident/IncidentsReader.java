@@ -1,9 +1,9 @@
 package dev.tasuki.configuration.incident;
 
-import dev.tasuki.configuration.Binder;
-import dev.tasuki.configuration.CrossReferences.Kind;
-import dev.tasuki.configuration.ValueForm;
-import dev.tasuki.configuration.ValueForms;
+import dev.tasuki.configuration.binding.Binder;
+import dev.tasuki.configuration.binding.Binder.ValueForm;
+import dev.tasuki.configuration.binding.CrossReferences.Kind;
+import dev.tasuki.configuration.binding.ValueForms;
 import dev.tasuki.configuration.incident.IncidentSettings.SummaryModel;
 import dev.tasuki.configuration.policy.Group;
 import dev.tasuki.configuration.policy.People;
@@ -37,22 +37,24 @@ public final class IncidentsReader {
   private static final Duration SHORTEST = Duration.ofMinutes(1);
   private static final Duration LONGEST = Duration.ofDays(365);
   private static final ValueForm<String> WAY =
-      ValueForm.oneOf(
+      ValueForms.oneOf(
           Arrays.stream(PagingMethod.values()).map(PagingMethod::word).toList(),
           Text.of("noun.paging-method"),
           Text.of("known.ways"));
   private static final ValueForm<String> REVIEW =
-      ValueForm.oneOf(
+      ValueForms.oneOf(
           Arrays.stream(ReviewKind.values()).map(ReviewKind::word).toList(),
           Text.of("noun.review-kind"),
           Text.of("known.kinds"));
   private static final ValueForm<String> DAY_ONE =
-      ValueForm.oneOf(List.of("known", "next"), Text.of("noun.day-one"), Text.of("known.kinds"));
+      ValueForms.oneOf(List.of("known", "next"), Text.of("noun.day-one"), Text.of("known.kinds"));
   private static final ValueForm<String> CALLED =
-      (who, in) -> (who.text().startsWith("@") ? Kind.APPROVER : Kind.MEMBER).read(who, in);
+      (who, in) ->
+          ValueForms.declared(who.text().startsWith("@") ? Kind.APPROVER : Kind.MEMBER)
+              .read(who, in);
 
   private static final ValueForm<String> PREFIX =
-      ValueForm.matching(
+      ValueForms.matching(
           "[a-z][-a-z0-9]{0,19}",
           Text.of("noun.channel-prefix"),
           Text.of("write.quoted-example", "inc"));
@@ -70,7 +72,8 @@ public final class IncidentsReader {
             .orElse(IncidentRules.DEFAULT);
     SortedMap<IncidentSeverity, SeverityRule> rows =
         root.section("severities", in -> severities(in, shipped));
-    Optional<String> organisers = root.section("drills", in -> in.value("organisers", Kind.GROUP));
+    Optional<String> organisers =
+        root.section("drills", in -> in.value("organisers", ValueForms.declared(Kind.GROUP)));
     return root.section(
         "incidents",
         in ->
@@ -78,7 +81,7 @@ public final class IncidentsReader {
                 new IncidentRules(
                     rows,
                     reporting(in, shipped.reporting()),
-                    in.value("csirt", Kind.GROUP)
+                    in.value("csirt", ValueForms.declared(Kind.GROUP))
                         .or(
                             () ->
                                 Optional.ofNullable(people.groups().get("@csirt"))
@@ -88,8 +91,8 @@ public final class IncidentsReader {
                 drillTargets,
                 organisers,
                 in.optional("summary-model", IncidentsReader::model),
-                in.value("tickets", ValueForms.name(Text.of("noun.project"))),
-                in.value("pager", ValueForms.name(Text.of("noun.service"))),
+                in.value("tickets", Binder.name(Text.of("noun.project"))),
+                in.value("pager", Binder.name(Text.of("noun.service"))),
                 in.value("channel-prefix", PREFIX)
                     .orElse(IncidentSettings.DEFAULT.channelPrefix())));
   }
@@ -146,7 +149,7 @@ public final class IncidentsReader {
     shipped.forEach(notification -> rulesByName.put(notification.name(), notification));
     for (Entry entry : in.yaml().entries("reporting")) {
       String name =
-          ValueForms.name(Text.of("noun.regulatory-notification"))
+          Binder.name(Text.of("noun.regulatory-notification"))
               .read(entry.key(), in)
               .orElse(entry.name());
       Optional<NotificationRule> before = Optional.ofNullable(rulesByName.remove(name));
@@ -172,7 +175,7 @@ public final class IncidentsReader {
         duration(in, "within").or(() -> shipped.map(NotificationRule::within)).orElse(LONGEST);
     return new NotificationRule(
         name,
-        in.value("trigger", ValueForms.name(Text.of("subject.a.trigger")))
+        in.value("trigger", Binder.name(Text.of("subject.a.trigger")))
             .or(() -> shipped.map(NotificationRule::trigger))
             .orElse(""),
         recipient.or(() -> shipped.map(NotificationRule::recipient)).orElse(""),
@@ -182,7 +185,7 @@ public final class IncidentsReader {
             .or(() -> shipped.map(NotificationRule::recipientJa))
             .orElse(""),
         within,
-        in.value("owner", Kind.GROUP).orElse(""),
+        in.value("owner", ValueForms.declared(Kind.GROUP)).orElse(""),
         calendar(in, shipped.flatMap(NotificationRule::calendar)));
   }
 

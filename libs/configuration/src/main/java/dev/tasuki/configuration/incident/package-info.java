@@ -1,4 +1,4 @@
-/** Incidents, on-call schedules and service tiers in tasuki.yml. */
+/** Incidents and service tiers in tasuki.yml. */
 @NullMarked
 package dev.tasuki.configuration.incident;
 

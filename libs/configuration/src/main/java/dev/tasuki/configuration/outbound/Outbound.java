@@ -3,7 +3,6 @@ package dev.tasuki.configuration.outbound;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.base.Suppliers;
-import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.secret.SecretReference;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.problem.RunbookError;
@@ -32,7 +31,7 @@ import javax.net.ssl.X509TrustManager;
  * Makes HTTP clients, and tells the clients of other libraries which proxy a host is reached
  * through and whom to trust. Cheap to make, and thread-safe.
  */
-public final class Outbound {
+public final class Outbound implements ProxiedClient.Route {
   /** No proxy is named, and Java's authorities are trusted. */
   public static final Outbound UNSET = of(Map.of());
 
@@ -46,13 +45,13 @@ public final class Outbound {
     this.trust = Suppliers.memoize(() -> Authorities.besidesJavas(settings.certificateAuthority()));
   }
 
-  public static Outbound of(TasukiConfiguration configuration, Secrets secrets) {
-    return new Outbound(configuration.outbound(), secrets::find);
+  public static Outbound of(OutboundSettings settings, Secrets secrets) {
+    return new Outbound(settings, secrets::find);
   }
 
   /** By the variables alone, for a command that has no {@code tasuki.yml}. */
   public static Outbound of(Map<String, String> environment) {
-    return new Outbound(OutboundSettings.of(environment), Secrets.of(environment)::find);
+    return new Outbound(OutboundReader.ofVariables(environment), Secrets.of(environment)::find);
   }
 
   public OutboundSettings settings() {
@@ -93,6 +92,7 @@ public final class Outbound {
   }
 
   /** The same for an {@code http}, {@code https}, {@code ws} or {@code wss} URL. */
+  @Override
   public Optional<HttpProxy> proxyFor(URI url) {
     return proxyFor(host(url), port(url));
   }
@@ -119,6 +119,7 @@ public final class Outbound {
    * The refusal, if this status came from the proxy. Without TLS there is no tunnel, so a 401 may
    * be the proxy's or the server's, and the proxy is asked.
    */
+  @Override
   public Optional<ProxyRefusal> refusalIn(URI url, int status) {
     if (status == ProxyRefusal.LOGIN_NEEDED) {
       return Optional.of(new ProxyRefusal(status));
@@ -129,6 +130,7 @@ public final class Outbound {
   }
 
   /** Throws the result of {@link #refusalIn}. */
+  @Override
   public void requireServersAnswer(URI url, int status) throws ProxyRefusal {
     Optional<ProxyRefusal> refusal = refusalIn(url, status);
     if (refusal.isPresent()) {
@@ -155,6 +157,7 @@ public final class Outbound {
   }
 
   /** The same as the value of the header {@code Proxy-Authorization}. */
+  @Override
   public Optional<String> proxyAuthorization() {
     return proxyLogin()
         .map(login -> login.getUserName() + ":" + new String(login.getPassword()))

@@ -1,8 +1,8 @@
 package dev.tasuki.configuration.outbound;
 
-import dev.tasuki.configuration.Binder;
-import dev.tasuki.configuration.ValueForm;
-import dev.tasuki.configuration.ValueForms;
+import dev.tasuki.configuration.binding.Binder;
+import dev.tasuki.configuration.binding.Binder.ValueForm;
+import dev.tasuki.configuration.binding.ValueForms;
 import dev.tasuki.configuration.outbound.OutboundSettings.Proxying;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
@@ -21,7 +21,7 @@ public final class OutboundReader {
 
   public static Section outbound(Binder in, Map<String, String> environment) {
     ValueForm<String> yesOrNo =
-        ValueForm.matching(
+        ValueForms.matching(
             "true|false", Text.of("noun.system.value"), Text.of("system.example.hint", "true"));
     return new Section(
         settings(in, environment),
@@ -39,7 +39,8 @@ public final class OutboundReader {
         in.value("certificate-authority", ValueForms::path));
   }
 
-  static OutboundSettings ofVariables(Map<String, String> environment) {
+  /** What the variables alone say, for a command that has no {@code tasuki.yml}. */
+  public static OutboundSettings ofVariables(Map<String, String> environment) {
     // Other programs read NO_PROXY too, so an entry of another form is no error there.
     List<NoProxyEntry> noProxy =
         firstSet(environment, "NO_PROXY", "no_proxy").map(environment::get).stream()

@@ -2,7 +2,6 @@ package dev.tasuki.configuration.outbound;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -26,11 +25,6 @@ public record OutboundSettings(
       // first used. So it is set as soon as a login is read.
       System.setProperty("jdk.http.auth.tunneling.disabledSchemes", "");
     }
-  }
-
-  /** What the variables alone say, for a command that has no {@code tasuki.yml}. */
-  public static OutboundSettings of(Map<String, String> environment) {
-    return OutboundReader.ofVariables(environment);
   }
 
   /** What is said about a proxy. */

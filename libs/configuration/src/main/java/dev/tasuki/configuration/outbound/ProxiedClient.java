@@ -1,13 +1,16 @@
 package dev.tasuki.configuration.outbound;
 
+import dev.tasuki.values.problem.ProxyRefusal;
 import java.io.IOException;
 import java.net.Authenticator;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpResponse.PushPromiseHandler;
 import java.net.http.WebSocket;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -18,17 +21,28 @@ import org.jspecify.annotations.Nullable;
 final class ProxiedClient extends ForwardingClient {
   private static final String LOGIN = "Proxy-Authorization";
 
-  private final Outbound outbound;
+  /** What the client needs to know about the proxy. */
+  interface Route {
+    Optional<HttpProxy> proxyFor(URI url);
 
-  ProxiedClient(HttpClient client, Outbound outbound) {
+    Optional<String> proxyAuthorization();
+
+    Optional<ProxyRefusal> refusalIn(URI url, int status);
+
+    void requireServersAnswer(URI url, int status) throws ProxyRefusal;
+  }
+
+  private final Route route;
+
+  ProxiedClient(HttpClient client, Route route) {
     super(client);
-    this.outbound = outbound;
+    this.route = route;
   }
 
   private HttpRequest withLogin(HttpRequest request) {
-    return outbound
+    return route
         .proxyFor(request.uri())
-        .flatMap(_ -> outbound.proxyAuthorization())
+        .flatMap(_ -> route.proxyAuthorization())
         .map(
             login ->
                 HttpRequest.newBuilder(request, (_, _) -> true).setHeader(LOGIN, login).build())
@@ -39,7 +53,7 @@ final class ProxiedClient extends ForwardingClient {
   public <T> HttpResponse<T> send(HttpRequest request, BodyHandler<T> body)
       throws IOException, InterruptedException {
     HttpResponse<T> answer = client.send(withLogin(request), body);
-    outbound.requireServersAnswer(request.uri(), answer.statusCode());
+    route.requireServersAnswer(request.uri(), answer.statusCode());
     return answer;
   }
 
@@ -56,7 +70,7 @@ final class ProxiedClient extends ForwardingClient {
         .sendAsync(withLogin(request), body, pushes)
         .thenCompose(
             answer ->
-                outbound
+                route
                     .refusalIn(request.uri(), answer.statusCode())
                     .map(CompletableFuture::<HttpResponse<T>>failedFuture)
                     .orElseGet(() -> CompletableFuture.completedFuture(answer)));
@@ -65,6 +79,6 @@ final class ProxiedClient extends ForwardingClient {
   @Override
   public WebSocket.Builder newWebSocketBuilder() {
     WebSocket.Builder builder = client.newWebSocketBuilder();
-    return outbound.proxyAuthorization().map(login -> builder.header(LOGIN, login)).orElse(builder);
+    return route.proxyAuthorization().map(login -> builder.header(LOGIN, login)).orElse(builder);
   }
 }

@@ -1,10 +1,10 @@
 package dev.tasuki.configuration.policy;
 
-import dev.tasuki.configuration.Binder;
-import dev.tasuki.configuration.CrossReferences.Kind;
-import dev.tasuki.configuration.ValueForm;
-import dev.tasuki.configuration.ValueForms;
 import dev.tasuki.configuration.alert.StormsReader;
+import dev.tasuki.configuration.binding.Binder;
+import dev.tasuki.configuration.binding.Binder.ValueForm;
+import dev.tasuki.configuration.binding.CrossReferences.Kind;
+import dev.tasuki.configuration.binding.ValueForms;
 import dev.tasuki.configuration.policy.ApiSettings.Claims;
 import dev.tasuki.configuration.policy.ApiSettings.Client;
 import dev.tasuki.configuration.policy.ApiSettings.Issuer;
@@ -59,7 +59,11 @@ public final class ApiReader {
         in.yaml().bool("assume-mail-verified").orElse(false),
         in.value("subject-claim", TEXT).orElse(Issuer.SUB),
         in.entries(
-            "subjects", entry -> Kind.MEMBER.read(entry.key(), in).flatMap(_ -> text(entry, in))),
+            "subjects",
+            entry ->
+                ValueForms.declared(Kind.MEMBER)
+                    .read(entry.key(), in)
+                    .flatMap(_ -> text(entry, in))),
         in.value("public-client-secret", ValueForms.secret("public-client-secret")),
         in.value("web-ui-audience", TEXT));
   }
@@ -76,10 +80,10 @@ public final class ApiReader {
         name,
         MembersReader.tokens(ApiSettings.CLIENT + name, in),
         in.optional("oidc", ApiReader::claims),
-        in.requiredValues("runbooks", ValueForms.name(Text.of("noun.runbook"))),
-        in.requiredValues("targets", Kind.TARGET),
+        in.requiredValues("runbooks", Binder.name(Text.of("noun.runbook"))),
+        in.requiredValues("targets", ValueForms.declared(Kind.TARGET)),
         in.requiredValues(
-            "modes", ValueForm.oneOf(MODES, Text.of("noun.mode"), Text.of("known.modes"))),
+            "modes", ValueForms.oneOf(MODES, Text.of("noun.mode"), Text.of("known.modes"))),
         in.optional("callback", ApiReader::callback),
         agent);
   }
@@ -93,7 +97,8 @@ public final class ApiReader {
         in.values(
             "acts-for",
             (value, of) ->
-                (value.text().startsWith("@") ? Kind.GROUP : Kind.MEMBER).read(value, of)),
+                ValueForms.declared(value.text().startsWith("@") ? Kind.GROUP : Kind.MEMBER)
+                    .read(value, of)),
         in.optional(
             "sign-in",
             login ->
@@ -112,7 +117,7 @@ public final class ApiReader {
     if (Set.of("iss", "aud").containsAll(claims.keySet())) {
       in.refuse(in.yaml().place(), Text.of("api.any-token"), Text.of("api.any-token.hint"));
     }
-    return new Claims(in.required("issuer", Kind.ISSUER).orElse(""), claims);
+    return new Claims(in.required("issuer", ValueForms.declared(Kind.ISSUER)).orElse(""), claims);
   }
 
   private static ApiSettings.Callback callback(Binder in) {

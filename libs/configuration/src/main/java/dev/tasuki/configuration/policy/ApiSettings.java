@@ -1,6 +1,6 @@
 package dev.tasuki.configuration.policy;
 
-import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.binding.SortedMaps;
 import dev.tasuki.configuration.secret.SecretReference;
 import java.time.Duration;
 import java.util.List;
@@ -22,8 +22,8 @@ public record ApiSettings(
       new ApiSettings(Duration.ofHours(8), new TreeMap<>(), new TreeMap<>());
 
   public ApiSettings {
-    issuers = TasukiConfiguration.sorted(issuers);
-    clients = TasukiConfiguration.sorted(clients);
+    issuers = SortedMaps.copyOf(issuers);
+    clients = SortedMaps.copyOf(clients);
   }
 
   /** The client of a requester's name, such as {@code api:deployer}. */
@@ -86,7 +86,7 @@ public record ApiSettings(
     static final String SUB = "sub";
 
     public Issuer {
-      subjects = TasukiConfiguration.sorted(subjects);
+      subjects = SortedMaps.copyOf(subjects);
     }
 
     public boolean matchesSub() {
@@ -158,7 +158,7 @@ public record ApiSettings(
   /** What an OIDC token of the named issuer has to say, each claim exactly. */
   public record Claims(String issuer, SortedMap<String, String> values) {
     public Claims {
-      values = TasukiConfiguration.sorted(values);
+      values = SortedMaps.copyOf(values);
     }
   }
 

@@ -10,6 +10,7 @@ import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -96,7 +97,7 @@ public record Freeze(
 
     @Override
     public String inWords() {
-      return String.join(", ", days.stream().map(FreezesReader::word).toList())
+      return String.join(", ", days.stream().map(Freeze::word).toList())
           + " "
           + from
           + " until "
@@ -128,5 +129,9 @@ public record Freeze(
         || targets.contains(place.name())
         || targets.contains(place.account())
         || environments.contains(place.environment());
+  }
+
+  public static String word(DayOfWeek day) {
+    return day.name().substring(0, 3).toLowerCase(Locale.ROOT);
   }
 }

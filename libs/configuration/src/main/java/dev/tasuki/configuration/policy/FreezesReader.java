@@ -1,9 +1,9 @@
 package dev.tasuki.configuration.policy;
 
-import dev.tasuki.configuration.Binder;
-import dev.tasuki.configuration.CrossReferences.Kind;
-import dev.tasuki.configuration.ValueForm;
-import dev.tasuki.configuration.ValueForms;
+import dev.tasuki.configuration.binding.Binder;
+import dev.tasuki.configuration.binding.Binder.ValueForm;
+import dev.tasuki.configuration.binding.CrossReferences.Kind;
+import dev.tasuki.configuration.binding.ValueForms;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.yaml.YamlNode.Scalar;
 import java.time.DayOfWeek;
@@ -12,28 +12,23 @@ import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /** Reads {@code freezes}: times in which nothing is changed. */
 public final class FreezesReader {
   private static final List<String> DAYS =
-      Arrays.stream(DayOfWeek.values()).map(FreezesReader::word).toList();
+      Arrays.stream(DayOfWeek.values()).map(Freeze::word).toList();
   private static final ValueForm<LocalTime> TIME =
-      ValueForm.time(LocalTime::parse, Text.of("noun.time"), Text.of("freeze.time.hint", "18:00"));
+      ValueForms.time(LocalTime::parse, Text.of("noun.time"), Text.of("freeze.time.hint", "18:00"));
 
   private FreezesReader() {}
-
-  public static String word(DayOfWeek day) {
-    return day.name().substring(0, 3).toLowerCase(Locale.ROOT);
-  }
 
   public static Freeze freeze(String name, Binder in) {
     return freeze(name, in.has("days") ? weekly(in) : once(in), in);
   }
 
   /** One that a user declares, which needs no times. */
-  static Freeze untilLifted(String name, Binder in) {
+  public static Freeze untilLifted(String name, Binder in) {
     return freeze(name, new Freeze.Once(Instant.MIN, Instant.MAX), in);
   }
 
@@ -41,9 +36,9 @@ public final class FreezesReader {
     return new Freeze(
         name,
         when,
-        in.values("targets", Kind.TARGET),
+        in.values("targets", ValueForms.declared(Kind.TARGET)),
         in.texts("environments"),
-        in.values("approvers", Kind.GROUP),
+        in.values("approvers", ValueForms.declared(Kind.GROUP)),
         in.yaml().text("reason").orElse(""));
   }
 

@@ -1,12 +1,10 @@
 package dev.tasuki.configuration.policy;
 
-import dev.tasuki.configuration.Binder;
-import dev.tasuki.configuration.CrossReferences;
-import dev.tasuki.configuration.CrossReferences.Kind;
-import dev.tasuki.configuration.ValueForm;
-import dev.tasuki.configuration.ValueForms;
-import dev.tasuki.configuration.incident.OnCallSchedule;
-import dev.tasuki.configuration.incident.OnCallScheduleReader;
+import dev.tasuki.configuration.binding.Binder;
+import dev.tasuki.configuration.binding.Binder.ValueForm;
+import dev.tasuki.configuration.binding.CrossReferences;
+import dev.tasuki.configuration.binding.CrossReferences.Kind;
+import dev.tasuki.configuration.binding.ValueForms;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.yaml.YamlNode;
@@ -24,24 +22,21 @@ import java.util.TreeMap;
 /** Reads {@code people}: members with their identities, and groups. */
 public final class MembersReader {
   private static final ValueForm<String> MEMBER =
-      ValueForm.matching(
+      ValueForms.matching(
           ValueForms.LOWER_CASE_ID,
           Text.of("noun.name-of", Text.of("subject.a.member")),
           Text.of("write.lower-case", "aiko"));
   private static final ValueForm<String> GROUP =
-      ValueForm.matching(
-          "@" + ValueForms.KEBAB_CASE,
+      ValueForms.matching(
+          "@" + Binder.KEBAB_CASE,
           Text.of("noun.name-of", Text.of("noun.group")),
           Text.of("write.group", "@platform-sre"));
   private static final ValueForm<String> SLACK_USER =
-      ValueForm.matching(
+      ValueForms.matching(
           "[UW][A-Z0-9]{2,20}", Text.of("noun.user"), Text.of("write.id-not-name", "U012AB3CD"));
   private static final ValueForm<String> SLACK_GROUP =
-      ValueForm.matching(
+      ValueForms.matching(
           "S[A-Z0-9]{2,20}", Text.of("noun.user-group"), Text.of("write.id", "S0123ABCD"));
-  public static final ValueForm<LocalDate> DATE =
-      ValueForm.time(
-          LocalDate::parse, Text.of("noun.date"), Text.of("write.example", "2027-03-31"));
 
   private final Binder people;
 
@@ -80,7 +75,7 @@ public final class MembersReader {
           Text.of("people.role-is-group.hint"));
     }
     if (entry.value() instanceof Scalar group) {
-      return Kind.APPROVER.read(group, people);
+      return ValueForms.declared(Kind.APPROVER).read(group, people);
     }
     people.wrongKind(Text.literal(entry.name()), entry.value(), Text.of("expected.group.named"));
     return Optional.empty();
@@ -104,8 +99,8 @@ public final class MembersReader {
 
   private static Substitute substitute(Binder in) {
     return new Substitute(
-        in.required("by", Kind.MEMBER).orElse(""),
-        in.required("until", DATE).orElse(LocalDate.MIN));
+        in.required("by", ValueForms.declared(Kind.MEMBER)).orElse(""),
+        in.required("until", ValueForms.DATE).orElse(LocalDate.MIN));
   }
 
   static List<Token> tokens(String holder, Binder in) {
@@ -118,7 +113,7 @@ public final class MembersReader {
   private Token token(String member, Binder in) {
     return new Token(
         in.required("hash", (hash, _) -> hash(hash, member)).orElse(""),
-        in.required("expires", DATE).orElse(LocalDate.MIN));
+        in.required("expires", ValueForms.DATE).orElse(LocalDate.MIN));
   }
 
   private Optional<String> slackUser(Scalar value, String member) {
@@ -174,9 +169,9 @@ public final class MembersReader {
     return new Group(
         name,
         in.has("slack-group")
-            ? in.values("members", Kind.MEMBER)
-            : in.requiredValues("members", Kind.MEMBER),
-        in.value("escalates-to", Kind.GROUP).orElse(""),
+            ? in.values("members", ValueForms.declared(Kind.MEMBER))
+            : in.requiredValues("members", ValueForms.declared(Kind.MEMBER)),
+        in.value("escalates-to", ValueForms.declared(Kind.GROUP)).orElse(""),
         in.value("pager", ValueForms.secret("pager")),
         in.value("slack-group", SLACK_GROUP));
   }
@@ -185,7 +180,7 @@ public final class MembersReader {
     List<String> members = new ArrayList<>();
     for (YamlNode item : list.items()) {
       if (item instanceof Scalar name) {
-        Kind.MEMBER.read(name, people).ifPresent(members::add);
+        ValueForms.declared(Kind.MEMBER).read(name, people).ifPresent(members::add);
       } else {
         people.wrongKind(Text.of("subject.a.member"), item, Text.of("expected.name"));
       }

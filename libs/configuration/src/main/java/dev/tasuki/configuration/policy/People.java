@@ -1,7 +1,6 @@
 package dev.tasuki.configuration.policy;
 
-import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.incident.OnCallSchedule;
+import dev.tasuki.configuration.binding.SortedMaps;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -25,10 +24,10 @@ public record People(
     SortedMap<String, String> roles,
     SortedMap<String, OnCallSchedule> duty) {
   public People {
-    members = TasukiConfiguration.sorted(members);
-    groups = TasukiConfiguration.sorted(groups);
-    roles = TasukiConfiguration.sorted(roles);
-    duty = TasukiConfiguration.sorted(duty);
+    members = SortedMaps.copyOf(members);
+    groups = SortedMaps.copyOf(groups);
+    roles = SortedMaps.copyOf(roles);
+    duty = SortedMaps.copyOf(duty);
   }
 
   /** Members of whom runbooks know the groups. */

@@ -4,11 +4,11 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.StandardCatalogue;
-import dev.tasuki.configuration.Binder;
-import dev.tasuki.configuration.CrossReferences;
-import dev.tasuki.configuration.CrossReferences.Kind;
-import dev.tasuki.configuration.ValueForm;
-import dev.tasuki.configuration.ValueForms;
+import dev.tasuki.configuration.binding.Binder;
+import dev.tasuki.configuration.binding.Binder.ValueForm;
+import dev.tasuki.configuration.binding.CrossReferences;
+import dev.tasuki.configuration.binding.CrossReferences.Kind;
+import dev.tasuki.configuration.binding.ValueForms;
 import dev.tasuki.incidents.rule.IncidentSeverity;
 import dev.tasuki.runs.signed.BreakGlass;
 import dev.tasuki.runs.signed.ContainFirst;
@@ -71,10 +71,10 @@ public final class PolicyReader {
             .toList();
     List<String> actions =
         in.requiredValues(
-            "actions", ValueForm.oneOf(changes, Text.of("noun.change"), Text.of("known.actions")));
+            "actions", ValueForms.oneOf(changes, Text.of("noun.change"), Text.of("known.actions")));
     List<String> undoes = actions.stream().flatMap(PolicyReader::undoOf).distinct().toList();
     Duration within = in.yaml().duration("within").orElse(HOUR);
-    return in.required("review", Kind.GROUP)
+    return in.required("review", ValueForms.declared(Kind.GROUP))
         .map(review -> new ContainFirst(actions, undoes, review, within));
   }
 
@@ -84,33 +84,33 @@ public final class PolicyReader {
   }
 
   private static Optional<BreakGlass> breakGlass(Binder in) {
-    Optional<String> group = in.required("group", Kind.GROUP);
-    Optional<String> review = in.required("review", Kind.GROUP);
+    Optional<String> group = in.required("group", ValueForms.declared(Kind.GROUP));
+    Optional<String> review = in.required("review", ValueForms.declared(Kind.GROUP));
     return group.flatMap(g -> review.map(r -> new BreakGlass(g, r)));
   }
 
   private static Allowance allowance(Binder in) {
     return new Allowance(
         in.requiredValues(
-            "verbs", ValueForm.oneOf(Verb.words(), Text.of("noun.verb"), Text.of("known.verbs"))),
+            "verbs", ValueForms.oneOf(Verb.words(), Text.of("noun.verb"), Text.of("known.verbs"))),
         scope(in, "runbooks", in.texts("runbooks")),
         scope(in, "environments", in.texts("environments")),
         in.requiredValues("who", (who, _) -> kindOf(who.text()).read(who, in)),
-        scope(in, "targets", in.values("targets", Kind.TARGET)),
+        scope(in, "targets", in.values("targets", ValueForms.declared(Kind.TARGET))),
         false);
   }
 
   private static ValueForm<String> kindOf(String who) {
     if (who.startsWith("schedule:")) {
-      return ValueForm.matching(
-          "schedule:" + ValueForms.KEBAB_CASE,
+      return ValueForms.matching(
+          "schedule:" + Binder.KEBAB_CASE,
           Text.of("noun.name-of", Text.of("noun.schedule")),
           Text.of("policy.schedule-name.hint"));
     }
     if (who.startsWith(CrossReferences.ALERT)) {
-      return Kind.INTEGRATION;
+      return ValueForms.declared(Kind.INTEGRATION);
     }
-    return who.startsWith("@") ? Kind.GROUP : Kind.MEMBER;
+    return ValueForms.declared(who.startsWith("@") ? Kind.GROUP : Kind.MEMBER);
   }
 
   /**
@@ -122,7 +122,7 @@ public final class PolicyReader {
   }
 
   private static GateRule rule(Binder in) {
-    List<String> approvers = in.requiredValues("approvers", Kind.APPROVER);
+    List<String> approvers = in.requiredValues("approvers", ValueForms.declared(Kind.APPROVER));
     in.refuseEmpty("approvers", Text.of("policy.no-approver"), Text.of("policy.no-approver.hint"));
     boolean each = in.yaml().bool("each").orElse(false);
     if (each && in.has("number")) {
@@ -130,7 +130,7 @@ public final class PolicyReader {
           "number", Text.of("policy.each-with-number"), Text.of("policy.each-with-number.hint"));
     }
     return new GateRule(
-        in.values("risks", ValueForm.oneOf(RISKS, Text.of("noun.risk"), Text.of("known.risks"))),
+        in.values("risks", ValueForms.oneOf(RISKS, Text.of("noun.risk"), Text.of("known.risks"))),
         in.texts("environments"),
         approvers,
         each
@@ -141,6 +141,6 @@ public final class PolicyReader {
         each,
         in.values(
             "severities",
-            ValueForm.oneOf(SEVERITIES, Text.of("noun.severity"), Text.of("known.severities"))));
+            ValueForms.oneOf(SEVERITIES, Text.of("noun.severity"), Text.of("known.severities"))));
   }
 }

@@ -1,9 +1,9 @@
 package dev.tasuki.configuration.policy;
 
-import dev.tasuki.configuration.Binder;
-import dev.tasuki.configuration.ConfigurationReader;
-import dev.tasuki.configuration.CrossReferences;
-import dev.tasuki.configuration.ValueForm;
+import dev.tasuki.configuration.binding.Binder;
+import dev.tasuki.configuration.binding.Binder.ValueForm;
+import dev.tasuki.configuration.binding.CrossReferences;
+import dev.tasuki.configuration.binding.ValueForms;
 import dev.tasuki.record.Target;
 import dev.tasuki.values.message.Text;
 import java.util.List;
@@ -71,10 +71,10 @@ public record SlackRouting(List<ChannelRule> rules, Optional<String> fallback) {
             rule ->
                 new ChannelRule(
                     rule.required("channel", channel).orElse(""),
-                    rule.values("targets", CrossReferences.Kind.TARGET),
+                    rule.values("targets", ValueForms.declared(CrossReferences.Kind.TARGET)),
                     rule.texts("environments"),
                     rule.texts("runbooks"),
-                    rule.yaml().word("language", ConfigurationReader.LANGUAGES))),
+                    rule.yaml().word("language", ValueForms.LANGUAGES))),
         in.value("fallback-channel", channel));
   }
 }

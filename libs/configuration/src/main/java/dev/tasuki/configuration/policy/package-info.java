@@ -1,4 +1,7 @@
-/** Who may do what in tasuki.yml: members, groups, API clients, policy, channels and freezes. */
+/**
+ * Who may do what in tasuki.yml: members, groups, on-call schedules, API clients, policy, channels
+ * and freezes.
+ */
 @NullMarked
 package dev.tasuki.configuration.policy;
 

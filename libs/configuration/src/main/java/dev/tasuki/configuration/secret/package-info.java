@@ -1,4 +1,4 @@
-/** Signing keys and references to secrets in tasuki.yml. */
+/** References to secrets, and how they are resolved. */
 @NullMarked
 package dev.tasuki.configuration.secret;
 

@@ -1,9 +1,8 @@
 package dev.tasuki.configuration.systems;
 
-import dev.tasuki.configuration.Binder;
-import dev.tasuki.configuration.ConfigurationReader;
-import dev.tasuki.configuration.CrossReferences;
-import dev.tasuki.configuration.ValueForms;
+import dev.tasuki.configuration.binding.Binder;
+import dev.tasuki.configuration.binding.CrossReferences;
+import dev.tasuki.configuration.binding.ValueForms;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -36,20 +35,18 @@ public record DeclaredDatabase(
   }
 
   public static DeclaredDatabase read(String name, Binder in) {
-    String engine =
-        in.required("engine", SystemsReader.like("postgres|mysql", "postgres")).orElse("");
+    String engine = in.required("engine", ValueForms.like("postgres|mysql", "postgres")).orElse("");
     return new DeclaredDatabase(
         name,
         engine,
         in.required(
-                "host",
-                SystemsReader.like("[A-Za-z0-9][-A-Za-z0-9.]{0,252}", "orders.db.example.com"))
+                "host", ValueForms.like("[A-Za-z0-9][-A-Za-z0-9.]{0,252}", "orders.db.example.com"))
             .orElse(""),
-        in.value("port", ConfigurationReader.PORT)
+        in.value("port", ValueForms.PORT)
             .orElse(engine.equals("mysql") ? MYSQL_PORT : POSTGRES_PORT),
-        in.required("database", SystemsReader.like("\\w[-\\w]{0,62}", "shop")).orElse(""),
-        in.required("cluster", CrossReferences.Kind.CLUSTER).orElse(""),
-        in.requiredValues("namespaces", SystemsReader.like("[a-z0-9][-a-z0-9]{0,62}", "shop")),
+        in.required("database", ValueForms.like("\\w[-\\w]{0,62}", "shop")).orElse(""),
+        in.required("cluster", ValueForms.declared(CrossReferences.Kind.CLUSTER)).orElse(""),
+        in.requiredValues("namespaces", ValueForms.like("[a-z0-9][-a-z0-9]{0,62}", "shop")),
         in.required("login", ProbesReader.secret("login")).orElse(""),
         in.value("change-login", ProbesReader.secret("change-login")),
         in.value("certificate-authority", ValueForms::path),

@@ -1,7 +1,8 @@
 package dev.tasuki.configuration.systems;
 
-import dev.tasuki.configuration.Binder;
-import dev.tasuki.configuration.ValueForm;
+import dev.tasuki.configuration.binding.Binder;
+import dev.tasuki.configuration.binding.Binder.ValueForm;
+import dev.tasuki.configuration.binding.ValueForms;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Locale;
@@ -25,12 +26,12 @@ public record DeclaredRepository(NamedSystem system, String name) {
     List<String> paths =
         in.requiredValues(
             "paths",
-            SystemsReader.like("\\.|(?!.*(^|/)\\.{1,2}(/|$))[^/\\s*][^\\s*]{0,200}", "apps/shop"));
+            ValueForms.like("\\.|(?!.*(^|/)\\.{1,2}(/|$))[^/\\s*][^\\s*]{0,200}", "apps/shop"));
     in.refuseEmpty("paths", Text.of("value.empty", "paths"), Text.of("repository.paths.hint"));
     List<String> addresses =
         in.values(
             "addresses",
-            SystemsReader.like("\\S{1,200}[:/]\\S{1,200}", "git@git.example.com:acme/shop.git"));
+            ValueForms.like("\\S{1,200}[:/]\\S{1,200}", "git@git.example.com:acme/shop.git"));
     return Map.of(
         "repositories." + name, in.required("project", project).orElse(""),
         "paths." + name, String.join(BETWEEN, paths),

@@ -1,7 +1,7 @@
 package dev.tasuki.configuration.systems;
 
 import dev.tasuki.catalogue.http.DeclaredRequest;
-import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.binding.SortedMaps;
 import dev.tasuki.configuration.secret.SecretReference;
 import java.util.List;
 import java.util.Optional;
@@ -26,8 +26,8 @@ public record NamedSystem(
     List<DeclaredRequest> requests) {
   public NamedSystem {
     targets = List.copyOf(targets);
-    settings = TasukiConfiguration.sorted(settings);
-    secrets = TasukiConfiguration.sorted(secrets);
+    settings = SortedMaps.copyOf(settings);
+    secrets = SortedMaps.copyOf(secrets);
     requests = List.copyOf(requests);
   }
 

@@ -3,7 +3,7 @@ package dev.tasuki.configuration.systems;
 import dev.tasuki.catalogue.Catalogue;
 import dev.tasuki.catalogue.http.DeclaredRequest;
 import dev.tasuki.catalogue.http.HttpRequest;
-import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.binding.SortedMaps;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Target;
@@ -23,7 +23,7 @@ public record NamedSystems(SortedMap<String, NamedSystem> byName, boolean allowL
   public static final NamedSystems NONE = new NamedSystems(new TreeMap<>(), false);
 
   public NamedSystems {
-    byName = TasukiConfiguration.sorted(byName);
+    byName = SortedMaps.copyOf(byName);
   }
 
   public List<NamedSystem> of(SystemKind... kinds) {

@@ -1,6 +1,6 @@
 package dev.tasuki.configuration.systems;
 
-import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.binding.SortedMaps;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -23,7 +23,7 @@ public record ProbeSettings(
 
   public ProbeSettings {
     allow = List.copyOf(allow);
-    resolvers = TasukiConfiguration.sorted(resolvers);
+    resolvers = SortedMaps.copyOf(resolvers);
   }
 
   /** How the connection to a database is protected. */

@@ -1,10 +1,9 @@
 package dev.tasuki.configuration.systems;
 
-import dev.tasuki.configuration.Binder;
-import dev.tasuki.configuration.ConfigurationReader;
-import dev.tasuki.configuration.CrossReferences.Kind;
-import dev.tasuki.configuration.ValueForm;
-import dev.tasuki.configuration.ValueForms;
+import dev.tasuki.configuration.binding.Binder;
+import dev.tasuki.configuration.binding.Binder.ValueForm;
+import dev.tasuki.configuration.binding.CrossReferences.Kind;
+import dev.tasuki.configuration.binding.ValueForms;
 import dev.tasuki.configuration.systems.ProbeSettings.AllowedHosts;
 import dev.tasuki.configuration.systems.ProbeSettings.DatabaseTls;
 import dev.tasuki.values.message.Text;
@@ -20,12 +19,12 @@ import java.util.TreeMap;
 public final class ProbesReader {
   private static final int DNS_PORT = 53;
   private static final ValueForm<String> HOST =
-      ValueForm.matching(
+      ValueForms.matching(
           "(?:\\*\\.)?[a-z0-9][-a-z0-9.]{0,252}|" + AllowedHosts.IPV4 + "/(?:3[0-2]|[12]?[0-9])",
           Text.of("noun.host-domain-or-network"),
           Text.of("probes.host.hint"));
   private static final ValueForm<String> TABLE =
-      ValueForm.matching(
+      ValueForms.matching(
           "[A-Za-z_]\\w{0,62}(?:\\.[A-Za-z_]\\w{0,62})?",
           Text.of("noun.name-of-table"),
           Text.of("write.example", "tasuki_probe"));
@@ -58,7 +57,7 @@ public final class ProbesReader {
         ports(in),
         in.value("certificate-authority", ValueForms::path),
         in.values("secrets", secret("secrets")),
-        in.value("account", Kind.ACCOUNT).orElse(""),
+        in.value("account", ValueForms.declared(Kind.ACCOUNT)).orElse(""),
         in.yaml().word("database-tls", TLS).orElse(DatabaseTls.VERIFY),
         in.value("probe-table", TABLE));
   }
@@ -68,14 +67,14 @@ public final class ProbesReader {
    * listens.
    */
   private static List<Integer> ports(Binder in) {
-    List<Integer> ports = in.values("ports", ConfigurationReader.PORT);
+    List<Integer> ports = in.values("ports", ValueForms.PORT);
     return in.isBlank("ports", "(none)") ? List.of(0) : ports;
   }
 
   private static List<InetSocketAddress> servers(Binder in) {
     in.refuseEmpty(
         "servers", Text.of("value.empty", "servers"), Text.of("write.example", "10.0.0.2"));
-    int port = in.value("port", ConfigurationReader.PORT).orElse(DNS_PORT);
+    int port = in.value("port", ValueForms.PORT).orElse(DNS_PORT);
     return in.requiredValues(
         "servers",
         (value, _) -> {

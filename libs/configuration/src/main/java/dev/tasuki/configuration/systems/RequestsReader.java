@@ -4,8 +4,9 @@ import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.http.DeclaredRequest;
 import dev.tasuki.catalogue.http.DeclaredRequest.Idempotency;
 import dev.tasuki.catalogue.http.PathPattern;
-import dev.tasuki.configuration.Binder;
-import dev.tasuki.configuration.ValueForm;
+import dev.tasuki.configuration.binding.Binder;
+import dev.tasuki.configuration.binding.Binder.ValueForm;
+import dev.tasuki.configuration.binding.ValueForms;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.DurationText;
 import dev.tasuki.values.yaml.YamlNode.Scalar;
@@ -21,17 +22,17 @@ import java.util.stream.Stream;
 public final class RequestsReader {
   private static final Duration SHORTEST_WINDOW = Duration.ofMinutes(10);
   private static final ValueForm<String> METHOD =
-      ValueForm.oneOf(DeclaredRequest.METHODS, Text.of("noun.method"), Text.of("known.methods"));
+      ValueForms.oneOf(DeclaredRequest.METHODS, Text.of("noun.method"), Text.of("known.methods"));
   private static final ValueForm<String> RISK =
-      ValueForm.oneOf(
+      ValueForms.oneOf(
           Stream.of(Risk.values()).filter(Risk::lasts).map(Risk::word).toList(),
           Text.of("noun.risk"),
           Text.of("known.risks"));
   private static final ValueForm<String> QUERY =
-      SystemsReader.like(
+      ValueForms.like(
           "(?!(?i:[_$](http)?method|x-http-method-override)$)[-\\w.\\[\\]$]{1,63}", "env");
   private static final ValueForm<String> HEADER =
-      SystemsReader.like("[A-Za-z][-\\w]{0,62}", "X-Request-Reason");
+      ValueForms.like("[A-Za-z][-\\w]{0,62}", "X-Request-Reason");
 
   /**
    * Headers that a server or proxy uses to frame a request, or to choose its host, path or method.

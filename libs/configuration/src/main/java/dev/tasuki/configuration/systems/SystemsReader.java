@@ -1,12 +1,10 @@
 package dev.tasuki.configuration.systems;
 
 import dev.tasuki.catalogue.http.PathPattern;
-import dev.tasuki.configuration.Binder;
-import dev.tasuki.configuration.ConfigurationReader;
-import dev.tasuki.configuration.CrossReferences.Kind;
-import dev.tasuki.configuration.ValueForm;
-import dev.tasuki.configuration.ValueForms;
-import dev.tasuki.configuration.policy.Contact;
+import dev.tasuki.configuration.binding.Binder;
+import dev.tasuki.configuration.binding.Binder.ValueForm;
+import dev.tasuki.configuration.binding.CrossReferences.Kind;
+import dev.tasuki.configuration.binding.ValueForms;
 import dev.tasuki.configuration.secret.SecretReference;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
@@ -24,15 +22,16 @@ import java.util.stream.Stream;
 public final class SystemsReader {
   private static final List<String> KINDS =
       Stream.of(SystemKind.values()).map(SystemKind::word).toList();
-  private static final ValueForm<String> WORD = like("[!-9;-~]{1,200}", "team-a");
-  private static final ValueForm<String> ENTRY = like("[a-z0-9][-a-z0-9]{0,62}", "ops");
+  private static final ValueForm<String> WORD = ValueForms.like("[!-9;-~]{1,200}", "team-a");
+  private static final ValueForm<String> ENTRY = ValueForms.like("[a-z0-9][-a-z0-9]{0,62}", "ops");
   private static final ValueForm<String> CONNECT_ID =
-      like("[-0-9a-f]{36}", "846ec553-a005-41c0-8341-0123456789ab");
-  private static final ValueForm<String> TICKET_TYPE = like(".{1,63}", "Incident");
-  private static final ValueForm<String> REPOSITORY = like("[-\\w]+/[-\\w.]+", "acme/shop");
+      ValueForms.like("[-0-9a-f]{36}", "846ec553-a005-41c0-8341-0123456789ab");
+  private static final ValueForm<String> TICKET_TYPE = ValueForms.like(".{1,63}", "Incident");
+  private static final ValueForm<String> REPOSITORY =
+      ValueForms.like("[-\\w]+/[-\\w.]+", "acme/shop");
 
   private static final ValueForm<String> NESTED_REPOSITORY =
-      like("[-\\w.]+(/[-\\w.]+){1,20}", "acme/shop");
+      ValueForms.like("[-\\w.]+(/[-\\w.]+){1,20}", "acme/shop");
 
   private final Binder in;
   private final SortedMap<String, String> settings = new TreeMap<>();
@@ -55,7 +54,8 @@ public final class SystemsReader {
   private static NamedSystem system(String name, Binder in) {
     Optional<SystemKind> kind =
         in.required(
-                "kind", ValueForm.oneOf(KINDS, Text.of("noun.system.kind"), Text.of("known.kinds")))
+                "kind",
+                ValueForms.oneOf(KINDS, Text.of("noun.system.kind"), Text.of("known.kinds")))
             .map(word -> SystemKind.valueOf(word.toUpperCase(Locale.ROOT).replace("-", "_")));
     if (kind.isEmpty()) {
       // Which keys it may have depends on its kind.
@@ -66,7 +66,7 @@ public final class SystemsReader {
     return new NamedSystem(
         name,
         kind.orElse(SystemKind.PROMETHEUS),
-        in.values("targets", Kind.TARGET),
+        in.values("targets", ValueForms.declared(Kind.TARGET)),
         keys.settings,
         keys.secrets,
         kind.equals(Optional.of(SystemKind.HTTP))
@@ -95,9 +95,12 @@ public final class SystemsReader {
               .require("url", "token", "projects")
               .setting("site-url", SystemsReader::address)
               .setting("default-type", TICKET_TYPE)
-              .mapping("projects", like("[A-Z][A-Z0-9_]{0,30}", "OPS"), settings)
+              .mapping("projects", ValueForms.like("[A-Z][A-Z0-9_]{0,30}", "OPS"), settings)
               .mapping(
-                  "priorities", like("sev[1-4]", "sev1"), like(".{1,60}", "Highest"), settings);
+                  "priorities",
+                  ValueForms.like("sev[1-4]", "sev1"),
+                  ValueForms.like(".{1,60}", "Highest"),
+                  settings);
       case GITHUB ->
           http("https://api.github.com")
               .secret("token")
@@ -116,14 +119,14 @@ public final class SystemsReader {
       case CODEPIPELINE ->
           aws()
               .require("account", "region", "projects")
-              .mapping("projects", like("[-\\w.@]{1,100}", "shop-release"), settings);
+              .mapping("projects", ValueForms.like("[-\\w.@]{1,100}", "shop-release"), settings);
       case SMTP -> smtp().sender();
       case SES -> aws().require("account", "region").sender();
       case CONNECT ->
           aws()
               .setting("instance", CONNECT_ID)
               .setting("flow", CONNECT_ID)
-              .setting("from", Contact.PHONE)
+              .setting("from", ValueForms.PHONE)
               .require("account", "instance", "flow", "from");
       case TWILIO -> twilio();
       case TEAMS, GOOGLE_CHAT -> secret("webhook").require("webhook");
@@ -169,15 +172,15 @@ public final class SystemsReader {
   }
 
   private SystemsReader smtp() {
-    setting("host", like("[A-Za-z0-9][-A-Za-z0-9.]{0,252}", "smtp.example.com"))
+    setting("host", ValueForms.like("[A-Za-z0-9][-A-Za-z0-9.]{0,252}", "smtp.example.com"))
         .require("host")
         .path("certificate-authority");
-    setting("tls", like("starttls|implicit|none", "starttls"), "starttls")
+    setting("tls", ValueForms.like("starttls|implicit|none", "starttls"), "starttls")
         .setting("user", WORD)
         .secret("password");
     String tls = settings.getOrDefault("tls", "");
     int usualPort = Map.of("implicit", 465, "none", 25).getOrDefault(tls, 587);
-    settings.put("port", in.value("port", ConfigurationReader.PORT).orElse(usualPort).toString());
+    settings.put("port", in.value("port", ValueForms.PORT).orElse(usualPort).toString());
     if (in.has("password") && tls.equals("none")) {
       in.refuse(
           "tls", Text.of("mail.password-unencrypted"), Text.of("mail.password-unencrypted.hint"));
@@ -186,17 +189,17 @@ public final class SystemsReader {
   }
 
   private SystemsReader sender() {
-    in.values("domains", like("[a-z0-9][-a-z0-9.]{0,252}", "example.com"))
+    in.values("domains", ValueForms.like("[a-z0-9][-a-z0-9.]{0,252}", "example.com"))
         .forEach(domain -> settings.put("domains." + domain, domain));
-    return setting("from", Contact.MAIL).require("from");
+    return setting("from", ValueForms.MAIL).require("from");
   }
 
   /** The account logs in, unless {@code user} names an API key. */
   private SystemsReader twilio() {
     http(in.has("flow") ? "https://studio.twilio.com" : "https://api.twilio.com")
-        .setting("account-sid", like("AC[0-9a-f]{32}", "AC" + "0".repeat(32)))
-        .setting("flow", like("FW[0-9a-f]{32}", "FW" + "0".repeat(32)))
-        .setting("from", Contact.PHONE)
+        .setting("account-sid", ValueForms.like("AC[0-9a-f]{32}", "AC" + "0".repeat(32)))
+        .setting("flow", ValueForms.like("FW[0-9a-f]{32}", "FW" + "0".repeat(32)))
+        .setting("from", ValueForms.PHONE)
         .secret("token")
         .require("account-sid", "token", "from");
     return setting("user", WORD, settings.getOrDefault("account-sid", ""));
@@ -224,7 +227,8 @@ public final class SystemsReader {
   }
 
   private SystemsReader aws() {
-    return setting("account", Kind.ACCOUNT).setting("region", ValueForms.REGION);
+    return setting("account", ValueForms.declared(Kind.ACCOUNT))
+        .setting("region", ValueForms.REGION);
   }
 
   private SystemsReader require(String... keys) {
@@ -252,7 +256,8 @@ public final class SystemsReader {
         .login()
         .require("url")
         .setting("tenant", WORD)
-        .setting("tenant-header", like("[-A-Za-z0-9]+", "THANOS-TENANT"), "X-Scope-OrgID")
+        .setting(
+            "tenant-header", ValueForms.like("[-A-Za-z0-9]+", "THANOS-TENANT"), "X-Scope-OrgID")
         .aws();
   }
 
@@ -263,8 +268,8 @@ public final class SystemsReader {
   private SystemsReader labels() {
     return mapping(
         "labels",
-        like("[A-Za-z_]\\w{0,62}", "cluster"),
-        like("[-\\w.:/]{1,200}", "prod-a"),
+        ValueForms.like("[A-Za-z_]\\w{0,62}", "cluster"),
+        ValueForms.like("[-\\w.:/]{1,200}", "prod-a"),
         settings);
   }
 
@@ -300,10 +305,5 @@ public final class SystemsReader {
       return Optional.empty();
     }
     return ValueForms.baseUrl(value, in);
-  }
-
-  static ValueForm<String> like(String pattern, String example) {
-    return ValueForm.matching(
-        pattern, Text.of("noun.system.value"), Text.of("system.example.hint", example));
   }
 }

@@ -1,8 +1,8 @@
 package dev.tasuki.configuration.targets;
 
-import dev.tasuki.configuration.Binder;
-import dev.tasuki.configuration.ValueForm;
-import dev.tasuki.configuration.ValueForms;
+import dev.tasuki.configuration.binding.Binder;
+import dev.tasuki.configuration.binding.Binder.ValueForm;
+import dev.tasuki.configuration.binding.ValueForms;
 import dev.tasuki.configuration.systems.PrivateUrls;
 import dev.tasuki.configuration.targets.ClusterAccess.Authority;
 import dev.tasuki.configuration.targets.ClusterAccess.Login;
@@ -13,10 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Reads a cluster's connection settings: one identity for reads, and one for changes. */
@@ -30,16 +27,12 @@ public final class AccessReader {
   private static final String AUTHORITY = "certificate-authority";
   private static final String AUTHORITY_DATA = "certificate-authority-data";
   static final ValueForm<String> ROLE =
-      ValueForm.matching(
+      ValueForms.matching(
           "arn:aws[a-z-]*:iam::\\d{12}:role/[\\w+=,.@/-]+",
           Text.of("noun.role"),
           Text.of("write.example", "arn:aws:iam::123456789012:role/tasuki-reads"));
 
   private static final Login DEFAULT = new Login.Kubeconfig(List.of(), Optional.empty());
-
-  /** As words, since the value of a variable is none of YAML's booleans. */
-  public static final SortedMap<String, Boolean> BOOLEANS =
-      new TreeMap<>(Map.of("true", true, "false", false));
 
   private AccessReader() {}
 
@@ -108,7 +101,7 @@ public final class AccessReader {
     Optional<Login> eks = in.optional(EKS, section -> eks(section, eksName(inherited), region));
     Optional<String> context = in.yaml().text(CONTEXT);
     List<Path> files = kubeconfigs(in);
-    boolean inside = in.yaml().word(IN_CLUSTER, BOOLEANS).orElse(false);
+    boolean inside = in.yaml().word(IN_CLUSTER, ValueForms.BOOLEANS).orElse(false);
     if (eks.isPresent() || inside) {
       return eks.orElse(new Login.InCluster());
     }

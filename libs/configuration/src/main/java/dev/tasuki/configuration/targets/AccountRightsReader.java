@@ -1,8 +1,8 @@
 package dev.tasuki.configuration.targets;
 
-import dev.tasuki.configuration.Binder;
-import dev.tasuki.configuration.ValueForm;
-import dev.tasuki.configuration.ValueForms;
+import dev.tasuki.configuration.binding.Binder;
+import dev.tasuki.configuration.binding.Binder.ValueForm;
+import dev.tasuki.configuration.binding.ValueForms;
 import dev.tasuki.configuration.targets.AccountRole.Narrowing;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.yaml.YamlNode;
@@ -14,21 +14,21 @@ import java.util.TreeMap;
 /** Reads the roles and the limits of an account. */
 final class AccountRightsReader {
   private static final ValueForm<Integer> TARGETS =
-      ValueForm.number(
+      ValueForms.number(
           4, 1, 1_000, Text.of("noun.target-count"), Text.of("account.target-count.hint"));
   private static final ValueForm<String> PRINCIPAL =
-      ValueForm.matching(
+      ValueForms.matching(
           "[\\w+=,.@*-]{1,128}", Text.of("noun.principal"), Text.of("account.principal.hint"));
   private static final ValueForm<String> BUCKET =
-      ValueForm.matching(
+      ValueForms.matching(
           "[a-z0-9.*-]{1,63}", Text.of("noun.bucket"), Text.of("account.principal.hint"));
   private static final ValueForm<String> TAG =
-      ValueForm.matching(
+      ValueForms.matching(
           "[\\p{L}\\p{Z}\\p{N}_.:/=+@*-]{1,256}",
           Text.of("noun.tag-value"),
           Text.of("account.tag-value.hint"));
   private static final ValueForm<String> TAG_KEY =
-      ValueForm.matching(
+      ValueForms.matching(
           "[\\p{L}\\p{Z}\\p{N}_.:/=+@-]{1,128}",
           Text.of("noun.tag-key"),
           Text.of("account.tag-key.hint"));
@@ -48,7 +48,7 @@ final class AccountRightsReader {
     return new AccountRole(
         in.required("role", AccessReader.ROLE).orElse(""),
         in.value("external-id", ValueForms.secret("external-id")),
-        in.yaml().word("source-identity", AccessReader.BOOLEANS).orElse(true),
+        in.yaml().word("source-identity", ValueForms.BOOLEANS).orElse(true),
         in.yaml().word("session-policy", NARROWINGS).orElse(Narrowing.RESOURCES));
   }
 
@@ -57,7 +57,7 @@ final class AccountRightsReader {
         in.value("targets-per-step", TARGETS).orElse(AccountLimits.DEFAULT.targetsPerStep()),
         in.value("targets-per-run", TARGETS).orElse(AccountLimits.DEFAULT.targetsPerRun()),
         in.yaml()
-            .word("protected", AccessReader.BOOLEANS)
+            .word("protected", ValueForms.BOOLEANS)
             .orElseGet(() -> in.isBlank("protected", "true")),
         in.entries(
             "protected-tags",

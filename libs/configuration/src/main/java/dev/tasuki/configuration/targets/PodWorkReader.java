@@ -2,8 +2,9 @@ package dev.tasuki.configuration.targets;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
-import dev.tasuki.configuration.Binder;
-import dev.tasuki.configuration.ValueForm;
+import dev.tasuki.configuration.binding.Binder;
+import dev.tasuki.configuration.binding.Binder.ValueForm;
+import dev.tasuki.configuration.binding.ValueForms;
 import dev.tasuki.configuration.targets.PodWork.Command;
 import dev.tasuki.configuration.targets.PodWork.Image;
 import dev.tasuki.values.message.Text;
@@ -14,12 +15,12 @@ import java.util.Optional;
 /** Reads {@code pods}: what may be run within clusters. */
 public final class PodWorkReader {
   private static final ValueForm<String> PINNED =
-      ValueForm.matching(
+      ValueForms.matching(
           "[a-z0-9][-a-zA-Z0-9_.:/]{0,400}@sha256:[0-9a-f]{64}",
           Text.of("noun.pinned"),
           Text.of("write.image", "registry.example.com/ops/helm@sha256:"));
   private static final ValueForm<String> PROGRAM =
-      ValueForm.matching(
+      ValueForms.matching(
           "[-A-Za-z0-9_./+]{1,200}", Text.of("noun.program"), Text.of("command.path.hint"));
 
   private PodWorkReader() {}
@@ -100,7 +101,7 @@ public final class PodWorkReader {
   }
 
   private static ValueForm<String> nameOf(Text what) {
-    return ValueForm.matching(
+    return ValueForms.matching(
         "[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?",
         Text.of("noun.name-of", what),
         Text.of("write.kubernetes"));

@@ -1,8 +1,9 @@
 package dev.tasuki.configuration.targets;
 
-import dev.tasuki.configuration.Binder;
-import dev.tasuki.configuration.CrossReferences.Kind;
-import dev.tasuki.configuration.ValueForm;
+import dev.tasuki.configuration.binding.Binder;
+import dev.tasuki.configuration.binding.Binder.ValueForm;
+import dev.tasuki.configuration.binding.CrossReferences.Kind;
+import dev.tasuki.configuration.binding.ValueForms;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.yaml.YamlNode.Scalar;
 import java.time.Duration;
@@ -15,7 +16,7 @@ import java.util.TreeSet;
 /** Reads {@code rings}, and works out which accounts and clusters each wave has. */
 public final class RingsReader {
   private static final ValueForm<Integer> AT_MOST =
-      ValueForm.number(2, 1, 20, Text.of("noun.target-count"), Text.of("write.range", 1, 20));
+      ValueForms.number(2, 1, 20, Text.of("noun.target-count"), Text.of("write.range", 1, 20));
   private static final ValueForm<String> BEGINNING =
       (value, in) ->
           value.text().isBlank() || value.text().contains("*")
@@ -51,8 +52,8 @@ public final class RingsReader {
       in.refuse(
           in.yaml().place(), Text.of("ring.name-taken", name), Text.of("target.name-taken.hint"));
     }
-    List<String> except = in.values("except", Kind.TARGET);
-    Optional<String> organization = in.value("organization", Kind.ACCOUNT);
+    List<String> except = in.values("except", ValueForms.declared(Kind.TARGET));
+    Optional<String> organization = in.value("organization", ValueForms.declared(Kind.ACCOUNT));
     RingMembers members = new RingMembers(accounts.values(), clusters.values(), except);
     List<Ring.Wave> waves =
         in.list("waves", Text.of("noun.wave"), wave -> wave(wave, members, in.has("organization")));
@@ -71,7 +72,7 @@ public final class RingsReader {
   private Ring.Wave wave(Binder in, RingMembers members, boolean unitsOfAws) {
     Ring.Selection selection =
         new Ring.Selection(
-            in.values("targets", Kind.TARGET),
+            in.values("targets", ValueForms.declared(Kind.TARGET)),
             unitsOfAws ? in.texts("units") : in.values("units", this::unit),
             in.texts("environments"),
             !in.has("targets") && !in.has("units"));

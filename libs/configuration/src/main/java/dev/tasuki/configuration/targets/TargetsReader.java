@@ -1,10 +1,9 @@
 package dev.tasuki.configuration.targets;
 
-import dev.tasuki.configuration.Binder;
-import dev.tasuki.configuration.CrossReferences.Kind;
-import dev.tasuki.configuration.ValueForm;
-import dev.tasuki.configuration.ValueForms;
-import dev.tasuki.configuration.WorkerSettings;
+import dev.tasuki.configuration.binding.Binder;
+import dev.tasuki.configuration.binding.Binder.ValueForm;
+import dev.tasuki.configuration.binding.CrossReferences.Kind;
+import dev.tasuki.configuration.binding.ValueForms;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.yaml.YamlNode.Entry;
 import dev.tasuki.values.yaml.YamlNode.Scalar;
@@ -19,10 +18,10 @@ public final class TargetsReader {
   private static final String KEY_ID = "access-key-id";
   private static final String KEY = "secret-access-key";
   private static final ValueForm<String> ACCOUNT_ID =
-      ValueForm.matching("\\d{12}", Text.of("noun.account-id"), Text.of("write.digits"));
+      ValueForms.matching("\\d{12}", Text.of("noun.account-id"), Text.of("write.digits"));
 
   private static final ValueForm<String> UNIT =
-      ValueForm.matching(
+      ValueForms.matching(
           "[^/]{1,128}(?:/[^/]{1,128}){0,4}",
           Text.of("noun.unit"),
           Text.of("account.unit-path.hint", "Workloads/Prod"));
@@ -50,7 +49,7 @@ public final class TargetsReader {
             name,
             environment(name, in),
             in.required("id", ACCOUNT_ID).orElse(""),
-            in.value("owner", Kind.GROUP).orElse(""),
+            in.value("owner", ValueForms.declared(Kind.GROUP)).orElse(""),
             in.requiredValues("regions", ValueForms.REGION),
             in.value("endpoint", ValueForms::url),
             in.value(KEY_ID, ValueForms.secret(KEY_ID)),
@@ -93,7 +92,7 @@ public final class TargetsReader {
   }
 
   private ClusterSettings cluster(String name, Binder in, SortedMap<String, Account> accounts) {
-    String account = in.value("account", Kind.ACCOUNT).orElse("");
+    String account = in.value("account", ValueForms.declared(Kind.ACCOUNT)).orElse("");
     Optional<String> ofAccount =
         Optional.ofNullable(accounts.get(account))
             .flatMap(found -> found.regions().stream().findFirst());
@@ -111,7 +110,7 @@ public final class TargetsReader {
         environment,
         account,
         region,
-        in.value("owner", Kind.GROUP).orElse(""),
+        in.value("owner", ValueForms.declared(Kind.GROUP)).orElse(""),
         access,
         AccessReader.changing(name, in, access),
         pool(in),
@@ -153,7 +152,6 @@ public final class TargetsReader {
   }
 
   private static Optional<String> pool(Binder in) {
-    return in.value("pool", ValueForms.POOL)
-        .filter(pool -> !pool.equals(WorkerSettings.DEFAULT_POOL));
+    return in.value("pool", Pools.NAME).filter(pool -> !pool.equals(Pools.DEFAULT));
   }
 }

@@ -66,7 +66,7 @@ final class TemporalEnvironment {
 
   Optional<ValueSource> apiKey() {
     return secret("TEMPORAL_API_KEY")
-        .or(() -> profile.flatMap(found -> found.source(List.of("api_key"))));
+        .or(() -> profile.flatMap(found -> source(found, List.of("api_key"))));
   }
 
   /** Absent if nothing is said about TLS. */
@@ -109,7 +109,8 @@ final class TemporalEnvironment {
     profile.ifPresent(
         found -> {
           for (String name : found.keysOf("grpc_meta")) {
-            found.source(List.of("grpc_meta", name)).ifPresent(at -> headers.put(header(name), at));
+            source(found, List.of("grpc_meta", name))
+                .ifPresent(at -> headers.put(header(name), at));
           }
         });
     for (String variable : variables.keySet()) {
@@ -131,7 +132,7 @@ final class TemporalEnvironment {
             value(variables, former).map(TemporalEnvironment::inFile),
             secret(former + "_DATA"),
             profile.flatMap(found -> found.text(path)).map(TemporalEnvironment::inFile),
-            profile.flatMap(found -> found.source(data)))
+            profile.flatMap(found -> source(found, data)))
         .flatMap(Optional::stream)
         .findFirst();
   }
@@ -158,5 +159,11 @@ final class TemporalEnvironment {
       case "0", "false" -> Optional.of(false);
       default -> Optional.empty();
     };
+  }
+
+  private static Optional<ValueSource> source(TemporalProfile profile, List<String> keys) {
+    return profile
+        .text(keys)
+        .map(_ -> new ValueSource.InProfile(profile.file(), profile.name(), keys));
   }
 }

@@ -35,6 +35,10 @@ final class TemporalProfile {
     return file;
   }
 
+  String name() {
+    return name;
+  }
+
   boolean has(String table) {
     return values.has(table);
   }
@@ -49,9 +53,5 @@ final class TemporalProfile {
       at = at.path(key);
     }
     return Optional.of(at.asText()).filter(text -> !text.isEmpty());
-  }
-
-  Optional<ValueSource> source(List<String> keys) {
-    return text(keys).map(_ -> new ValueSource.InProfile(file, name, keys));
   }
 }

@@ -1,9 +1,8 @@
 package dev.tasuki.configuration.temporal;
 
-import dev.tasuki.configuration.Binder;
-import dev.tasuki.configuration.TasukiConfiguration.Temporal;
-import dev.tasuki.configuration.ValueForm;
-import dev.tasuki.configuration.ValueForms;
+import dev.tasuki.configuration.binding.Binder;
+import dev.tasuki.configuration.binding.Binder.ValueForm;
+import dev.tasuki.configuration.binding.ValueForms;
 import dev.tasuki.configuration.temporal.TemporalAccess.ClientCertificate;
 import dev.tasuki.configuration.temporal.TemporalAccess.Tls;
 import dev.tasuki.problem.RunbookError;
@@ -37,7 +36,7 @@ public final class TemporalReader {
     this.usual = usual;
   }
 
-  public static Temporal temporal(Binder in, Map<String, String> variables) {
+  public static TemporalSettings temporal(Binder in, Map<String, String> variables) {
     Optional<String> address =
         in.yaml().scalar("address").map(value -> address(value.text(), value.place(), in));
     Optional<String> profile = in.yaml().text("profile");
@@ -52,7 +51,7 @@ public final class TemporalReader {
         .read(address, profile);
   }
 
-  private Temporal read(Optional<String> address, Optional<String> profile) {
+  private TemporalSettings read(Optional<String> address, Optional<String> profile) {
     Optional<ValueSource> apiKey = in.value("api-key", secret("api-key")).or(usual::apiKey);
     Place usualAddress = Place.ofFile(usual.placeOf("address"));
     String where =
@@ -66,7 +65,7 @@ public final class TemporalReader {
           Text.of("temporal.embedded-not-local", where),
           Text.of("temporal.embedded-not-local.hint"));
     }
-    return new Temporal(
+    return new TemporalSettings(
         where,
         in.yaml().text("namespace").or(() -> usual.text("namespace")).orElse("default"),
         new TemporalAccess(tls(apiKey.isPresent()), apiKey, headers(), profile),

@@ -32,7 +32,7 @@ final class OutboundTest {
 
   private Outbound of(String section, Map<String, String> variables) throws IOException {
     return Outbound.of(
-        read(section, variables).configuration().orElseThrow(), Secrets.of(variables));
+        read(section, variables).configuration().orElseThrow().outbound(), Secrets.of(variables));
   }
 
   @ParameterizedTest

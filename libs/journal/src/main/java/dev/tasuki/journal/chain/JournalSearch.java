@@ -3,7 +3,7 @@ package dev.tasuki.journal.chain;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.tasuki.configuration.CrossReferences;
+import dev.tasuki.configuration.binding.CrossReferences;
 import dev.tasuki.configuration.policy.ApiSettings;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;

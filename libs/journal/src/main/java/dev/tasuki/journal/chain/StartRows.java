@@ -1,6 +1,6 @@
 package dev.tasuki.journal.chain;
 
-import dev.tasuki.configuration.CrossReferences;
+import dev.tasuki.configuration.binding.CrossReferences;
 import dev.tasuki.protocol.journal.JournalEntry;
 import dev.tasuki.protocol.journal.RunEntries;
 import dev.tasuki.record.Mode;

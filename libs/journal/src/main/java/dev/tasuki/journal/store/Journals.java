@@ -1,9 +1,9 @@
 package dev.tasuki.journal.store;
 
+import dev.tasuki.configuration.FileState;
 import dev.tasuki.configuration.JournalSettings;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.installation.Release;
-import dev.tasuki.configuration.reload.FileState;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.journal.chain.ChainedJournal;
 import dev.tasuki.journal.chain.JournalIds;

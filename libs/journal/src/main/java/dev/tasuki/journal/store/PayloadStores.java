@@ -33,7 +33,11 @@ public final class PayloadStores implements AutoCloseable {
     EvidenceSettings at = configuration.evidence();
     return new PayloadStores(
         at.folder(),
-        at.s3().map(s3 -> new PayloadBucket(s3, secrets, Outbound.of(configuration, secrets))));
+        at.s3()
+            .map(
+                s3 ->
+                    new PayloadBucket(
+                        s3, secrets, Outbound.of(configuration.outbound(), secrets))));
   }
 
   /** Absent where none is configured. */

@@ -1,8 +1,8 @@
 package dev.tasuki.protocol.doctor;
 
-import dev.tasuki.configuration.incident.OnCallSchedule;
-import dev.tasuki.configuration.reload.FileState;
-import dev.tasuki.configuration.reload.LiveSettings;
+import dev.tasuki.configuration.FileState;
+import dev.tasuki.configuration.LiveSettings;
+import dev.tasuki.configuration.policy.OnCallSchedule;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

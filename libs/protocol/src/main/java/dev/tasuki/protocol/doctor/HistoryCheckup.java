@@ -1,6 +1,6 @@
 package dev.tasuki.protocol.doctor;
 
-import dev.tasuki.configuration.secret.Keys;
+import dev.tasuki.configuration.keys.Keys;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.signature.HistoryKeys;

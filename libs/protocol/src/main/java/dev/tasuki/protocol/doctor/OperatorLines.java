@@ -1,8 +1,8 @@
 package dev.tasuki.protocol.doctor;
 
-import dev.tasuki.configuration.TasukiConfiguration.Temporal;
 import dev.tasuki.configuration.temporal.TemporalAccess;
 import dev.tasuki.configuration.temporal.TemporalAccess.Tls;
+import dev.tasuki.configuration.temporal.TemporalSettings;
 import dev.tasuki.configuration.temporal.ValueSource;
 import dev.tasuki.runs.view.RunAttribute;
 import java.util.ArrayList;
@@ -25,9 +25,9 @@ public final class OperatorLines {
       Pattern.compile("(?i).+[.](tmprl[.]cloud|api[.]temporal[.]io)(:\\d+)?");
   private static final String OWN_VARIABLES = "TEMPORAL_(API_KEY|TLS_.+_DATA|GRPC_META_.+)";
 
-  private final Temporal place;
+  private final TemporalSettings place;
 
-  public OperatorLines(Temporal place) {
+  public OperatorLines(TemporalSettings place) {
     this.place = place;
   }
 

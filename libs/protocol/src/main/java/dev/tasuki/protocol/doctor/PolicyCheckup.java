@@ -1,12 +1,12 @@
 package dev.tasuki.protocol.doctor;
 
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.policy.Allowance;
 import dev.tasuki.configuration.policy.Verb;
 import dev.tasuki.configuration.targets.Account;
 import dev.tasuki.configuration.targets.ClusterSettings;
-import dev.tasuki.configuration.targets.TargetLookup;
 import dev.tasuki.record.Target;
 import dev.tasuki.values.message.Messages;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.tasuki.protocol.oncall;
 
-import dev.tasuki.configuration.incident.OnCallSchedule;
+import dev.tasuki.configuration.policy.OnCallSchedule;
 import dev.tasuki.runs.oncall.Shift;
 import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;

@@ -1,9 +1,9 @@
 package dev.tasuki.protocol.policy;
 
+import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.policy.Group;
 import dev.tasuki.configuration.policy.People;
-import dev.tasuki.configuration.targets.TargetLookup;
 import dev.tasuki.incidents.model.IncidentOpening;
 import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.runs.signed.BreakGlass;

@@ -1,12 +1,12 @@
 package dev.tasuki.protocol.policy;
 
+import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.incident.OnCallSchedule;
 import dev.tasuki.configuration.policy.Group;
+import dev.tasuki.configuration.policy.OnCallSchedule;
 import dev.tasuki.configuration.policy.People;
 import dev.tasuki.configuration.policy.Substitute;
 import dev.tasuki.configuration.systems.SystemKind;
-import dev.tasuki.configuration.targets.TargetLookup;
 import dev.tasuki.incidents.model.IncidentCommand;
 import dev.tasuki.incidents.model.IncidentCommand.ActionItem;
 import dev.tasuki.incidents.model.IncidentCommand.Call;

@@ -1,7 +1,7 @@
 package dev.tasuki.protocol.policy;
 
+import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.policy.Verb;
-import dev.tasuki.configuration.targets.TargetLookup;
 import dev.tasuki.record.Target;
 import dev.tasuki.runs.signed.Person;
 import java.util.List;

@@ -84,7 +84,9 @@ public final class AlertHeartbeats {
     this.switchOf =
         url ->
             new DeadMansSwitch(
-                () -> secrets.find(url), Outbound.of(configuration, secrets), workerPolls);
+                () -> secrets.find(url),
+                Outbound.of(configuration.outbound(), secrets),
+                workerPolls);
     follow();
     configuration.live().onChange(_ -> follow());
   }

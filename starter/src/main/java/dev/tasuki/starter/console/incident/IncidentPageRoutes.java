@@ -1,8 +1,8 @@
 package dev.tasuki.starter.console.incident;
 
+import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.console.ConsoleLinks;
-import dev.tasuki.configuration.targets.TargetLookup;
 import dev.tasuki.incidents.model.IncidentCommand;
 import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.incidents.report.IncidentMetrics;

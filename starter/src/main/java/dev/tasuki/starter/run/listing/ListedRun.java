@@ -1,6 +1,6 @@
 package dev.tasuki.starter.run.listing;
 
-import dev.tasuki.configuration.CrossReferences;
+import dev.tasuki.configuration.binding.CrossReferences;
 import dev.tasuki.incidents.model.RestrictedIds;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.RunSummary;

@@ -1,10 +1,10 @@
 package dev.tasuki.starter.run.restore;
 
 import dev.tasuki.configuration.JournalSettings;
+import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.policy.People;
 import dev.tasuki.configuration.secret.Secrets;
-import dev.tasuki.configuration.targets.TargetLookup;
 import dev.tasuki.incidents.model.RestrictedIds;
 import dev.tasuki.journal.chain.JournalRow;
 import dev.tasuki.journal.chain.JournalSearch;

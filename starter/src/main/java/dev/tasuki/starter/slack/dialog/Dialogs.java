@@ -1,7 +1,7 @@
 package dev.tasuki.starter.slack.dialog;
 
+import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.targets.TargetLookup;
 import dev.tasuki.protocol.command.CommandGap;
 import dev.tasuki.protocol.command.FrontEnd;
 import dev.tasuki.protocol.command.UserCommand;

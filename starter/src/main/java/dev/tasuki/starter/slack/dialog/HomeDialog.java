@@ -1,6 +1,6 @@
 package dev.tasuki.starter.slack.dialog;
 
-import dev.tasuki.configuration.targets.TargetLookup;
+import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;

@@ -1,7 +1,7 @@
 package dev.tasuki.starter.slack.dialog;
 
+import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.targets.TargetLookup;
 import dev.tasuki.protocol.activity.ChoicesRequest;
 import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.runbook.definition.ParameterType;

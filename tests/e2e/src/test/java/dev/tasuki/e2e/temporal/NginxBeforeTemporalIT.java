@@ -125,7 +125,7 @@ final class NginxBeforeTemporalIT {
             TemporalConnection.options(
                     configuration.temporal(),
                     secrets,
-                    Outbound.of(configuration, secrets),
+                    Outbound.of(configuration.outbound(), secrets),
                     Instant::now)
                 .build());
     Namespace namespace = new Namespace(stubs, configuration.temporal());

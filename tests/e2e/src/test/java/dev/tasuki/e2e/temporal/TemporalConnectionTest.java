@@ -262,7 +262,7 @@ final class TemporalConnectionTest {
               TemporalConnection.options(
                       configuration.temporal(),
                       secrets,
-                      Outbound.of(configuration, secrets),
+                      Outbound.of(configuration.outbound(), secrets),
                       () -> now)
                   .build());
       namespace = new Namespace(stubs, configuration.temporal());

@@ -1,8 +1,8 @@
 package dev.tasuki.workflows.namespace.connection;
 
 import com.google.common.base.Throwables;
-import dev.tasuki.configuration.TasukiConfiguration.Temporal;
 import dev.tasuki.configuration.temporal.TemporalAccess.Tls;
+import dev.tasuki.configuration.temporal.TemporalSettings;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Text;
@@ -30,12 +30,12 @@ public final class ConnectionFailures {
   /** How gRPC describes an answer that is not gRPC. */
   private static final Pattern HTTP_STATUS = Pattern.compile("HTTP status code ([3-5][0-9]{2})");
 
-  private final Temporal place;
+  private final TemporalSettings place;
 
   /** What is wrong, and what to do. */
   public record Explanation(Text problem, Text fix) {}
 
-  ConnectionFailures(Temporal place) {
+  ConnectionFailures(TemporalSettings place) {
     this.place = place;
   }
 

@@ -1,8 +1,8 @@
 package dev.tasuki.workflows.namespace.connection;
 
-import dev.tasuki.configuration.TasukiConfiguration.Temporal;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.configuration.temporal.TemporalAccess;
+import dev.tasuki.configuration.temporal.TemporalSettings;
 import dev.tasuki.configuration.temporal.ValueSource;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Text;
@@ -35,13 +35,13 @@ final class CredentialsInterceptor implements ClientInterceptor {
   /** Temporal Cloud routes by it. The SDK adds it only to the calls of a workflow client. */
   private static final String NAMESPACE = "temporal-namespace";
 
-  private final Temporal place;
+  private final TemporalSettings place;
   private final Optional<ReloadedTls> tls;
   private final Reloaded<Map<String, String>> headers;
   private final ConnectionFailures failures;
 
   CredentialsInterceptor(
-      Temporal place, Optional<ReloadedTls> tls, Secrets secrets, InstantSource clock) {
+      TemporalSettings place, Optional<ReloadedTls> tls, Secrets secrets, InstantSource clock) {
     this.place = place;
     this.tls = tls;
     this.failures = new ConnectionFailures(place);

@@ -1,11 +1,11 @@
 package dev.tasuki.workflows.namespace.connection;
 
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.TasukiConfiguration.Temporal;
 import dev.tasuki.configuration.outbound.HttpProxy;
 import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.configuration.temporal.TemporalAccess.Tls;
+import dev.tasuki.configuration.temporal.TemporalSettings;
 import dev.tasuki.problem.RunbookException;
 import io.grpc.HttpConnectProxiedSocketAddress;
 import io.grpc.ProxiedSocketAddress;
@@ -37,12 +37,12 @@ public final class TemporalConnection {
     return options(
         configuration.temporal(),
         secrets,
-        Outbound.of(configuration, secrets),
+        Outbound.of(configuration.outbound(), secrets),
         InstantSource.system());
   }
 
   public static WorkflowServiceStubsOptions.Builder options(
-      Temporal place, Secrets secrets, Outbound outbound, InstantSource clock) {
+      TemporalSettings place, Secrets secrets, Outbound outbound, InstantSource clock) {
     Optional<Tls> settings = place.access().tls();
     Optional<ReloadedTls> tls = settings.map(it -> new ReloadedTls(it, secrets, outbound, clock));
     WorkflowServiceStubsOptions.Builder options =

@@ -1,9 +1,9 @@
 package dev.tasuki.workflows.namespace.connection;
 
-import dev.tasuki.configuration.TasukiConfiguration.Temporal;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.configuration.temporal.TemporalAccess;
 import dev.tasuki.configuration.temporal.TemporalAccess.Tls;
+import dev.tasuki.configuration.temporal.TemporalSettings;
 import dev.tasuki.protocol.doctor.Expiry;
 import dev.tasuki.protocol.doctor.ExpiryCheckup;
 import dev.tasuki.values.message.Text;
@@ -23,7 +23,7 @@ public final class TemporalCredentials {
    * of it.
    */
   public static ExpiryCheckup checkup(
-      Temporal place, Secrets secrets, InstantSource clock, Locale language) {
+      TemporalSettings place, Secrets secrets, InstantSource clock, Locale language) {
     return new ExpiryCheckup(
         "temporal.tls", () -> expiries(place.access(), secrets), clock, language);
   }

@@ -1,7 +1,7 @@
 package dev.tasuki.workflows.namespace.sharing;
 
-import dev.tasuki.configuration.reload.FileState;
-import dev.tasuki.configuration.reload.LiveSettings;
+import dev.tasuki.configuration.FileState;
+import dev.tasuki.configuration.LiveSettings;
 import dev.tasuki.protocol.doctor.ConfigurationHealth;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.protocol.doctor.Sharing;

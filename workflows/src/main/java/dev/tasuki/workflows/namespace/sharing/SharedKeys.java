@@ -1,8 +1,8 @@
 package dev.tasuki.workflows.namespace.sharing;
 
-import dev.tasuki.configuration.HistorySettings;
 import dev.tasuki.configuration.JournalSettings;
-import dev.tasuki.configuration.secret.Keys;
+import dev.tasuki.configuration.keys.HistorySettings;
+import dev.tasuki.configuration.keys.Keys;
 import dev.tasuki.protocol.doctor.Sharing;
 import dev.tasuki.runs.signature.HistoryKeys;
 import java.time.InstantSource;

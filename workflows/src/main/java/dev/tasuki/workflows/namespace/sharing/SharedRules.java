@@ -1,9 +1,9 @@
 package dev.tasuki.workflows.namespace.sharing;
 
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.incident.OnCallSchedule;
 import dev.tasuki.configuration.policy.Allowance;
 import dev.tasuki.configuration.policy.Freeze;
+import dev.tasuki.configuration.policy.OnCallSchedule;
 import dev.tasuki.configuration.policy.People;
 import dev.tasuki.configuration.policy.Policy;
 import dev.tasuki.protocol.doctor.Sharing;

@@ -3,7 +3,7 @@ package dev.tasuki.activities.tests.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.configuration.ConfigurationReader;
-import dev.tasuki.configuration.reload.LiveSettings;
+import dev.tasuki.configuration.LiveSettings;
 import dev.tasuki.sandbox.process.ProgramOutput;
 import java.io.IOException;
 import java.nio.file.Files;

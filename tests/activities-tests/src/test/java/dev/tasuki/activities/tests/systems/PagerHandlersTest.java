@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.tasuki.activities.systems.pager.PagerDutySchedules;
 import dev.tasuki.catalogue.systems.PagerEvent;
 import dev.tasuki.catalogue.systems.PagerIncident;
-import dev.tasuki.configuration.incident.OnCallSchedule;
+import dev.tasuki.configuration.policy.OnCallSchedule;
 import dev.tasuki.runs.oncall.PagerShifts;
 import dev.tasuki.sandbox.fake.Moment;
 import java.time.Instant;

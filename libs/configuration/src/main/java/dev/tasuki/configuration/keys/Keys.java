@@ -1,7 +1,8 @@
-package dev.tasuki.configuration.secret;
+package dev.tasuki.configuration.keys;
 
-import dev.tasuki.configuration.HistorySettings;
-import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.binding.SortedMaps;
+import dev.tasuki.configuration.secret.SecretReference;
+import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.signature.Signer;
@@ -26,8 +27,8 @@ public record Keys(
     SortedMap<String, String> reviewing,
     Optional<HistorySettings> history) {
   public Keys {
-    verifying = TasukiConfiguration.sorted(verifying);
-    reviewing = TasukiConfiguration.sorted(reviewing);
+    verifying = SortedMaps.copyOf(verifying);
+    reviewing = SortedMaps.copyOf(reviewing);
   }
 
   /**

@@ -1,16 +1,12 @@
-package dev.tasuki.configuration.incident;
+package dev.tasuki.configuration.policy;
 
-import dev.tasuki.configuration.Binder;
-import dev.tasuki.configuration.CrossReferences.Kind;
-import dev.tasuki.configuration.ValueForm;
-import dev.tasuki.configuration.ValueForms;
-import dev.tasuki.configuration.incident.OnCallSchedule.InPagerDuty;
-import dev.tasuki.configuration.incident.OnCallSchedule.Swap;
-import dev.tasuki.configuration.incident.OnCallSchedule.Term;
-import dev.tasuki.configuration.policy.FreezesReader;
-import dev.tasuki.configuration.policy.Group;
-import dev.tasuki.configuration.policy.MembersReader;
-import dev.tasuki.configuration.policy.People;
+import dev.tasuki.configuration.binding.Binder;
+import dev.tasuki.configuration.binding.Binder.ValueForm;
+import dev.tasuki.configuration.binding.CrossReferences.Kind;
+import dev.tasuki.configuration.binding.ValueForms;
+import dev.tasuki.configuration.policy.OnCallSchedule.InPagerDuty;
+import dev.tasuki.configuration.policy.OnCallSchedule.Swap;
+import dev.tasuki.configuration.policy.OnCallSchedule.Term;
 import dev.tasuki.configuration.systems.NamedSystems;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.values.message.Text;
@@ -36,7 +32,7 @@ public final class OnCallScheduleReader {
 
   private static final int LONGEST_TURN_WEEKS = 26;
   private static final ValueForm<String> PAGERDUTY_ID =
-      ValueForm.matching(
+      ValueForms.matching(
           "[A-Z0-9]{5,20}", Text.of("noun.pagerduty-schedule"), Text.of("pagerduty.id.hint"));
 
   /**
@@ -53,7 +49,7 @@ public final class OnCallScheduleReader {
   private OnCallScheduleReader() {}
 
   public static Read schedule(String name, Binder in, ZoneId zone) {
-    String leader = in.required("leader", Kind.MEMBER).orElse("");
+    String leader = in.required("leader", ValueForms.declared(Kind.MEMBER)).orElse("");
     in.refuseEmpty("days", Text.of("on-call.no-day"), Text.of("write.at-least-one", "[mon]"));
     boolean endless = in.has("rotation") || in.has("pagerduty");
     List<DayOfWeek> usual = in.has("terms") ? WEEKDAYS : List.of(DayOfWeek.values());
@@ -73,7 +69,7 @@ public final class OnCallScheduleReader {
             in.value("zone", ValueForms.ZONE).orElse(zone),
             in.value(
                     "changes-at",
-                    ValueForm.time(
+                    ValueForms.time(
                         LocalTime::parse,
                         Text.of("noun.time"),
                         Text.of("write.quoted-example", "09:00")))
@@ -90,7 +86,9 @@ public final class OnCallScheduleReader {
                         source.yaml().text("system"))),
             in.values(
                 "may-take",
-                (who, _) -> (who.text().startsWith("@") ? Kind.GROUP : Kind.MEMBER).read(who, in)),
+                (who, _) ->
+                    ValueForms.declared(who.text().startsWith("@") ? Kind.GROUP : Kind.MEMBER)
+                        .read(who, in)),
             OutsideShifts.NONE);
     if (!endless && terms.size() == in.yaml().list("terms").size()) {
       days.stream().distinct().forEach(day -> gaps(schedule, day, in));
@@ -110,7 +108,7 @@ public final class OnCallScheduleReader {
             new Group(
                 schedule.backupGroup(),
                 schedule.everybody(),
-                in.value("escalates-to", Kind.GROUP).orElse(""),
+                in.value("escalates-to", ValueForms.declared(Kind.GROUP)).orElse(""),
                 in.value("backup-pager", ValueForms.secret("backup-pager")),
                 Optional.empty())));
   }
@@ -132,13 +130,11 @@ public final class OnCallScheduleReader {
   }
 
   private static Rotation rotation(Binder in, String leader) {
-    List<String> members = in.requiredValues("members", Kind.MEMBER);
+    List<String> members = in.requiredValues("members", ValueForms.declared(Kind.MEMBER));
     in.refuseEmpty("members", Text.of("rotation.empty"), Text.of("rotation.empty.hint"));
     members.stream().distinct().forEach(who -> refuseLeader(in, "members", who, leader));
     LocalDate from =
-        in.required("from", MembersReader.DATE)
-            .filter(day -> isNear(day, in))
-            .orElse(LocalDate.EPOCH);
+        in.required("from", ValueForms.DATE).filter(day -> isNear(day, in)).orElse(LocalDate.EPOCH);
     return new Rotation(
         members,
         from,
@@ -154,7 +150,7 @@ public final class OnCallScheduleReader {
   }
 
   private static Optional<Written> term(Binder in, String leader, List<DayOfWeek> shifts) {
-    String who = in.required("who", Kind.MEMBER).orElse("");
+    String who = in.required("who", ValueForms.declared(Kind.MEMBER)).orElse("");
     refuseLeader(in, "who", who, leader);
     List<DayOfWeek> days = in.requiredValues("days", FreezesReader::day);
     in.refuseEmpty("days", Text.of("term.no-day"), Text.of("write.at-least-one", "[mon]"));
@@ -164,12 +160,12 @@ public final class OnCallScheduleReader {
             day ->
                 in.refuse(
                     "days",
-                    Text.of("term.no-shift", FreezesReader.word(day)),
+                    Text.of("term.no-shift", Freeze.word(day)),
                     Text.of("term.no-shift.hint")));
     boolean second = in.yaml().bool("second").orElse(false);
-    Optional<LocalDate> end = in.value("until", MembersReader.DATE);
+    Optional<LocalDate> end = in.value("until", ValueForms.DATE);
     Optional<LocalDate> begin =
-        in.required("from", MembersReader.DATE).filter(from -> isNear(from, in));
+        in.required("from", ValueForms.DATE).filter(from -> isNear(from, in));
     if (begin.isEmpty()) {
       return Optional.empty();
     }
@@ -196,11 +192,12 @@ public final class OnCallScheduleReader {
   }
 
   private static Swap swap(Binder in, Set<LocalDate> swapped) {
-    Optional<LocalDate> day = in.required("day", MembersReader.DATE);
+    Optional<LocalDate> day = in.required("day", ValueForms.DATE);
     if (day.isPresent() && !swapped.add(day.get())) {
       in.refuse("day", Text.of("swap.twice", day.get()), Text.of("swap.twice.hint"));
     }
-    return new Swap(day.orElse(LocalDate.MIN), in.required("who", Kind.MEMBER).orElse(""));
+    return new Swap(
+        day.orElse(LocalDate.MIN), in.required("who", ValueForms.declared(Kind.MEMBER)).orElse(""));
   }
 
   /** Terms are staggered, so each weekday is looked at from its own first term to its last. */
@@ -210,7 +207,7 @@ public final class OnCallScheduleReader {
             .filter(term -> !term.second() && term.days().contains(day))
             .toList();
     Place place = in.yaml().keyPlace("terms");
-    String word = FreezesReader.word(day);
+    String word = Freeze.word(day);
     Text hint = Text.of("on-call.gap.hint");
     if (terms.isEmpty()) {
       warn(in, place, Text.of("on-call.gap-always", word), hint);

@@ -1,7 +1,5 @@
-package dev.tasuki.configuration.reload;
+package dev.tasuki.configuration;
 
-import dev.tasuki.configuration.ConfigurationReader;
-import dev.tasuki.configuration.Loaded;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.problem.Problem;

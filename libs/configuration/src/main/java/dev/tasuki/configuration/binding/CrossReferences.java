@@ -1,4 +1,4 @@
-package dev.tasuki.configuration;
+package dev.tasuki.configuration.binding;
 
 import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.problem.RunbookError;
@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -31,11 +30,8 @@ public final class CrossReferences {
   /** Slack user or hash of a token → member or client. */
   public final SortedMap<String, String> owners = new TreeMap<>();
 
-  /**
-   * The kind of thing that a name refers to. As a value form, it accepts a name that must be
-   * declared elsewhere in the file.
-   */
-  public enum Kind implements ValueForm<String> {
+  /** The kind of thing that a name refers to. */
+  public enum Kind {
     CLUSTER,
     ACCOUNT,
     TARGET,
@@ -55,12 +51,6 @@ public final class CrossReferences {
         case ISSUER -> Text.of("noun.declared-issuer");
         case INTEGRATION -> Text.of("noun.alerts");
       };
-    }
-
-    @Override
-    public Optional<String> read(Scalar value, Binder in) {
-      in.references().use(this, value);
-      return Optional.of(value.text());
     }
   }
 

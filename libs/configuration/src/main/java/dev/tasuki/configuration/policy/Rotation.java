@@ -1,4 +1,4 @@
-package dev.tasuki.configuration.incident;
+package dev.tasuki.configuration.policy;
 
 import java.time.DayOfWeek;
 import java.time.LocalDate;

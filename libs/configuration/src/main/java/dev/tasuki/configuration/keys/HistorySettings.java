@@ -1,4 +1,4 @@
-package dev.tasuki.configuration;
+package dev.tasuki.configuration.keys;
 
 import dev.tasuki.configuration.secret.SecretReference;
 import dev.tasuki.configuration.secret.Secrets;

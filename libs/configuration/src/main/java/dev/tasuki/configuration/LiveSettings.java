@@ -1,11 +1,11 @@
-package dev.tasuki.configuration.reload;
+package dev.tasuki.configuration;
 
-import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.alert.Integration;
+import dev.tasuki.configuration.binding.SortedMaps;
 import dev.tasuki.configuration.customise.RunbookSettings;
 import dev.tasuki.configuration.incident.IncidentSettings;
-import dev.tasuki.configuration.incident.OutsideShifts;
 import dev.tasuki.configuration.policy.ApiSettings;
+import dev.tasuki.configuration.policy.BoardShifts;
 import dev.tasuki.configuration.policy.People;
 import dev.tasuki.configuration.policy.Policy;
 import dev.tasuki.runs.oncall.OnCallBoard;
@@ -44,7 +44,7 @@ public final class LiveSettings {
       SortedMap<String, Integration> alerts) {
     public Starts {
       runbookSettings = List.copyOf(runbookSettings);
-      alerts = TasukiConfiguration.sorted(alerts);
+      alerts = SortedMaps.copyOf(alerts);
     }
   }
 
@@ -93,7 +93,7 @@ public final class LiveSettings {
   public synchronized void follow(OnCallBoard board, Optional<Text> outage) {
     this.board = board;
     this.outage = outage;
-    this.people = OutsideShifts.apply(written.people(), board, outage);
+    this.people = BoardShifts.apply(written.people(), board, outage);
   }
 
   public FileState state() {
@@ -105,11 +105,12 @@ public final class LiveSettings {
     listeners.add(listener);
   }
 
-  /** Returns what another process needs to start with exactly these settings. */
-  public synchronized LastGoodSettings lastGood() {
-    return new LastGoodSettings(
-        List.of(started.text(), startsFrom.text(), version.text()),
-        revoking.map(FileVersion::text));
+  synchronized List<String> acceptedTexts() {
+    return List.of(started.text(), startsFrom.text(), version.text());
+  }
+
+  synchronized Optional<String> revokingText() {
+    return revoking.map(FileVersion::text);
   }
 
   FileVersion version() {
@@ -155,7 +156,7 @@ public final class LiveSettings {
    */
   synchronized void keepOnly(Optional<LiveSettings> refused) {
     revoking = refused.map(LiveSettings::version);
-    written = refused.map(read -> Removals.apply(accepted, read.written)).orElse(accepted);
+    written = refused.map(read -> withRemovals(accepted, read.written)).orElse(accepted);
     follow(board, outage);
   }
 
@@ -169,5 +170,14 @@ public final class LiveSettings {
   private void tell(FileState next) {
     state = next;
     listeners.forEach(listener -> listener.accept(next));
+  }
+
+  private static Sections withRemovals(Sections inForce, Sections refused) {
+    return new Sections(
+        Removals.apply(inForce.people(), refused.people()),
+        inForce.policy(),
+        inForce.api().keepingOnlyClientsOf(refused.api()),
+        inForce.incidents(),
+        inForce.starts());
   }
 }

@@ -1,9 +1,8 @@
-package dev.tasuki.configuration.console;
+package dev.tasuki.configuration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.configuration.ConfigurationReader;
-import dev.tasuki.configuration.Loaded;
+import dev.tasuki.configuration.console.ConsoleLinks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package dev.tasuki.configuration.reload;
+package dev.tasuki.configuration;
 
 import dev.tasuki.configuration.policy.Group;
 import dev.tasuki.configuration.policy.Member;
@@ -9,22 +9,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Applies the removals of a file that was refused: of members, clients, tokens, Slack users and
- * places in groups.
+ * Applies the removals of a file that was refused: of members, tokens, Slack users and places in
+ * groups.
  */
 final class Removals {
   private Removals() {}
 
-  static LiveSettings.Sections apply(LiveSettings.Sections inForce, LiveSettings.Sections refused) {
-    return new LiveSettings.Sections(
-        people(inForce.people(), refused.people()),
-        inForce.policy(),
-        inForce.api().keepingOnlyClientsOf(refused.api()),
-        inForce.incidents(),
-        inForce.starts());
-  }
-
-  private static People people(People inForce, People refused) {
+  static People apply(People inForce, People refused) {
     // A file in which no member can be found has a mistake in that section, and would lock
     // everybody out.
     if (refused.members().isEmpty()) {

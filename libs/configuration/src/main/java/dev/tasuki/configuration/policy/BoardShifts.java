@@ -1,8 +1,5 @@
-package dev.tasuki.configuration.incident;
+package dev.tasuki.configuration.policy;
 
-import dev.tasuki.configuration.policy.Group;
-import dev.tasuki.configuration.policy.Member;
-import dev.tasuki.configuration.policy.People;
 import dev.tasuki.runs.oncall.OnCallBoard;
 import dev.tasuki.runs.oncall.PagerShifts;
 import dev.tasuki.runs.oncall.Shift;
@@ -13,24 +10,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/**
- * The shifts of one on-call schedule that tasuki.yml does not have.
- *
- * @param takeovers oldest first
- * @param paged those of PagerDuty whose user is a member
- * @param strangers the other ones, by the user's name in PagerDuty
- * @param unread why these may be out of date
- */
-public record OutsideShifts(
-    List<Shift> takeovers, List<Shift> paged, List<Shift> strangers, List<Text> unread) {
-  static final OutsideShifts NONE = new OutsideShifts(List.of(), List.of(), List.of(), List.of());
-
-  public OutsideShifts {
-    takeovers = List.copyOf(takeovers);
-    paged = List.copyOf(paged);
-    strangers = List.copyOf(strangers);
-    unread = List.copyOf(unread);
-  }
+/** Adds the takeovers and the PagerDuty shifts of the on-call board to the schedules. */
+public final class BoardShifts {
+  private BoardShifts() {}
 
   /**
    * The members of a file, with their schedules following the board.
@@ -81,7 +63,9 @@ public record OutsideShifts(
         board.takeovers(schedule.name()).stream()
             .filter(shift -> people.members().containsKey(shift.who()))
             .filter(
-                shift -> schedule.pagerDuty().isPresent() || schedule.mayTake(shift.who(), people))
+                shift ->
+                    schedule.pagerDuty().isPresent()
+                        || schedule.mayTake(shift.who(), people.groups()))
             .toList();
     return new OutsideShifts(takeovers, paged, strangers, unread);
   }

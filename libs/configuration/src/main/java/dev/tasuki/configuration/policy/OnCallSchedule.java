@@ -1,6 +1,5 @@
-package dev.tasuki.configuration.incident;
+package dev.tasuki.configuration.policy;
 
-import dev.tasuki.configuration.policy.People;
 import dev.tasuki.configuration.systems.NamedSystem;
 import dev.tasuki.configuration.systems.NamedSystems;
 import dev.tasuki.configuration.systems.SystemKind;
@@ -17,6 +16,7 @@ import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -188,11 +188,11 @@ public record OnCallSchedule(
   }
 
   /** Whoever takes over gets the rights of the group, so it is not open to every member. */
-  public boolean mayTake(String member, People people) {
+  public boolean mayTake(String member, Map<String, Group> groups) {
     return planned().anyMatch(member::equals)
         || mayTake.contains(member)
         || mayTake.stream()
-            .flatMap(group -> Stream.ofNullable(people.groups().get(group)))
+            .flatMap(group -> Stream.ofNullable(groups.get(group)))
             .anyMatch(group -> group.members().contains(member));
   }
 

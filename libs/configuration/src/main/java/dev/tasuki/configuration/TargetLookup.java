@@ -1,6 +1,7 @@
-package dev.tasuki.configuration.targets;
+package dev.tasuki.configuration;
 
-import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.targets.Account;
+import dev.tasuki.configuration.targets.ClusterSettings;
 import dev.tasuki.record.Target;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
-package dev.tasuki.configuration.reload;
+package dev.tasuki.configuration;
 
-import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.binding.SortedMaps;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.yaml.YamlNode;
 import java.util.List;
@@ -22,7 +22,7 @@ public record FileVersion(
       new FileVersion("", Json.digestOfText(""), false, new TreeMap<>());
 
   public FileVersion {
-    sections = TasukiConfiguration.sorted(sections);
+    sections = SortedMaps.copyOf(sections);
   }
 
   public static FileVersion of(String text, YamlNode root) {

@@ -1,10 +1,9 @@
-package dev.tasuki.configuration.incident;
+package dev.tasuki.configuration.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
-import dev.tasuki.configuration.policy.People;
 import dev.tasuki.runs.oncall.OnCallBoard;
 import dev.tasuki.runs.oncall.PagerShifts;
 import dev.tasuki.runs.oncall.ShiftRecord;
@@ -50,7 +49,7 @@ final class OnCallScheduleTest {
   private People people(String schedule, OnCallBoard board) throws IOException {
     Loaded loaded = load(schedule);
     assertThat(loaded.text()).isEmpty();
-    return OutsideShifts.apply(
+    return BoardShifts.apply(
         loaded.configuration().orElseThrow().people(), board, Optional.empty());
   }
 

@@ -1,11 +1,10 @@
-package dev.tasuki.configuration.secret;
+package dev.tasuki.configuration.keys;
 
-import dev.tasuki.configuration.Binder;
-import dev.tasuki.configuration.HistorySettings;
-import dev.tasuki.configuration.ValueForm;
-import dev.tasuki.configuration.ValueForms;
-import dev.tasuki.configuration.secret.Keys.Signing;
-import dev.tasuki.configuration.targets.AccessReader;
+import dev.tasuki.configuration.binding.Binder;
+import dev.tasuki.configuration.binding.Binder.ValueForm;
+import dev.tasuki.configuration.binding.ValueForms;
+import dev.tasuki.configuration.keys.Keys.Signing;
+import dev.tasuki.configuration.secret.SecretReference;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.signature.KeyText;
 import dev.tasuki.values.message.Text;
@@ -21,7 +20,7 @@ import java.util.TreeSet;
 /** Reads {@code keys}: by which starters and reviewers sign, and everybody checks. */
 public final class KeysReader {
   public static final ValueForm<String> ID =
-      ValueForm.matching(
+      ValueForms.matching(
           ValueForms.LOWER_CASE_ID,
           Text.of("noun.key"),
           Text.of("write.lower-case", "starter-2026-11"));
@@ -57,7 +56,7 @@ public final class KeysReader {
         current.orElse(""),
         known,
         in.value("required-from", ValueForms::instant),
-        in.yaml().word("encrypt", AccessReader.BOOLEANS).orElse(false));
+        in.yaml().word("encrypt", ValueForms.BOOLEANS).orElse(false));
   }
 
   private static HistorySettings.Known historyKey(Binder in, SortedSet<String> ids) {

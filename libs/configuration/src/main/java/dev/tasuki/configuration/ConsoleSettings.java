@@ -1,8 +1,8 @@
-package dev.tasuki.configuration.console;
+package dev.tasuki.configuration;
 
-import dev.tasuki.configuration.Binder;
-import dev.tasuki.configuration.CrossReferences.Kind;
-import dev.tasuki.configuration.ValueForms;
+import dev.tasuki.configuration.binding.Binder;
+import dev.tasuki.configuration.binding.CrossReferences.Kind;
+import dev.tasuki.configuration.binding.ValueForms;
 import dev.tasuki.configuration.secret.SecretReference;
 import dev.tasuki.configuration.systems.PrivateUrls;
 import dev.tasuki.values.message.Text;
@@ -39,8 +39,8 @@ public record ConsoleSettings(String origin, Optional<SignIn> signIn) {
         in.value("client-secret", ValueForms.secret("client-secret"));
     Optional<String> issuer =
         in.has("client-id") || in.has("client-secret")
-            ? in.required("issuer", Kind.ISSUER)
-            : in.value("issuer", Kind.ISSUER);
+            ? in.required("issuer", ValueForms.declared(Kind.ISSUER))
+            : in.value("issuer", ValueForms.declared(Kind.ISSUER));
     if (!enabled) {
       return Optional.empty();
     }

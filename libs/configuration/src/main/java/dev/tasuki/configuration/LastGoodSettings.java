@@ -1,7 +1,5 @@
-package dev.tasuki.configuration.reload;
+package dev.tasuki.configuration;
 
-import dev.tasuki.configuration.ConfigurationReader;
-import dev.tasuki.configuration.Loaded;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -25,6 +23,13 @@ public record LastGoodSettings(List<String> accepted, Optional<String> revoking)
 
   public LastGoodSettings {
     accepted = List.copyOf(accepted);
+  }
+
+  /** Returns what another process needs to start with exactly these settings. */
+  public static LastGoodSettings of(LiveSettings live) {
+    synchronized (live) {
+      return new LastGoodSettings(live.acceptedTexts(), live.revokingText());
+    }
   }
 
   /** Reads the settings that were handed to this process, or else the file itself. */

@@ -1,11 +1,11 @@
-package dev.tasuki.configuration.policy;
+package dev.tasuki.configuration;
 
-import dev.tasuki.configuration.Binder;
-import dev.tasuki.configuration.CrossReferences;
-import dev.tasuki.configuration.CrossReferences.Kind;
-import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.binding.Binder;
+import dev.tasuki.configuration.binding.CrossReferences;
+import dev.tasuki.configuration.binding.CrossReferences.Kind;
+import dev.tasuki.configuration.policy.Freeze;
+import dev.tasuki.configuration.policy.FreezesReader;
 import dev.tasuki.configuration.targets.Environments;
-import dev.tasuki.configuration.targets.TargetLookup;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problem;

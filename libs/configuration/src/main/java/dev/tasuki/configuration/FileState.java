@@ -1,4 +1,4 @@
-package dev.tasuki.configuration.reload;
+package dev.tasuki.configuration;
 
 import java.time.Instant;
 import java.util.List;

@@ -1,6 +1,6 @@
-package dev.tasuki.configuration;
+package dev.tasuki.configuration.binding;
 
-import dev.tasuki.configuration.CrossReferences.Kind;
+import dev.tasuki.configuration.binding.CrossReferences.Kind;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
@@ -26,9 +26,18 @@ import java.util.function.Function;
  * What a reader puts in its place is never used: a file with an error gives no configuration.
  */
 public final class Binder {
+  public static final String KEBAB_CASE = "[a-z][a-z0-9]*(?:-[a-z0-9]+)*";
+
   private final MappingReader yaml;
   private final Path folder;
   private final CrossReferences references;
+
+  /** What a single value must look like, and what it means. */
+  @FunctionalInterface
+  public interface ValueForm<T> {
+    /** Returns the meaning of a value, and reports to the binder what is wrong with it. */
+    Optional<T> read(Scalar value, Binder in);
+  }
 
   private Binder(MappingReader yaml, Path folder, CrossReferences references) {
     this.yaml = yaml;
@@ -106,13 +115,22 @@ public final class Binder {
    */
   public <T> SortedMap<String, T> named(
       String key, Text any, Function<String, Text> one, BiFunction<String, Binder, T> record) {
-    ValueForm<String> form = ValueForms.name(any);
     return entries(
         key,
         entry ->
-            form.read(entry.key(), this)
+            name(any)
+                .read(entry.key(), this)
                 .flatMap(
                     name -> bind(entry.value(), one.apply(name), in -> record.apply(name, in))));
+  }
+
+  /** The form of the names in {@link #named}. */
+  public static ValueForm<String> name(Text ofWhat) {
+    return (value, in) ->
+        value.text().matches(KEBAB_CASE)
+            ? Optional.of(value.text())
+            : in.isNo(
+                value, Text.of("noun.name-of", ofWhat), Text.of("name.kebab-case.hint", "prod-a"));
   }
 
   /** Entries by name, where names or values have a form of their own. */
@@ -192,7 +210,7 @@ public final class Binder {
     return yaml;
   }
 
-  Path folder() {
+  public Path folder() {
     return folder;
   }
 
