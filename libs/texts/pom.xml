@@ -10,5 +10,5 @@
   </parent>
 
   <artifactId>texts</artifactId>
-  <description>The sentences that runs store and every program must be able to show, in English and Japanese. No code.</description>
+  <description>The sentences for users, in English and Japanese. No code.</description>
 </project>

@@ -6,21 +6,21 @@
 @param Visit visit
 @param HistoryPage page
 !{var words = visit.words();}
-@template.parts.layout(visit = visit, title = words.text("nav.history"), section = "history", body = @`
-  <header class="top"><div class="grow"><h1>${words.text("nav.history")}</h1></div></header>
+@template.parts.layout(visit = visit, title = words.text("web.nav.history"), section = "history", body = @`
+  <header class="top"><div class="grow"><h1>${words.text("web.nav.history")}</h1></div></header>
   <form class="filters" action="/console/history">
     @for(var input : page.filters())
       @template.parts.input(words = words, input = input, value = input.value(), filter = true)
     @endfor
-    <button class="button">@template.parts.icon(name = "search")${words.text("search")}</button>
+    <button class="button">@template.parts.icon(name = "search")${words.text("web.search")}</button>
   </form>
   <div class="stack">
     @template.charts(words = words, page = page)
     <section class="card">
-      <h2>${words.text("runs")} @if(page.runs().value().isPresent())<span class="count">${page.runs().value().get().all()}</span>@endif</h2>
+      <h2>${words.text("web.runs")} @if(page.runs().value().isPresent())<span class="count">${page.runs().value().get().all()}</span>@endif</h2>
       @template.parts.unknown(words = words, reading = page.runs())
       @for(var runs : page.runs().value().stream().toList())
-        @if(runs.cut())<p class="row late">${words.text("history.cut")}</p>@endif
+        @if(runs.cut())<p class="row late">${words.text("web.history.cut")}</p>@endif
         @for(var one : runs.page())
           !{var run = one.run(); var tone = Tone.ofRun(run.shownState(), run.mode());}
           <div class="row">
@@ -30,7 +30,7 @@
               @if(!one.subject().isEmpty())<span class="code">${one.subject()}</span>@endif
               @if(runs.results().containsKey(run.id()))<p>${runs.results().get(run.id())}</p>@endif
               <p class="muted facts">
-                <span>${run.target()}</span><span>${words.mode(run.mode())}</span><span>${words.text("by", run.accountable())}</span>
+                <span>${run.target()}</span><span>${words.mode(run.mode())}</span><span>${words.text("web.by", run.accountable())}</span>
                 @if(one.incident().isPresent())<span><a href="${PagePaths.incident(one.incident().get())}">${one.incident().get()}</a></span>@endif
                 <span>@template.parts.time(words = words, at = run.started())</span>
                 @if(run.ended().isPresent())<span>${words.span(Duration.between(run.started(), run.ended().get()))}</span>@endif
@@ -42,15 +42,15 @@
             </div>
           </div>
         @else
-          <p class="row muted">${words.text("history.no-runs")}</p>
+          <p class="row muted">${words.text("web.history.no-runs")}</p>
         @endfor
         @template.parts.pager(visit = visit, more = runs.more())
       @endfor
     </section>
     <section class="card">
-      <h2>${words.text("history.activity")}</h2>
+      <h2>${words.text("web.history.activity")}</h2>
       @if(page.activity().isEmpty())
-        <p class="row muted">${words.text("history.no-journal")}</p>
+        <p class="row muted">${words.text("web.history.no-journal")}</p>
       @else
         @template.parts.unknown(words = words, reading = page.activity().get())
         @for(var rows : page.activity().get().value().stream().toList())
@@ -58,13 +58,13 @@
             <div class="row">
               <span class="avatar" aria-hidden="true">${row.person().isEmpty() ? "" : row.person().substring(0, 1)}</span>
               <div class="grow">
-                <p><strong>${row.person()}</strong> · ${words.text("history.did." + row.kind())} · <a href="${PagePaths.run(row.run())}">${row.run().split(":", -1)[0]}</a></p>
+                <p><strong>${row.person()}</strong> · ${words.text("web.history.did." + row.kind())} · <a href="${PagePaths.run(row.run())}">${row.run().split(":", -1)[0]}</a></p>
                 <p class="muted">${row.text()}</p>
               </div>
               <div class="end muted">@template.parts.time(words = words, at = row.at())@template.parts.evidence(visit = visit, of = PagePaths.run(row.run()), brief = true)</div>
             </div>
           @else
-            <p class="row muted">${words.text("history.no-activity")}</p>
+            <p class="row muted">${words.text("web.history.no-activity")}</p>
           @endfor
         @endfor
       @endif

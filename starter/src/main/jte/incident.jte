@@ -22,12 +22,12 @@
     <aside class="stack">
       <section class="card pad stack" id="facts" data-live>
         <dl class="properties">
-          <dt>${words.text("incident.commander")}</dt><dd>${incident.commander().map(it -> it.by()).orElse("–")}</dd>
-          @if(!incident.deputy().isEmpty())<dt>${words.text("incident.deputy")}</dt><dd>${incident.deputy()}</dd>@endif
-          @if(!incident.opening().service().isEmpty())<dt>${words.text("incident.service")}</dt><dd>${incident.opening().service()}</dd>@endif
-          @if(!incident.opening().targets().isEmpty())<dt>${words.text("target")}</dt><dd>${String.join(", ", incident.opening().targets())}</dd>@endif
-          <dt>${words.text("incident.detected")}</dt><dd>@template.parts.time(words = words, at = incident.detected()) ${words.zoneName()}</dd>
-          <dt>${words.text("duration")}</dt>
+          <dt>${words.text("web.incident.commander")}</dt><dd>${incident.commander().map(it -> it.by()).orElse("–")}</dd>
+          @if(!incident.deputy().isEmpty())<dt>${words.text("web.incident.deputy")}</dt><dd>${incident.deputy()}</dd>@endif
+          @if(!incident.opening().service().isEmpty())<dt>${words.text("web.incident.service")}</dt><dd>${incident.opening().service()}</dd>@endif
+          @if(!incident.opening().targets().isEmpty())<dt>${words.text("web.target")}</dt><dd>${String.join(", ", incident.opening().targets())}</dd>@endif
+          <dt>${words.text("web.incident.detected")}</dt><dd>@template.parts.time(words = words, at = incident.detected()) ${words.zoneName()}</dd>
+          <dt>${words.text("web.duration")}</dt>
           <dd>${words.span(ResponseTimes.of(incident).resolve().orElse(Duration.between(incident.detected(), incident.closed().map(it -> it.at()).orElse(words.now()))))}</dd>
         </dl>
         <div class="links">
@@ -39,16 +39,16 @@
             @endif
           @endfor
           @if(incident.closed().isEmpty())
-            <a href="/console/runbooks?incident=${incident.id()}">@template.parts.icon(name = "play")${words.text("incident.start")}</a>
+            <a href="/console/runbooks?incident=${incident.id()}">@template.parts.icon(name = "play")${words.text("web.incident.start")}</a>
           @endif
-          <a href="/console/history?incident=${incident.id()}">@template.parts.icon(name = "history")${words.text("nav.history")}</a>
+          <a href="/console/history?incident=${incident.id()}">@template.parts.icon(name = "history")${words.text("web.nav.history")}</a>
           @if(page.evidence())@template.parts.evidence(visit = visit, of = PagePaths.incident(incident.id()))@endif
         </div>
       </section>
       <div id="more" data-live>@template.parts.actions(visit = visit, forms = page.more(), style = "listed card")</div>
     </aside>
     <section class="card" id="timeline" data-live>
-      <h2>${words.text("incident.timeline")}</h2>
+      <h2>${words.text("web.incident.timeline")}</h2>
       <ol class="timeline">
         @for(var line : IncidentTimeline.of(incident, words.language()).reversed())
           !{var entry = line.entry();}

@@ -10,15 +10,15 @@
 @template.parts.layout(visit = visit, title = page.title(), section = "runbooks", body = @`
   <header class="top">
     <div class="grow">
-      <p class="muted"><a href="/console/runbooks">${words.text("nav.runbooks")}</a> / ${plan.runbook()} / ${words.text("plan")}</p>
+      <p class="muted"><a href="/console/runbooks">${words.text("web.nav.runbooks")}</a> / ${plan.runbook()} / ${words.text("web.plan")}</p>
       <h1>${page.title()}</h1>
-      <p class="muted">${words.text("plan.about")}</p>
+      <p class="muted">${words.text("web.plan.about")}</p>
     </div>
   </header>
   <div class="columns wide-aside">
     <div class="stack">
       @if(!card.open().items().isEmpty())
-        <p class="banner waiting"><span><strong>${card.open().heading()}:</strong> <a href="${PagePaths.historyOf(plan.target().name())}">${words.text("plan.open.show")}</a></span></p>
+        <p class="banner waiting"><span><strong>${card.open().heading()}:</strong> <a href="${PagePaths.historyOf(plan.target().name())}">${words.text("web.plan.open.show")}</a></span></p>
       @endif
       <section class="card">
         <h2>${card.changes().heading()}</h2>
@@ -65,9 +65,9 @@
     <aside class="card pad stack">
       <p><strong>${card.where()}</strong></p>
       <dl class="properties">
-        <dt>${words.text("mode")}</dt><dd>${words.mode(page.request().mode().orElse(""))}</dd>
-        @if(page.request().reason().isPresent())<dt>${words.text("reason")}</dt><dd>${page.request().reason().get()}</dd>@endif
-        @if(page.request().incident().isPresent())<dt>${words.text("incident")}</dt><dd>${page.request().incident().get()}</dd>@endif
+        <dt>${words.text("web.mode")}</dt><dd>${words.mode(page.request().mode().orElse(""))}</dd>
+        @if(page.request().reason().isPresent())<dt>${words.text("web.reason")}</dt><dd>${page.request().reason().get()}</dd>@endif
+        @if(page.request().incident().isPresent())<dt>${words.text("web.incident")}</dt><dd>${page.request().incident().get()}</dd>@endif
       </dl>
       @template.parts.values(words = words, values = new TreeMap<String, Object>(card.parameters()))
       @template.parts.form(visit = visit, form = page.start())

@@ -6,7 +6,7 @@
 @param Visit visit
 @param IncidentScreen.Report page
 !{var words = visit.words(); var incident = page.incident();}
-@template.parts.layout(visit = visit, title = incident.id() + " " + words.text("report"), section = "incidents", body = @`
+@template.parts.layout(visit = visit, title = incident.id() + " " + words.text("web.report"), section = "incidents", body = @`
   @template.incident.head(words = words, incident = incident, report = true)
   <div class="columns aside-first">
     <article class="card paper">
@@ -34,15 +34,15 @@
     <aside class="stack">
       <section class="card pad stack">
         @if(incident.signature().isPresent())
-          <p class="banner good">${words.text("report.signed", incident.signature().get().by(), words.time(incident.signature().get().at()))}</p>
+          <p class="banner good">${words.text("web.report.signed", incident.signature().get().by(), words.time(incident.signature().get().at()))}</p>
         @else
-          <p>@template.parts.badge(tone = Tone.WAITING, label = words.text("report.draft"))</p>
-          @if(incident.closed().isEmpty())<p class="muted">${words.text("report.close-first")}</p>@endif
+          <p>@template.parts.badge(tone = Tone.WAITING, label = words.text("web.report.draft"))</p>
+          @if(incident.closed().isEmpty())<p class="muted">${words.text("web.report.close-first")}</p>@endif
           @if(!incident.missingFields().isEmpty())
-            <p class="muted">${words.text("report.missing", String.join(", ", incident.missingFields().stream().map(name -> words.text("incident.field." + name)).toList()))}</p>
+            <p class="muted">${words.text("web.report.missing", String.join(", ", incident.missingFields().stream().map(name -> words.text("web.incident.field." + name)).toList()))}</p>
           @endif
         @endif
-        <a class="button" href="${PagePaths.incident(incident.id())}/report.pdf">@template.parts.icon(name = "download")${words.text("report.pdf")}</a>
+        <a class="button" href="${PagePaths.incident(incident.id())}/report.pdf">@template.parts.icon(name = "download")${words.text("web.report.pdf")}</a>
       </section>
       @template.parts.actions(visit = visit, forms = page.actions(), style = "listed card")
     </aside>

@@ -11,7 +11,7 @@
       <h1>${run.title()}</h1>
       <p class="muted facts">
         @template.parts.badge(tone = tone, label = told.status().words())
-        @if(run.start().drill())@template.parts.badge(tone = Tone.WAITING, label = words.text("incident.drill"))@endif
+        @if(run.start().drill())@template.parts.badge(tone = Tone.WAITING, label = words.text("web.incident.drill"))@endif
         @if(!told.mode().isEmpty())@template.parts.badge(tone = Tone.BUSY, label = told.mode())@endif
         @if(run.target().isPlace())<span><strong>${run.target().name()}</strong> (${run.target().environment()})</span>@endif
         @for(var by : told.startedBy())<span>${by}</span>@endfor
@@ -22,7 +22,7 @@
   <div class="columns">
     <div class="stack">
       <div id="finding" class="stack" data-live>@template.run.finding(visit = visit, page = page, told = told)</div>
-      <p id="outdated" class="banner waiting" role="alert" hidden><span>${words.text("outdated")} <a href="${visit.address()}">${words.text("outdated.show")}</a></span></p>
+      <p id="outdated" class="banner waiting" role="alert" hidden><span>${words.text("web.outdated")} <a href="${visit.address()}">${words.text("web.outdated.show")}</a></span></p>
       <div id="asked" class="stack" data-live data-shown="${page.shown()}">@template.run.asked(visit = visit, page = page)</div>
       <div id="record" class="stack" data-live>@template.run.record(words = words, run = run, told = told)</div>
       <div id="steps" data-live>@template.run.steps(words = words, page = page, told = told)</div>

@@ -6,14 +6,14 @@
 @param Visit visit
 @param RunbookScreen.Listing page
 !{var words = visit.words(); var incident = visit.query().get("incident");}
-@template.parts.layout(visit = visit, title = words.text("nav.runbooks"), section = "runbooks", body = @`
-  <header class="top"><div class="grow"><h1>${words.text("nav.runbooks")}</h1></div></header>
+@template.parts.layout(visit = visit, title = words.text("web.nav.runbooks"), section = "runbooks", body = @`
+  <header class="top"><div class="grow"><h1>${words.text("web.nav.runbooks")}</h1></div></header>
   <form class="search" action="/console/runbooks" role="search">
     @if(!incident.isEmpty())<input type="hidden" name="incident" value="${incident}">@endif
-    <input type="search" name="q" value="${page.words()}" placeholder="${words.text("runbooks.search")}" aria-label="${words.text("runbooks.search")}">
-    <button class="button">@template.parts.icon(name = "search")${words.text("search")}</button>
+    <input type="search" name="q" value="${page.words()}" placeholder="${words.text("web.runbooks.search")}" aria-label="${words.text("web.runbooks.search")}">
+    <button class="button">@template.parts.icon(name = "search")${words.text("web.search")}</button>
   </form>
-  <p class="muted">${words.text(page.found().isEmpty() ? "runbooks.none" : page.nearest() ? "runbooks.nearest" : "runbooks.found", page.found().size())}</p>
+  <p class="muted">${words.text(page.found().isEmpty() ? "web.runbooks.none" : page.nearest() ? "web.runbooks.nearest" : "web.runbooks.found", page.found().size())}</p>
   <div class="tiles">
     @for(var found : page.found())
       <a class="card pad" href="${PagePaths.runbook(found.runbook().id())}${incident.isEmpty() ? "" : "?incident=" + WebUi.encoded(incident)}">

@@ -9,16 +9,16 @@
   <p class="muted facts">
     <span><strong>${run.target()}</strong> (${failure.environment()})</span>
     @if(!failure.alerts().isEmpty())<span>${String.join(", ", failure.alerts())}</span>@endif
-    <span>${words.text("failure.began")} @template.parts.time(words = words, at = failure.since(), ago = true)</span>
+    <span>${words.text("web.failure.began")} @template.parts.time(words = words, at = failure.since(), ago = true)</span>
   </p>
   <h3><a class="title" href="${PagePaths.run(run.id())}">${failure.object().isEmpty() ? failure.title() : failure.object()}</a></h3>
   @if(!failure.harm().isEmpty())<p class="harm">${words.withLocalTimes(failure.harm())}</p>@endif
   @if(!failure.cause().isEmpty())
     <p class="clamped">${words.withLocalTimes(failure.cause())}</p>
   @elseif(run.state().equals("waiting") || run.state().equals("held"))
-    <p class="muted">${words.text("failure.open.stands", words.state(run.shownState()))}</p>
+    <p class="muted">${words.text("web.failure.open.stands", words.state(run.shownState()))}</p>
   @elseif(run.ended().isEmpty())
-    <p class="muted">${words.text("failure.open." + (run.mode().equals("execute") ? "fixing" : "looking"))}</p>
+    <p class="muted">${words.text("web.failure.open." + (run.mode().equals("execute") ? "fixing" : "looking"))}</p>
   @endif
   <div class="actions">
     @for(var offer : failure.fixes())
@@ -29,9 +29,9 @@
       @endif
     @endfor
     @for(var fix : failure.fixRun().stream().toList())
-      <a class="button ${fix.ended().isEmpty() ? "primary" : ""}" href="${PagePaths.run(fix.id())}">${words.text(fix.ended().isEmpty() ? "failure.fix.open" : "failure.fix.last", words.state(fix.shownState()))}</a>
+      <a class="button ${fix.ended().isEmpty() ? "primary" : ""}" href="${PagePaths.run(fix.id())}">${words.text(fix.ended().isEmpty() ? "web.failure.fix.open" : "web.failure.fix.last", words.state(fix.shownState()))}</a>
     @endfor
-    <a class="button" href="${PagePaths.run(run.id())}">${words.text(run.mode().equals("execute") ? "failure.run" : "failure.finding")}</a>
+    <a class="button" href="${PagePaths.run(run.id())}">${words.text(run.mode().equals("execute") ? "web.failure.run" : "web.failure.finding")}</a>
   </div>
-  @if(failure.fixes().stream().anyMatch(it -> it.unavailable().isEmpty()))<p class="muted">${words.text("failure.fix.next")}</p>@endif
+  @if(failure.fixes().stream().anyMatch(it -> it.unavailable().isEmpty()))<p class="muted">${words.text("web.failure.fix.next")}</p>@endif
 </article>

@@ -7,13 +7,13 @@
 @param OpenProblems problems
 !{var words = visit.words();}
 @for(var pause : problems.pauses().value().orElse(List.of()))
-  <p class="banner waiting"><span>${words.said(pause.inWords())} <a href="/console/status">${words.text("nav.status")}</a></span></p>
+  <p class="banner waiting"><span>${words.said(pause.inWords())} <a href="/console/status">${words.text("web.nav.status")}</a></span></p>
 @endfor
 @for(var why : problems.failures().value().map(it -> it.unheard()).orElse(List.of()))
   <p class="banner waiting">${why}</p>
 @endfor
 <section class="card">
-  <h2>${words.text("failures")}</h2>
+  <h2>${words.text("web.failures")}</h2>
   @for(var incident : problems.incidents().value().orElse(List.of()))
     <a class="row" href="${PagePaths.incident(incident.id())}">
       <span class="tile ${IncidentScreen.tone(incident.severity()).style()}">@template.parts.icon(name = "incidents")</span>
@@ -21,7 +21,7 @@
         <strong>${incident.opening().title()}</strong>
         <p class="muted facts">
           <span>${incident.id()}</span>
-          <span>${incident.commander().map(it -> words.text("incident.led", it.by())).orElse(words.text("incident.unled"))}</span>
+          <span>${incident.commander().map(it -> words.text("web.incident.led", it.by())).orElse(words.text("web.incident.unled"))}</span>
           <span>@template.parts.time(words = words, at = incident.opened(), ago = true)</span>
         </p>
       </div>
@@ -32,22 +32,22 @@
     @for(var failure : found.failures())
       @template.inbox.failure(visit = visit, failure = failure)
     @endfor
-    @if(found.cut())<p class="row late">${words.text("failures.cut")}</p>@endif
+    @if(found.cut())<p class="row late">${words.text("web.failures.cut")}</p>@endif
   @endfor
   @for(var part : problems.parts().stream().filter(it -> it.failure().isPresent()).limit(1).toList())
     @template.parts.unknown(words = words, reading = part)
   @endfor
   @if(problems.calm())
-    <p class="row">@template.parts.icon(name = "check", tone = "good")${words.text("failures.none")}</p>
+    <p class="row">@template.parts.icon(name = "check", tone = "good")${words.text("web.failures.none")}</p>
   @elseif(problems.parts().stream().anyMatch(it -> it.value().isEmpty() && it.failure().isEmpty()))
-    <p class="row muted">${words.text("failures.reading")}</p>
+    <p class="row muted">${words.text("web.failures.reading")}</p>
   @elseif(problems.failures().value().filter(it -> it.failures().isEmpty()).isPresent())
-    <p class="row muted">${words.text("failures.no-alert")}</p>
+    <p class="row muted">${words.text("web.failures.no-alert")}</p>
   @endif
 </section>
 @if(problems.measures().value().filter(it -> !it.isEmpty()).isPresent())
   <section class="card">
-    <h2>${words.text("temporary")}</h2>
+    <h2>${words.text("web.temporary")}</h2>
     @for(var measure : problems.measures().value().get())
       <a class="row" href="${PagePaths.run(measure.run())}">
         <span class="tile waiting">@template.parts.icon(name = "clock")</span>

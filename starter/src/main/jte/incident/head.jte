@@ -6,15 +6,15 @@
 @param boolean report
 <header class="top" id="head" data-live>
   <div class="grow">
-    <p class="muted"><a href="/console/incidents">${words.text("nav.incidents")}</a> / ${incident.id()}</p>
+    <p class="muted"><a href="/console/incidents">${words.text("web.nav.incidents")}</a> / ${incident.id()}</p>
     <h1>${incident.opening().title()}</h1>
     <p class="muted facts">
       @template.incident.badges(words = words, incident = incident)
-      <span>${incident.commander().map(it -> words.text(incident.unconfirmed() ? "incident.paged" : "incident.led", it.by())).orElse(words.text("incident.unled"))}</span>
+      <span>${incident.commander().map(it -> words.text(incident.unconfirmed() ? "web.incident.paged" : "web.incident.led", it.by())).orElse(words.text("web.incident.unled"))}</span>
     </p>
   </div>
 </header>
 <nav class="tabs" aria-label="${incident.id()}">
-  <a href="${PagePaths.incident(incident.id())}" aria-current="${report ? null : "page"}">${words.text("incident.overview")}</a>
-  <a href="${PagePaths.incident(incident.id())}/report" aria-current="${report ? "page" : null}">${words.text("report")}</a>
+  <a href="${PagePaths.incident(incident.id())}" aria-current="${report ? null : "page"}">${words.text("web.incident.overview")}</a>
+  <a href="${PagePaths.incident(incident.id())}/report" aria-current="${report ? "page" : null}">${words.text("web.report")}</a>
 </nav>

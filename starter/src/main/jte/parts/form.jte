@@ -14,5 +14,5 @@
   @for(var input : form.inputs())
     @template.parts.input(words = visit.words(), input = input, value = form.valueOf(input, visit.form()))
   @endfor
-  <button class="button ${form.style().isEmpty() && confirms ? "primary" : form.style()} solid">${confirms ? visit.words().text("confirm", form.label()) : form.label()}</button>
+  <button class="button ${form.style().isEmpty() && confirms ? "primary" : form.style()} solid">${confirms ? visit.words().text("web.confirm", form.label()) : form.label()}</button>
 </form>

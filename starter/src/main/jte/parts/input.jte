@@ -15,12 +15,12 @@
   <label class="tick"><input type="checkbox" name="${input.name()}" checked="${!value.isEmpty()}" required="${input.required()}">${input.label()}</label>
 @else
   <label class="field">
-    <span>${input.label()}@if(!input.required() && !filter) <small>${words.text("optional")}</small>@endif</span>
+    <span>${input.label()}@if(!input.required() && !filter) <small>${words.text("web.optional")}</small>@endif</span>
     @if(input.type().equals("area"))
       <textarea name="${input.name()}" rows="2" required="${input.required()}">${value}</textarea>
     @elseif(input.type().equals("select"))
       <select name="${input.name()}" required="${input.required()}">
-        <option value="">${filter ? words.text("all") : "–"}</option>
+        <option value="">${filter ? words.text("web.all") : "–"}</option>
         @for(var choice : input.choices())
           <option value="${choice.value()}" selected="${choice.value().equals(value)}">${choice.label()}</option>
         @endfor

@@ -3,8 +3,8 @@
 @param PageWords words
 @param SeriesChart chart
 <figure class="series">
-  <figcaption class="axis"><strong class="sentence">${chart.title()}</strong><span class="muted">${words.text("series.values", chart.highest(), chart.last())}</span></figcaption>
-  <svg viewBox="0 0 ${SeriesChart.WIDTH} ${SeriesChart.HEIGHT}" preserveAspectRatio="none" role="img" aria-label="${chart.title()}: ${words.text("series.values", chart.highest(), chart.last())}">
+  <figcaption class="axis"><strong class="sentence">${chart.title()}</strong><span class="muted">${words.text("web.series.values", chart.highest(), chart.last())}</span></figcaption>
+  <svg viewBox="0 0 ${SeriesChart.WIDTH} ${SeriesChart.HEIGHT}" preserveAspectRatio="none" role="img" aria-label="${chart.title()}: ${words.text("web.series.values", chart.highest(), chart.last())}">
     <polygon points="0,${SeriesChart.HEIGHT} ${chart.points()} ${SeriesChart.WIDTH},${SeriesChart.HEIGHT}"/>
     <path class="idle" d="M0 ${chart.usual()}h${SeriesChart.WIDTH}"/>
     @if(chart.onset().isPresent())<path class="bad" d="M${chart.onset().getAsDouble()} 0v${SeriesChart.HEIGHT}"/>@endif
@@ -13,8 +13,8 @@
   </svg>
   <p class="muted axis"><span>${words.clock(chart.from())}</span><span>${words.clock(chart.until())}</span></p>
   <p class="legend">
-    <span class="idle">${words.text(chart.limit() ? "series.limit" : "series.usual")}</span>
-    @if(chart.onset().isPresent())<span class="bad">${words.text(chart.limit() ? "series.fired" : "series.onset")}</span>@endif
-    @if(!chart.changes().isEmpty())<span class="good">${words.text("series.change")}</span>@endif
+    <span class="idle">${words.text(chart.limit() ? "web.series.limit" : "web.series.usual")}</span>
+    @if(chart.onset().isPresent())<span class="bad">${words.text(chart.limit() ? "web.series.fired" : "web.series.onset")}</span>@endif
+    @if(!chart.changes().isEmpty())<span class="good">${words.text("web.series.change")}</span>@endif
   </p>
 </figure>

@@ -5,6 +5,6 @@
 @if(reading.failure().isPresent())
   <div class="row">
     @template.parts.icon(name = "alert", tone = "bad")
-    <div class="grow"><strong>${words.text("unknown")}</strong><p class="muted sentence">${reading.failure().get().text()} <span class="code">${reading.failure().get().code()}</span></p></div>
+    <div class="grow"><strong>${words.text("web.unknown")}</strong><p class="muted sentence">${reading.failure().get().text()} <span class="code">${reading.failure().get().code()}</span></p></div>
   </div>
 @endif

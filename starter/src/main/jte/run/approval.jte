@@ -13,7 +13,7 @@
 @param List<ActionForm> actions
 !{var words = visit.words(); var card = ApprovalCard.of(run, question, words.language(), words::withLocalTimes);}
 <section class="card request waiting">
-  <header>@template.parts.icon(name = "shield")<span class="grow">${words.text("inbox.approval")}</span>@template.parts.badge(tone = Tone.ofRisk(question.risk().word()), label = words.risk(question.risk().word()))</header>
+  <header>@template.parts.icon(name = "shield")<span class="grow">${words.text("web.inbox.approval")}</span>@template.parts.badge(tone = Tone.ofRisk(question.risk().word()), label = words.risk(question.risk().word()))</header>
   <div class="pad stack">
     !{var ask = card.headline().split("(?<=[?] |？)", 2);}
     <div><h2>${ask[0]}</h2>@if(ask.length > 1)<p>${ask[1]}</p>@endif</div>
@@ -32,12 +32,12 @@
       @endfor
     </ol>
     <details class="more" id="details-${question.gate()}">
-      <summary>${words.text("details")}</summary>
+      <summary>${words.text("web.details")}</summary>
       @for(var change : card.changes())
         <h3>${change.title()}</h3>
         @template.run.rows(rows = change.details())
         @template.parts.values(words = words, values = change.step().input())
-        @if(!change.step().facts().isEmpty())<p class="muted">${words.text("approval.facts")}</p>@endif
+        @if(!change.step().facts().isEmpty())<p class="muted">${words.text("web.approval.facts")}</p>@endif
         @template.parts.values(words = words, values = change.step().facts())
       @endfor
       @for(var cleanup : card.cleanups())

@@ -7,7 +7,7 @@
   @template.run.held(visit = visit, run = run, held = held.what(), actions = held.actions())
 @endfor
 @for(var pause : page.pauses())
-  <p class="banner waiting"><span>${words.said(pause.inWords())} <strong>${words.text("approval.paused")}</strong></span></p>
+  <p class="banner waiting"><span>${words.said(pause.inWords())} <strong>${words.text("web.approval.paused")}</strong></span></p>
 @endfor
 @for(var approval : page.approvals())
   @template.run.approval(visit = visit, run = run, question = approval.what(), actions = approval.actions())
@@ -18,7 +18,7 @@
 @if(page.review().isPresent())
   !{var review = page.review().get();}
   <section class="card">
-    <h2>${words.text("review")}</h2>
+    <h2>${words.text("web.review")}</h2>
     @template.parts.unknown(words = words, reading = review.what())
     @for(var known : review.what().value().stream().toList())
       @for(var gate : known.gates())
@@ -26,9 +26,9 @@
       @endfor
       <footer>
         @if(known.review().isPresent())
-          <p>${words.text("review.done", known.review().get().person().name(), known.review().get().note())}</p>
+          <p>${words.text("web.review.done", known.review().get().person().name(), known.review().get().note())}</p>
         @elseif(review.actions().isEmpty())
-          <p class="muted">${words.text("review.open")}</p>
+          <p class="muted">${words.text("web.review.open")}</p>
         @endif
         @template.parts.actions(visit = visit, forms = review.actions())
       </footer>

@@ -7,7 +7,7 @@
 !{var words = visit.words(); var run = page.run(); var asks = !page.shown().isEmpty();}
 <section class="card pad finding">
   <div>
-    <h2 class="kind">${words.text(run.changes().isEmpty() ? "run.finding" : "finding.before")}@if(!card.alert().isEmpty()) · ${words.text("finding.of", card.alert())}@endif</h2>
+    <h2 class="kind">${words.text(run.changes().isEmpty() ? "web.run.finding" : "web.finding.before")}@if(!card.alert().isEmpty()) · ${words.text("web.finding.of", card.alert())}@endif</h2>
     @if(!card.harm().isEmpty())<p class="harm ${asks ? "clamped" : ""}">${words.withLocalTimes(card.harm())}</p>@endif
     <p class="cause written ${asks ? "clamped" : ""}">${words.withLocalTimes(card.cause())}</p>
   </div>
@@ -17,13 +17,13 @@
   @if(FindingCard.tellsResult(run))
     @if(!card.advice().isEmpty() || !card.remark().isEmpty())<p>${card.advice()} ${words.withLocalTimes(card.remark())}</p>@endif
     @for(var change : card.change().stream().toList())
-      <p class="before-after"><del>${change.before().isEmpty() ? words.text("finding.no-value") : change.before()}</del> → <ins>${change.after().isEmpty() ? words.text("finding.no-value") : change.after()}</ins></p>
+      <p class="before-after"><del>${change.before().isEmpty() ? words.text("web.finding.no-value") : change.before()}</del> → <ins>${change.after().isEmpty() ? words.text("web.finding.no-value") : change.after()}</ins></p>
     @endfor
   @endif
   @template.run.next(visit = visit, page = page)
   @if(asks)
     <details class="more" id="finding-whole">
-      <summary>${words.text("finding.evidence")}</summary>
+      <summary>${words.text("web.finding.evidence")}</summary>
       <div class="stack">
         @if(!card.alert().isEmpty())<p class="muted">${card.alert()}</p>@endif
         <p class="written">${words.withLocalTimes(card.harm())} ${words.withLocalTimes(card.cause())}</p>

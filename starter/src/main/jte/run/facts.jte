@@ -7,37 +7,37 @@
 !{var words = visit.words(); var run = page.run();}
 <section class="card pad stack">
   <dl class="properties">
-    <dt>${words.text("runbook")}</dt><dd><a href="${PagePaths.runbook(run.runbook())}">${run.runbook()}</a></dd>
+    <dt>${words.text("web.runbook")}</dt><dd><a href="${PagePaths.runbook(run.runbook())}">${run.runbook()}</a></dd>
     @if(page.parent().isPresent())
-      <dt>${words.text("run.parent")}</dt><dd><a href="${PagePaths.run(page.parent().get())}">${words.text("run.parent.open")}</a></dd>
+      <dt>${words.text("web.run.parent")}</dt><dd><a href="${PagePaths.run(page.parent().get())}">${words.text("web.run.parent.open")}</a></dd>
     @endif
     @if(run.start().origin().isPresent())
-      <dt>${words.text("run.finding")}</dt><dd><a href="${PagePaths.run(run.start().origin().get().diagnosis())}">${words.text("run.diagnosis")}</a></dd>
+      <dt>${words.text("web.run.finding")}</dt><dd><a href="${PagePaths.run(run.start().origin().get().diagnosis())}">${words.text("web.run.diagnosis")}</a></dd>
     @endif
     @if(page.incident().isPresent())
-      <dt>${words.text("incident")}</dt><dd><a href="${PagePaths.incident(page.incident().get())}">${page.incident().get()}</a></dd>
+      <dt>${words.text("web.incident")}</dt><dd><a href="${PagePaths.incident(page.incident().get())}">${page.incident().get()}</a></dd>
     @endif
-    <dt>${words.text("mode")}</dt><dd>${words.mode(run.start().mode().word())}</dd>
-    <dt>${words.text("started")}</dt><dd>@template.parts.time(words = words, at = run.start().at()) ${words.zoneName()}</dd>
-    <dt>${words.text("duration")}</dt><dd>${words.span(Duration.between(run.start().at(), run.progress().ended().orElse(words.now())))}</dd>
+    <dt>${words.text("web.mode")}</dt><dd>${words.mode(run.start().mode().word())}</dd>
+    <dt>${words.text("web.started")}</dt><dd>@template.parts.time(words = words, at = run.start().at()) ${words.zoneName()}</dd>
+    <dt>${words.text("web.duration")}</dt><dd>${words.span(Duration.between(run.start().at(), run.progress().ended().orElse(words.now())))}</dd>
     @if(run.start().alert().isPresent())
       !{var alert = run.start().alert().get();}
-      <dt>${words.text("alert")}</dt>
+      <dt>${words.text("web.alert")}</dt>
       <dd>@if(PagePaths.isWeb(alert.link()))<a href="${alert.link()}" rel="noreferrer">${alert.name()}</a>@else${alert.name()}@endif</dd>
     @endif
     @for(var lock : run.open().locks())
-      <dt>${words.text("lock")}</dt>
-      <dd>${lock.key()} <span class="muted">${words.ofRuns(lock.held() ? "lock.held" : "lock.wanted")}</span></dd>
+      <dt>${words.text("web.lock")}</dt>
+      <dd>${lock.key()} <span class="muted">${words.text(lock.held() ? "view.lock.held" : "view.lock.wanted")}</span></dd>
     @endfor
   </dl>
   @if(!run.start().parameters().isEmpty())
-    <details class="more" id="parameters"><summary>${words.text("parameters")}</summary>@template.parts.values(words = words, values = words.parameters(run.start().parameters()))</details>
+    <details class="more" id="parameters"><summary>${words.text("web.parameters")}</summary>@template.parts.values(words = words, values = words.parameters(run.start().parameters()))</details>
   @endif
   @if(!run.results().outputs().isEmpty())
-    <details class="more" id="outputs"><summary>${words.ofRuns("outputs")}</summary>@template.parts.values(words = words, values = run.results().outputs())</details>
+    <details class="more" id="outputs"><summary>${words.text("view.outputs")}</summary>@template.parts.values(words = words, values = run.results().outputs())</details>
   @endif
   <div class="links">
-    @if(!page.temporalUi().isEmpty())<a href="${page.temporalUi()}" rel="noreferrer">@template.parts.icon(name = "out")${words.text("run.temporal")}</a>@endif
+    @if(!page.temporalUi().isEmpty())<a href="${page.temporalUi()}" rel="noreferrer">@template.parts.icon(name = "out")${words.text("web.run.temporal")}</a>@endif
     @if(page.evidence())@template.parts.evidence(visit = visit, of = PagePaths.run(run.id()))@endif
     <p class="code">${run.id()}</p>
   </div>

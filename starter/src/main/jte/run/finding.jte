@@ -17,15 +17,15 @@
         </div>
       </div>
     @elseif(!told.reason().isEmpty())
-      <div><h2>${words.text("reason")}</h2><p class="written">${told.reason()}</p></div>
+      <div><h2>${words.text("web.reason")}</h2><p class="written">${told.reason()}</p></div>
     @endif
     @if(!wrong.isEmpty())
-      <div><h2>${words.text(run.start().alert().isPresent() && (page.card().isEmpty() || run.state() == RunState.DONE) ? "alert" : "run.wrong")}</h2><p class="written">${wrong}</p></div>
+      <div><h2>${words.text(run.start().alert().isPresent() && (page.card().isEmpty() || run.state() == RunState.DONE) ? "web.alert" : "web.run.wrong")}</h2><p class="written">${wrong}</p></div>
     @endif
     @if(page.hasResult())
-      <div><h2>${words.text("run.result")}</h2><p class="written">${told.result()}</p></div>
+      <div><h2>${words.text("web.run.result")}</h2><p class="written">${told.result()}</p></div>
     @elseif(tells)
-      <div><h2>${words.text("run.now")}</h2><p class="written sentence">${told.now()}</p></div>
+      <div><h2>${words.text("web.run.now")}</h2><p class="written sentence">${told.now()}</p></div>
     @endif
     @if(page.card().isEmpty())@template.run.next(visit = visit, page = page)@endif
   </section>

@@ -8,7 +8,7 @@
 @param List<ActionForm> actions
 !{var words = visit.words(); var card = FormCard.of(form, words.language(), words::withLocalTimes);}
 <section class="card request waiting">
-  <header>@template.parts.icon(name = "form")<span class="grow">${words.text("inbox.form")}</span></header>
+  <header>@template.parts.icon(name = "form")<span class="grow">${words.text("web.inbox.form")}</span></header>
   <div class="pad stack">
     <h2 class="written">${card.headline()}</h2>
     @template.run.warnings(card = card)
@@ -16,7 +16,7 @@
     @for(var action : actions)
       @template.parts.form(visit = visit, form = action)
     @else
-      <p class="muted">${words.text("not-yours")}</p>
+      <p class="muted">${words.text("web.not-yours")}</p>
     @endfor
   </div>
 </section>

@@ -10,7 +10,7 @@
 @param List<ActionForm> actions
 !{var words = visit.words(); var card = HeldCard.of(run, held, words.language(), words::withLocalTimes);}
 <section class="card request held">
-  <header>@template.parts.icon(name = "alert")<span class="grow">${words.text("inbox.held")}</span>@template.parts.time(words = words, at = held.since(), ago = true)</header>
+  <header>@template.parts.icon(name = "alert")<span class="grow">${words.text("web.inbox.held")}</span>@template.parts.time(words = words, at = held.since(), ago = true)</header>
   <div class="pad stack">
     <h2 class="sentence">${card.headline()}</h2>
     <p class="written sentence">${card.why()}</p>
@@ -18,7 +18,7 @@
     @template.run.rows(rows = card.rows())
   </div>
   <footer>
-    @if(actions.isEmpty())<p class="muted">${words.text("not-yours")}</p>@endif
+    @if(actions.isEmpty())<p class="muted">${words.text("web.not-yours")}</p>@endif
     @template.parts.actions(visit = visit, forms = actions)
   </footer>
 </section>

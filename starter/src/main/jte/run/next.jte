@@ -8,7 +8,7 @@
       <p>${next.unavailable().get()}</p>
     @else
       @template.parts.form(visit = visit, form = next.start())
-      <a href="${next.address()}">${visit.words().text("fix.edit")}</a>
+      <a href="${next.address()}">${visit.words().text("web.fix.edit")}</a>
     @endif
   </div>
 @endfor

@@ -7,7 +7,7 @@
 @param RunView run
 @param RunCard told
 <section class="card">
-  <h2>${words.text("run.changes")} <span class="count">${run.changes().size()}</span></h2>
+  <h2>${words.text("web.run.changes")} <span class="count">${run.changes().size()}</span></h2>
   @for(var change : told.changes())
     <div class="row">
       @template.parts.icon(name = change.alarming() ? "alert" : "bolt", tone = change.alarming() ? "bad" : "busy")
@@ -24,17 +24,17 @@
       </div>
     </div>
   @else
-    <p class="row muted">${words.text(run.state().ended() ? "run.unchanged" : "run.unchanged.yet")}</p>
+    <p class="row muted">${words.text(run.state().ended() ? "web.run.unchanged" : "web.run.unchanged.yet")}</p>
   @endfor
 </section>
 @if(!run.answers().isEmpty())
   <section class="card">
-    <h2>${words.text("run.answers")}</h2>
+    <h2>${words.text("web.run.answers")}</h2>
     @for(var answer : run.answers())
       <div class="row">
         <span class="avatar" aria-hidden="true">${answer.person().isEmpty() ? "" : answer.person().substring(0, 1)}</span>
         <div class="grow">
-          <p class="sentence"><strong>${words.ofRuns("answered." + answer.what(), answer.person())}</strong></p>
+          <p class="sentence"><strong>${words.text("view.answered." + answer.what(), answer.person())}</strong></p>
           @if(!answer.path().isEmpty())<p class="muted">${StepRow.title(run, answer.path(), words.language())}</p>@endif
           @if(!answer.reason().isEmpty())<p class="written">${answer.reason()}</p>@endif
           @template.parts.values(words = words, values = answer.fields())

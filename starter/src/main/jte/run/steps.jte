@@ -7,16 +7,16 @@
 @param RunScreen page
 @param RunCard told
 <section class="card">
-  <h2>${words.text("run.steps")}</h2>
+  <h2>${words.text("web.run.steps")}</h2>
   <ol class="steps">
     @for(var row : page.steps())
-      !{var step = row.step(); var tone = row.tone(page.run()); var state = words.ofRuns("step." + step.state().word());}
+      !{var step = row.step(); var tone = row.tone(page.run()); var state = words.text("view.step." + step.state().word());}
       <li class="depth-${Math.min(step.depth(), 4)} ${row.took().isEmpty() ? "muted" : ""}">
         <span class="state" role="img" aria-label="${state}" title="${state}">@template.parts.icon(name = tone.icon(), tone = tone.style())</span>
         <div class="grow">
           <p title="${step.action()}">@if(row.child().isPresent())<a href="${PagePaths.run(row.child().get())}">${row.title()}</a>@else${row.title()}@endif</p>
           @if(!step.detail().isEmpty() && step.state() != StepState.SKIPPED && !step.kind().equals("finish"))<p class="muted detail">${row.detail(page.run(), words)}</p>@endif
-          @if(step.attempts() > 1)<p class="muted detail">${words.ofRuns("step.attempts", step.attempts())}</p>@endif
+          @if(step.attempts() > 1)<p class="muted detail">${words.text("view.step.attempts", step.attempts())}</p>@endif
         </div>
         <svg class="bar ${tone.style()}" viewBox="0 0 1000 10" preserveAspectRatio="none" aria-hidden="true"><rect x="${row.from()}" width="${row.width()}" height="10"/></svg>
         <span class="took muted" title="${step.started().map(words::clock).orElse("")}">${row.took().map(words::span).orElse(step.state() == StepState.PENDING ? "" : state)}</span>

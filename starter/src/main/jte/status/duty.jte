@@ -6,7 +6,7 @@
 @param StatusPage page
 !{var words = visit.words(); var forms = page.forms();}
 <section class="card">
-  <h2>${words.text("status.on-call")}</h2>
+  <h2>${words.text("web.status.on-call")}</h2>
   @template.parts.unknown(words = words, reading = page.onCall())
   @for(var all : page.onCall().value().stream().toList())
     @for(var schedule : all)
@@ -15,29 +15,29 @@
         @template.parts.actions(visit = visit, forms = forms.shifts(schedule))
       </div>
     @else
-      <p class="row muted">${words.text("status.on-call.none")}</p>
+      <p class="row muted">${words.text("web.status.on-call.none")}</p>
     @endfor
   @endfor
 </section>
 <section class="card">
-  <h2>${words.text("status.schedules")}</h2>
+  <h2>${words.text("web.status.schedules")}</h2>
   @template.parts.unknown(words = words, reading = page.schedules())
   @for(var all : page.schedules().value().stream().toList())
     @for(var schedule : all)
       <div class="row wraps">
         <div class="grow">
-          @if(schedule.runbook().isEmpty())<strong>${words.text("status.readiness")}</strong>@else<a class="title" href="${PagePaths.runbook(schedule.runbook())}">${schedule.runbook()} · ${schedule.target()}</a>@endif
+          @if(schedule.runbook().isEmpty())<strong>${words.text("web.status.readiness")}</strong>@else<a class="title" href="${PagePaths.runbook(schedule.runbook())}">${schedule.runbook()} · ${schedule.target()}</a>@endif
           <p class="muted facts">
-            <span>${words.text("status.schedule." + schedule.state().name().toLowerCase(Locale.ROOT))}</span>
+            <span>${words.text("web.status.schedule." + schedule.state().name().toLowerCase(Locale.ROOT))}</span>
             <span>${schedule.cron()} (${schedule.zone()})</span>
-            @if(schedule.next().isPresent())<span>${words.text("status.schedule.next", words.time(schedule.next().get()))}</span>@endif
+            @if(schedule.next().isPresent())<span>${words.text("web.status.schedule.next", words.time(schedule.next().get()))}</span>@endif
           </p>
           @if(!schedule.note().isEmpty())<p class="muted">${words.said(schedule.noteText())}</p>@endif
         </div>
         @template.parts.actions(visit = visit, forms = forms.turn(schedule))
       </div>
     @else
-      <p class="row muted">${words.text("status.schedules.none")}</p>
+      <p class="row muted">${words.text("web.status.schedules.none")}</p>
     @endfor
   @endfor
 </section>

@@ -7,7 +7,7 @@
 @param StatusPage page
 !{var words = visit.words(); var forms = page.forms();}
 <section class="card">
-  <h2>${words.text("status.pauses")}</h2>
+  <h2>${words.text("web.status.pauses")}</h2>
   @template.parts.unknown(words = words, reading = page.switches())
   @for(var switches : page.switches().value().stream().toList())
     @for(var pause : switches.paused().stream().filter(it -> it.scope() != SwitchScope.EVERYTHING).toList())
@@ -19,31 +19,31 @@
         @template.parts.actions(visit = visit, forms = forms.resume(pause.scope(), pause.name()))
       </div>
     @else
-      <p class="row muted">${words.text("status.pauses.none")}</p>
+      <p class="row muted">${words.text("web.status.pauses.none")}</p>
     @endfor
   @endfor
   @if(forms.executes())<footer>@template.parts.actions(visit = visit, forms = forms.pauseTarget())</footer>@endif
 </section>
 <section class="card">
-  <h2>${words.text("status.freezes")}</h2>
+  <h2>${words.text("web.status.freezes")}</h2>
   @template.parts.unknown(words = words, reading = page.switches())
   @for(var switches : page.switches().value().stream().toList())
     @for(var freeze : switches.freezes())
       <div class="row wraps">
         <div class="grow">
           <strong>${freeze.name()}</strong>
-          @template.parts.badge(tone = freeze.on() ? Tone.BUSY : Tone.IDLE, label = words.text(freeze.on() ? "status.freeze.on" : "status.freeze.off"))
+          @template.parts.badge(tone = freeze.on() ? Tone.BUSY : Tone.IDLE, label = words.text(freeze.on() ? "web.status.freeze.on" : "web.status.freeze.off"))
           <p>${freeze.reason()}</p>
           <p class="muted facts">
-            <span>${freeze.places().isEmpty() ? words.text("status.everywhere") : String.join(", ", freeze.places())}</span>
-            <span>${freeze.until().map(at -> words.text("until", words.time(at))).orElse(words.withLocalTimes(freeze.when()))}</span>
+            <span>${freeze.places().isEmpty() ? words.text("web.status.everywhere") : String.join(", ", freeze.places())}</span>
+            <span>${freeze.until().map(at -> words.text("web.until", words.time(at))).orElse(words.withLocalTimes(freeze.when()))}</span>
             <span>${freeze.by().orElse("tasuki.yml")}</span>
           </p>
         </div>
         @template.parts.actions(visit = visit, forms = forms.lift(freeze))
       </div>
     @else
-      <p class="row muted">${words.text("status.freezes.none")}</p>
+      <p class="row muted">${words.text("web.status.freezes.none")}</p>
     @endfor
   @endfor
   @if(forms.executes())<footer>@template.parts.actions(visit = visit, forms = forms.declareFreeze())</footer>@endif

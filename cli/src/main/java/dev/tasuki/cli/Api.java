@@ -7,7 +7,6 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.api.ApiProblem;
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.values.json.Json;
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.ErrorText;
 import dev.tasuki.values.problem.ProxyRefusal;
@@ -34,17 +33,15 @@ public final class Api {
 
   private final URI base;
   private final String token;
-  private final Messages texts;
   private final Locale language;
   private final HttpClient client;
   private final Outbound outbound;
 
-  Api(URI base, String token, Outbound outbound, Messages texts, Locale language) {
+  Api(URI base, String token, Outbound outbound, Locale language) {
     this.outbound = outbound;
     this.client = outbound.http(CONNECT);
     this.base = base;
     this.token = token;
-    this.texts = texts;
     this.language = language;
   }
 
@@ -106,7 +103,7 @@ public final class Api {
       throw unreachable(request, e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new CliException(ExitCode.CANNOT_REACH, texts.text("interrupted"), e);
+      throw new CliException(ExitCode.CANNOT_REACH, Text.of("cli.interrupted").in(language), e);
     }
     if (response.statusCode() / 100 != 2) {
       throw refused(response);
@@ -121,7 +118,8 @@ public final class Api {
       return new Reply<>(Json.mapper().readValue(body, type), body, response.headers());
     } catch (JsonProcessingException e) {
       e.clearLocation();
-      throw new CliException(ExitCode.CANNOT_REACH, texts.text("server.other", base), e);
+      throw new CliException(
+          ExitCode.CANNOT_REACH, Text.of("cli.server.other", base).in(language), e);
     }
   }
 
@@ -142,12 +140,12 @@ public final class Api {
             || e instanceof SSLHandshakeException
             || e.getCause() instanceof UnresolvedAddressException;
     String key =
-        unsent || request.method().equals("GET") ? "server.unreachable" : "server.noanswer";
+        unsent || request.method().equals("GET") ? "cli.server.unreachable" : "cli.server.noanswer";
     return new CliException(
         ExitCode.CANNOT_REACH,
         RunbookError.STARTER_UNREACHABLE.id()
             + ": "
-            + texts.text(key, base)
+            + Text.of(key, base).in(language)
             + CommandOutbound.detail(outbound, base, e, language),
         e);
   }
@@ -157,7 +155,7 @@ public final class Api {
     if (problem.isEmpty()) {
       return new CliException(
           response.statusCode() >= 500 ? ExitCode.CANNOT_REACH : ExitCode.NO,
-          texts.text("server.status", base, response.statusCode()));
+          Text.of("cli.server.status", base, response.statusCode()).in(language));
     }
     Optional<RunbookError> error = RunbookError.byId(problem.get().code());
     ExitCode code = error.map(ExitCode::of).orElse(ExitCode.NO);

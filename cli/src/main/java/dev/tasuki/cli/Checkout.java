@@ -1,6 +1,6 @@
 package dev.tasuki.cli;
 
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -8,16 +8,17 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
 /** The commit that files are of, if they are exactly what git has there. */
 public final class Checkout {
-  private final Messages texts;
+  private final Locale language;
 
-  public Checkout(Messages texts) {
-    this.texts = texts;
+  public Checkout(Locale language) {
+    this.language = language;
   }
 
   /**
@@ -33,27 +34,27 @@ public final class Checkout {
       commits.add(
           git(folder, "rev-parse", "HEAD")
               .map(String::strip)
-              .orElseThrow(() -> no("bundle.unversioned", folder)));
+              .orElseThrow(() -> no("cli.bundle.unversioned", folder)));
       String changed =
           git(folder, "status", "--porcelain", "--", ".")
-              .orElseThrow(() -> no("bundle.unversioned", folder));
+              .orElseThrow(() -> no("cli.bundle.unversioned", folder));
       if (!changed.isBlank()) {
-        throw no("bundle.changed", folder, changed.lines().findFirst().orElse("").strip());
+        throw no("cli.bundle.changed", folder, changed.lines().findFirst().orElse("").strip());
       }
       Arrays.stream(
               git(folder, "ls-files", "-z", "--", ".")
-                  .orElseThrow(() -> no("bundle.unversioned", folder))
+                  .orElseThrow(() -> no("cli.bundle.unversioned", folder))
                   .split("\0", -1))
           .filter(name -> !name.isEmpty())
           .forEach(name -> tracked.add(folder.resolve(name).toAbsolutePath().normalize()));
     }
     for (Path file : files) {
       if (!tracked.contains(file.toAbsolutePath().normalize())) {
-        throw no("bundle.ignored", file);
+        throw no("cli.bundle.ignored", file);
       }
     }
     if (commits.size() != 1) {
-      throw no("bundle.commits", String.join(", ", commits));
+      throw no("cli.bundle.commits", String.join(", ", commits));
     }
     return commits.getFirst();
   }
@@ -81,6 +82,6 @@ public final class Checkout {
   }
 
   private CliException no(String key, Object... arguments) {
-    return new CliException(ExitCode.NO, texts.text(key, arguments));
+    return new CliException(ExitCode.NO, Text.of(key, arguments).in(language));
   }
 }

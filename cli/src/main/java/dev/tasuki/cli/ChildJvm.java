@@ -3,11 +3,12 @@ package dev.tasuki.cli;
 import dev.tasuki.configuration.installation.Installation;
 import dev.tasuki.configuration.installation.JavaOptions;
 import dev.tasuki.configuration.installation.Program;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -17,11 +18,11 @@ import java.util.TreeMap;
  */
 public final class ChildJvm {
   private final Terminal terminal;
-  private final Messages texts;
+  private final Locale language;
 
-  public ChildJvm(Terminal terminal, Messages texts) {
+  public ChildJvm(Terminal terminal, Locale language) {
     this.terminal = terminal;
-    this.texts = texts;
+    this.language = language;
   }
 
   /** Starts a service, whose memory is the operator's to set, with more variables than ours. */
@@ -75,7 +76,7 @@ public final class ChildJvm {
       return process;
     } catch (IOException e) {
       throw new CliException(
-          ExitCode.CANNOT_REACH, texts.text("room.unstarted", program.module()), e);
+          ExitCode.CANNOT_REACH, Text.of("cli.room.unstarted", program.module()).in(language), e);
     }
   }
 
@@ -85,7 +86,7 @@ public final class ChildJvm {
       return process.waitFor();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new CliException(ExitCode.NO, texts.text("interrupted"), e);
+      throw new CliException(ExitCode.NO, Text.of("cli.interrupted").in(language), e);
     }
   }
 
@@ -103,7 +104,7 @@ public final class ChildJvm {
     String property = System.getProperty("tasuki.home", "");
     String home = property.isEmpty() ? terminal.variable("TASUKI_HOME").orElse("") : property;
     if (home.isEmpty()) {
-      throw new CliException(ExitCode.CANNOT_REACH, texts.text("room.home"));
+      throw new CliException(ExitCode.CANNOT_REACH, Text.of("cli.room.home").in(language));
     }
     return Installation.at(Path.of(home));
   }

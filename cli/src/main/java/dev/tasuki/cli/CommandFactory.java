@@ -1,6 +1,5 @@
 package dev.tasuki.cli;
 
-import dev.tasuki.values.message.Messages;
 import java.lang.reflect.Constructor;
 import picocli.CommandLine;
 import picocli.CommandLine.IFactory;
@@ -8,11 +7,9 @@ import picocli.CommandLine.IFactory;
 /** Instantiates commands, and injects the terminal and messages where needed. */
 final class CommandFactory implements IFactory {
   private final Terminal terminal;
-  private final Messages messages;
 
-  CommandFactory(Terminal terminal, Messages messages) {
+  CommandFactory(Terminal terminal) {
     this.terminal = terminal;
-    this.messages = messages;
   }
 
   @Override
@@ -22,7 +19,7 @@ final class CommandFactory implements IFactory {
       constructor.setAccessible(true);
       K command = constructor.newInstance();
       if (command instanceof TerminalCommand wanted) {
-        wanted.attach(terminal, messages);
+        wanted.attach(terminal);
       }
       return command;
     }

@@ -23,6 +23,6 @@ public abstract class ConfiguredCommand extends TerminalCommand {
   }
 
   public final Path file() {
-    return found().orElseThrow(() -> wrongUsage("config.nowhere"));
+    return found().orElseThrow(() -> wrongUsage("cli.config.nowhere"));
   }
 }

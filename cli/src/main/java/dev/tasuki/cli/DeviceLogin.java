@@ -17,7 +17,7 @@ import dev.tasuki.configuration.systems.PrivateUrls;
 import dev.tasuki.protocol.api.login.LoginIssuer;
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.values.json.Json;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -26,6 +26,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -34,7 +35,7 @@ import java.util.stream.Stream;
  * library builds the requests. The answers are read here, because those of Google and Okta depart
  * from the RFC.
  */
-record DeviceLogin(Terminal terminal, Messages texts) {
+record DeviceLogin(Terminal terminal, Locale language) {
   private static final Duration ANSWER = Duration.ofSeconds(20);
   private static final int PAUSE_SECONDS = 5;
 
@@ -79,10 +80,11 @@ record DeviceLogin(Terminal terminal, Messages texts) {
     // Google's name for it is older than the RFC.
     String page = code.has("verification_url") ? "verification_url" : "verification_uri";
     terminal.complain(
-        texts.text(
-            "login.open",
-            TerminalText.line(field(code, page)),
-            TerminalText.line(field(code, "user_code"))));
+        Text.of(
+                "cli.login.open",
+                TerminalText.line(field(code, page)),
+                TerminalText.line(field(code, "user_code")))
+            .in(language));
     Instant expires = terminal.clock().instant().plusSeconds(code.path("expires_in").asInt(600));
     int pause = code.path("interval").asInt(PAUSE_SECONDS);
     while (true) {
@@ -99,7 +101,7 @@ record DeviceLogin(Terminal terminal, Messages texts) {
 
   /** An address that a token may be sent to. */
   URI privateUrl(String url) {
-    String refusal = texts.text("login.https", TerminalText.line(url));
+    String refusal = Text.of("cli.login.https", TerminalText.line(url)).in(language);
     try {
       return Optional.of(new URI(url))
           .filter(PrivateUrls::isPrivate)
@@ -112,7 +114,8 @@ record DeviceLogin(Terminal terminal, Messages texts) {
   private String field(JsonNode answer, String name) {
     if (!answer.path(name).isTextual() || answer.path(name).asText().isBlank()) {
       throw new CliException(
-          ExitCode.NO, texts.text("login.refused", name, TerminalText.line(reason(answer))));
+          ExitCode.NO,
+          Text.of("cli.login.refused", name, TerminalText.line(reason(answer))).in(language));
     }
     return answer.path(name).asText();
   }
@@ -143,7 +146,7 @@ record DeviceLogin(Terminal terminal, Messages texts) {
     } catch (IOException e) {
       throw new CliException(
           ExitCode.CANNOT_REACH,
-          texts.text("login.unreachable", request.uri())
+          Text.of("cli.login.unreachable", request.uri()).in(language)
               + CommandOutbound.detail(outbound, request.uri(), e, terminal.language()),
           e);
     }

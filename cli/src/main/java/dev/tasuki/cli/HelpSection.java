@@ -56,9 +56,10 @@ import dev.tasuki.cli.run.SkipCommand;
 import dev.tasuki.cli.run.StartCommand;
 import dev.tasuki.cli.run.TemporaryCommand;
 import dev.tasuki.cli.run.UndoCommand;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -142,14 +143,14 @@ public enum HelpSection {
     return command.getAnnotation(Command.class).name();
   }
 
-  static String render(Help help, Messages messages) {
+  static String render(Help help, Locale language) {
     StringBuilder text = new StringBuilder();
     for (HelpSection section : values()) {
       Map<String, Help> listed = new LinkedHashMap<>();
       section.commands.stream()
           .map(HelpSection::nameOf)
           .forEach(name -> listed.put(name, help.subcommands().get(name)));
-      text.append(help.createHeading("%n%s%n", messages.text("section." + section)));
+      text.append(help.createHeading("%n%s%n", Text.of("cli.section." + section).in(language)));
       text.append(help.commandList(listed));
     }
     return text.toString();

@@ -100,7 +100,7 @@ public record KubeContexts(List<Path> files, List<KubeContext> all, Optional<Str
       Object read = new Load(LoadSettings.builder().build()).loadFromInputStream(in);
       return Json.mapper().valueToTree(Objects.requireNonNullElse(read, Map.of()));
     } catch (IOException | YamlEngineException mayQuoteAToken) {
-      throw command.wrongUsage("kubeconfig.unreadable", file);
+      throw command.wrongUsage("cli.kubeconfig.unreadable", file);
     }
   }
 }

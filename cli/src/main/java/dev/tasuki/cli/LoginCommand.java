@@ -28,16 +28,16 @@ final class LoginCommand extends ServerCommand {
   public ExitCode execute() throws IOException, InterruptedException {
     Path file = (credentials != null ? credentials : terminal().credentialsFile()).toAbsolutePath();
     if (Files.exists(file) && !Files.readString(file).startsWith(SessionAnswer.PREFIX)) {
-      throw new CliException(ExitCode.NO, text("login.taken", file));
+      throw new CliException(ExitCode.NO, text("cli.login.taken", file));
     }
-    DeviceLogin login = new DeviceLogin(terminal(), messages());
+    DeviceLogin login = new DeviceLogin(terminal(), language());
     URI starter = login.privateUrl(base().toString());
     List<LoginIssuer> all = api(starter, "").list("issuers", LoginIssuer.class).value();
     List<LoginIssuer> meant =
         all.stream().filter(one -> issuer.map(one.name()::equals).orElse(true)).toList();
     if (meant.size() != 1) {
       throw wrongUsage(
-          all.isEmpty() ? "login.none" : "login.which",
+          all.isEmpty() ? "cli.login.none" : "cli.login.which",
           TerminalText.line(all.stream().map(LoginIssuer::name).collect(Collectors.joining(", "))));
     }
     SessionAnswer session =
@@ -52,13 +52,13 @@ final class LoginCommand extends ServerCommand {
             (output == Output.json
                     ? Json.write(Map.of("person", session.person(), "expires", session.expires()))
                     : text(
-                        "login.done",
+                        "cli.login.done",
                         TerminalText.line(session.person()),
                         time(session.expires()),
                         file))
                 + "\n");
     if (terminal().variable("TASUKI_TOKEN").isPresent()) {
-      terminal().complain(text("login.variable"));
+      terminal().complain(text("cli.login.variable"));
     }
     return ExitCode.DONE;
   }

@@ -29,7 +29,7 @@ final class OpenCommand extends ServerCommand {
     } else {
       terminal().print(TerminalText.line(url, url.length()) + "\n");
       terminal()
-          .complain(text("open.made", TerminalText.line(made.person()), time(made.expires())));
+          .complain(text("cli.open.made", TerminalText.line(made.person()), time(made.expires())));
     }
     return ExitCode.DONE;
   }

@@ -47,8 +47,7 @@ public abstract class ServerCommand extends OutputCommand {
   }
 
   final Api api(URI base, String token) {
-    opened.add(
-        new Api(base, token, CommandOutbound.of(terminal()), messages(), terminal().language()));
+    opened.add(new Api(base, token, CommandOutbound.of(terminal()), language()));
     return opened.getLast();
   }
 
@@ -65,18 +64,18 @@ public abstract class ServerCommand extends OutputCommand {
       URI base = new URI(address.endsWith("/") ? address : address + "/");
       if (base.getHost() == null
           || !("http".equals(base.getScheme()) || "https".equals(base.getScheme()))) {
-        throw wrongUsage("server.invalid", address);
+        throw wrongUsage("cli.server.invalid", address);
       }
       return base;
     } catch (URISyntaxException e) {
-      throw new CliException(ExitCode.WRONG_USAGE, text("server.invalid", address), e);
+      throw new CliException(ExitCode.WRONG_USAGE, text("cli.server.invalid", address), e);
     }
   }
 
   /** Refuses a command that needs a reason and has none, before anything is sent. */
   public final void checkReason(UserCommand command, String reason) {
     if (command.needsReason() && reason.isBlank()) {
-      throw wrongUsage("reason.missing", command.words());
+      throw wrongUsage("cli.reason.missing", command.words());
     }
   }
 
@@ -99,7 +98,7 @@ public abstract class ServerCommand extends OutputCommand {
     for (String one : written) {
       int sign = one.indexOf('=');
       if (sign < 1) {
-        throw wrongUsage("answer.field", one);
+        throw wrongUsage("cli.answer.field", one);
       }
       values.put(one.substring(0, sign), one.substring(sign + 1));
     }
@@ -120,7 +119,7 @@ public abstract class ServerCommand extends OutputCommand {
     }
     Path file = terminal().credentialsFile();
     if (!Files.exists(file)) {
-      throw wrongUsage("token.none", file);
+      throw wrongUsage("cli.token.none", file);
     }
     return fromFile(file);
   }
@@ -130,17 +129,17 @@ public abstract class ServerCommand extends OutputCommand {
       if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
         for (PosixFilePermission permission : Files.getPosixFilePermissions(file)) {
           if (!permission.name().startsWith("OWNER_")) {
-            throw new CliException(ExitCode.NO, text("token.open", file));
+            throw new CliException(ExitCode.NO, text("cli.token.open", file));
           }
         }
       }
       String token = Files.readString(file).strip();
       if (token.isEmpty() || token.lines().count() != 1) {
-        throw new CliException(ExitCode.NO, text("token.shape", file));
+        throw new CliException(ExitCode.NO, text("cli.token.shape", file));
       }
       return token;
     } catch (IOException e) {
-      throw new CliException(ExitCode.NO, text("token.unreadable", file), e);
+      throw new CliException(ExitCode.NO, text("cli.token.unreadable", file), e);
     }
   }
 

@@ -5,8 +5,8 @@ import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIS
 
 import dev.tasuki.configuration.installation.InternalErrors;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.TerminalLanguage;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.ErrorText;
 import java.io.BufferedReader;
 import java.io.Console;
@@ -71,8 +71,8 @@ public final class Tasuki implements Runnable {
 
   /** Runs one command and gives its exit code. */
   static int run(Terminal terminal, String... arguments) {
-    Messages messages = Messages.of(Tasuki.class, terminal.language());
-    CommandLine line = commands(terminal, messages, arguments);
+    Locale language = terminal.language();
+    CommandLine line = commands(terminal, language, arguments);
     line.setOut(terminal.out());
     line.setErr(terminal.err());
     line.setColorScheme(CommandLine.Help.defaultColorScheme(terminal.color() ? Ansi.ON : Ansi.OFF));
@@ -80,21 +80,21 @@ public final class Tasuki implements Runnable {
     if (terminal.language().equals(Locale.JAPANESE)) {
       line.setResourceBundle(ResourceBundle.getBundle(HELP, Locale.JAPANESE));
     }
-    line.setParameterExceptionHandler((failure, ignored) -> usage(terminal, messages, failure));
+    line.setParameterExceptionHandler((failure, ignored) -> usage(terminal, language, failure));
     line.setExecutionExceptionHandler((failure, ignored, result) -> failed(terminal, failure));
     Optional<String> unread =
         Arrays.stream(arguments).filter(text -> text.indexOf(UNREADABLE) >= 0).findFirst();
     if (unread.isPresent()) {
-      terminal.complain("tasuki: " + messages.text("usage.unreadable", unread.get()));
+      terminal.complain("tasuki: " + Text.of("cli.usage.unreadable", unread.get()).in(language));
       return ExitCode.WRONG_USAGE.number();
     }
     return line.execute(arguments);
   }
 
   /** Loads only the named command, if there is one: loading all takes longer than most run. */
-  static CommandLine commands(Terminal terminal, Messages messages, String... arguments) {
+  static CommandLine commands(Terminal terminal, Locale language, String... arguments) {
     Tasuki root = new Tasuki(terminal);
-    CommandFactory factory = new CommandFactory(terminal, messages);
+    CommandFactory factory = new CommandFactory(terminal);
     for (Class<?> command : HelpSection.allCommands()) {
       if (arguments.length > 0
           && command != CompletionCommand.class
@@ -107,7 +107,7 @@ public final class Tasuki implements Runnable {
     HelpSection.allCommands().forEach(line::addSubcommand);
     line.getHelpSectionMap().put(SECTION_KEY_COMMAND_LIST_HEADING, _ -> "");
     line.getHelpSectionMap()
-        .put(SECTION_KEY_COMMAND_LIST, help -> HelpSection.render(help, messages));
+        .put(SECTION_KEY_COMMAND_LIST, help -> HelpSection.render(help, language));
     return line;
   }
 
@@ -117,7 +117,7 @@ public final class Tasuki implements Runnable {
     spec.commandLine().usage(terminal.out());
   }
 
-  private static int usage(Terminal terminal, Messages messages, ParameterException failure) {
+  private static int usage(Terminal terminal, Locale language, ParameterException failure) {
     CommandLine command = failure.getCommandLine();
     StringWriter suggestions = new StringWriter();
     CommandLine.UnmatchedArgumentException.printSuggestions(failure, new PrintWriter(suggestions));
@@ -125,7 +125,8 @@ public final class Tasuki implements Runnable {
     if (!suggestions.toString().isBlank()) {
       terminal.complain(suggestions.toString().strip());
     }
-    terminal.complain(messages.text("usage.help", command.getCommandSpec().qualifiedName()));
+    terminal.complain(
+        Text.of("cli.usage.help", command.getCommandSpec().qualifiedName()).in(language));
     return ExitCode.WRONG_USAGE.number();
   }
 

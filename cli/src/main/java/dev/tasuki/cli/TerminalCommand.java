@@ -1,8 +1,9 @@
 package dev.tasuki.cli;
 
 import dev.tasuki.configuration.installation.Program;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -10,7 +11,6 @@ import picocli.CommandLine.Option;
 /** A command that talks to a person. */
 public abstract class TerminalCommand implements Callable<Integer> {
   private @Nullable Terminal terminal;
-  private @Nullable Messages messages;
 
   @Option(
       names = {"-h", "--help"},
@@ -18,9 +18,8 @@ public abstract class TerminalCommand implements Callable<Integer> {
       description = "Shows this help.")
   boolean help;
 
-  final void attach(Terminal ofThisRun, Messages texts) {
+  final void attach(Terminal ofThisRun) {
     terminal = ofThisRun;
-    messages = texts;
   }
 
   public final Terminal terminal() {
@@ -31,14 +30,11 @@ public abstract class TerminalCommand implements Callable<Integer> {
   }
 
   public final String text(String key, Object... arguments) {
-    return messages().text(key, arguments);
+    return Text.of(key, arguments).in(language());
   }
 
-  public final Messages messages() {
-    if (messages == null) {
-      throw new IllegalStateException("the command is attached to no texts");
-    }
-    return messages;
+  public final Locale language() {
+    return terminal().language();
   }
 
   @Override
@@ -61,7 +57,7 @@ public abstract class TerminalCommand implements Callable<Integer> {
       return;
     }
     if (!terminal().interactive()) {
-      throw wrongUsage("confirm.needed");
+      throw wrongUsage("cli.confirm.needed");
     }
     if (!terminal()
         .ask()
@@ -69,7 +65,7 @@ public abstract class TerminalCommand implements Callable<Integer> {
         .orElse("")
         .strip()
         .matches("(?i)y|yes|ｙ|はい")) {
-      throw new CliException(ExitCode.NO, text("confirm.declined"));
+      throw new CliException(ExitCode.NO, text("cli.confirm.declined"));
     }
   }
 
@@ -85,7 +81,7 @@ public abstract class TerminalCommand implements Callable<Integer> {
 
   /** Runs a program that ends by itself in a JVM of its own, and gives its exit code. */
   public final int work(Program program, String heap, List<String> arguments) {
-    ChildJvm room = new ChildJvm(terminal(), messages());
+    ChildJvm room = new ChildJvm(terminal(), language());
     return room.await(room.work(program, heap, arguments));
   }
 }

@@ -52,7 +52,7 @@ public record TypedMoments(TerminalCommand command) {
           .orElseGet(() -> LocalDateTime.parse(typed.replace(' ', 'T')).atZone(zone).toInstant());
     } catch (DateTimeException e) {
       throw new CliException(
-          ExitCode.WRONG_USAGE, command.text("incident.time", TerminalText.line(typed)), e);
+          ExitCode.WRONG_USAGE, command.text("cli.incident.time", TerminalText.line(typed)), e);
     }
   }
 }

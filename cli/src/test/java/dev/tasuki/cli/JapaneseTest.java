@@ -2,7 +2,6 @@ package dev.tasuki.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.TerminalLanguage;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -76,7 +75,7 @@ class JapaneseTest {
             Locale.JAPANESE,
             ZoneOffset.UTC,
             InstantSource.system());
-    CommandLine line = Tasuki.commands(terminal, Messages.of(Tasuki.class, Locale.JAPANESE));
+    CommandLine line = Tasuki.commands(terminal, Locale.JAPANESE);
     return line.setResourceBundle(ResourceBundle.getBundle("dev.tasuki.cli.help", Locale.JAPANESE));
   }
 

@@ -15,7 +15,7 @@ import dev.tasuki.sandbox.process.TemporalServer;
 import dev.tasuki.sandbox.systems.FakeSystems;
 import dev.tasuki.sandbox.tools.Tools;
 import dev.tasuki.sandbox.tools.ToolsCache;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -71,7 +71,7 @@ public final class Sandbox implements AutoCloseable {
     this.applications = new SandboxApplications(options, folder, supervisor);
     this.api = new StarterApi(starterUrl());
     try {
-      tell("progress.servers");
+      tell("demo.progress.servers");
       CompletableFuture<ChildProcess> server = Await.beside(this::launchTemporal);
       CompletableFuture<ChildProcess> amazon =
           Await.beside(
@@ -91,7 +91,7 @@ public final class Sandbox implements AutoCloseable {
       WireModels models = WireModels.of(tools);
       this.aws = part(FakeAws.start(options.ports().aws(), models, motoUrl, StateFolder.REGION));
       aws.play(SandboxContacts.SCENARIO);
-      tell("progress.cluster", options.nodes());
+      tell("demo.progress.cluster", options.nodes());
       this.cluster = part(SandboxCluster.start(aws, kubernetes, options.nodes()));
       folder.write(
           new StateFolder.Facts(
@@ -123,7 +123,7 @@ public final class Sandbox implements AutoCloseable {
   public static Sandbox start(SandboxOptions options) {
     Sandbox sandbox = prepare(options);
     try {
-      sandbox.tell("progress.applications");
+      sandbox.tell("demo.progress.applications");
       sandbox.startApplications();
       return sandbox;
     } catch (RuntimeException e) {
@@ -384,6 +384,6 @@ public final class Sandbox implements AutoCloseable {
   }
 
   private void tell(String key, Object... arguments) {
-    options.progress().accept(Messages.of(Sandbox.class, options.language()).text(key, arguments));
+    options.progress().accept(Text.of(key, arguments).in(options.language()));
   }
 }

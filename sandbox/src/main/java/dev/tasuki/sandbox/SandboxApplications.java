@@ -5,7 +5,7 @@ import dev.tasuki.sandbox.process.Application;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.sandbox.process.Supervisor;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -58,9 +58,7 @@ final class SandboxApplications {
     if (running.alive() && !application.archived(place(application))) {
       options
           .progress()
-          .accept(
-              Messages.of(Sandbox.class, options.language())
-                  .text("progress.classes", application.module()));
+          .accept(Text.of("demo.progress.classes", application.module()).in(options.language()));
       running.stop(FIRST_END);
     }
     running.kill();

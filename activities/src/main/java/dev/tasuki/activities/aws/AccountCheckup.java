@@ -12,7 +12,7 @@ import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.runbook.iam.IdentityRights;
 import dev.tasuki.runbook.iam.LeastRights;
 import dev.tasuki.runbook.iam.SessionPolicies;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -33,7 +33,6 @@ public final class AccountCheckup implements Checkup {
   private final ConfiguredAccounts accounts;
   private final Supplier<LeastRights> needed;
   private final Locale language;
-  private final Messages messages;
 
   public AccountCheckup(
       Account account, ConfiguredAccounts accounts, Supplier<LeastRights> needed, Locale language) {
@@ -41,7 +40,6 @@ public final class AccountCheckup implements Checkup {
     this.accounts = accounts;
     this.needed = needed;
     this.language = language;
-    this.messages = Messages.of(AccountCheckup.class, language);
   }
 
   @Override
@@ -60,7 +58,8 @@ public final class AccountCheckup implements Checkup {
     try (PolicySimulation iam = new PolicySimulation(account, accounts)) {
       Diagnosis read = rights(part() + ".read", account.read(), rights.read(), iam);
       if (!account.changeable()) {
-        return List.of(reads, read, Diagnosis.leftOut(change, messages.text("unchanged")));
+        return List.of(
+            reads, read, Diagnosis.leftOut(change, Text.of("checkup.aws.unchanged").in(language)));
       }
       Diagnosis changes = reached(change, account.change(), this::policiesOfChange);
       return List.of(
@@ -99,13 +98,13 @@ public final class AccountCheckup implements Checkup {
               region,
               accounts.credentials(account, role, region, SessionNames.WORKER, policies));
       return account.id().equals(who.account())
-          ? Diagnosis.good(part, messages.text("good", who.arn()))
+          ? Diagnosis.good(part, Text.of("checkup.aws.good", who.arn()).in(language))
           : Diagnosis.degraded(
               part,
-              messages.text("other", who.arn(), who.account(), account.id()),
-              messages.text("other.fix", account.name()));
+              Text.of("checkup.aws.other", who.arn(), who.account(), account.id()).in(language),
+              Text.of("checkup.aws.other.fix", account.name()).in(language));
     } catch (RunbookException e) {
-      String why = messages.text("refused", e.text().in(language));
+      String why = Text.of("checkup.aws.refused", e.text().in(language)).in(language);
       return AwsFailures.isTimeout(e)
           ? timedOut(part)
           : new Diagnosis(part, Diagnosis.Condition.DEGRADED, why, Optional.empty());
@@ -115,9 +114,9 @@ public final class AccountCheckup implements Checkup {
       }
       return Diagnosis.degraded(
           part,
-          messages.text("refused", ConfiguredAccounts.reason(e)),
-          role.map(one -> messages.text("role.fix", one.arn(), account.name()))
-              .orElseGet(() -> messages.text("refused.fix", account.name())));
+          Text.of("checkup.aws.refused", ConfiguredAccounts.reason(e)).in(language),
+          role.map(one -> Text.of("checkup.aws.role.fix", one.arn(), account.name()).in(language))
+              .orElseGet(() -> Text.of("checkup.aws.refused.fix", account.name()).in(language)));
     }
   }
 
@@ -133,7 +132,7 @@ public final class AccountCheckup implements Checkup {
       return e.timedOut() ? unknown.afterTimeout() : unknown;
     }
     if (missing.isEmpty()) {
-      return Diagnosis.good(part, messages.text("rights.all"));
+      return Diagnosis.good(part, Text.of("checkup.aws.rights.all").in(language));
     }
     List<String> hindered =
         missing.stream()
@@ -141,23 +140,32 @@ public final class AccountCheckup implements Checkup {
             .distinct()
             .sorted()
             .toList();
-    String lacks = messages.text("rights.missing", some(missing), some(hindered));
-    return Diagnosis.degraded(part, lacks, messages.text("rights.fix", account.name()));
+    String lacks =
+        Text.of("checkup.aws.rights.missing", some(missing), some(hindered)).in(language);
+    return Diagnosis.degraded(
+        part, lacks, Text.of("checkup.aws.rights.fix", account.name()).in(language));
   }
 
   private Diagnosis timedOut(String part) {
-    return Diagnosis.degraded(part, messages.text("timed-out"), messages.text("timed-out.fix"))
+    return Diagnosis.degraded(
+            part,
+            Text.of("checkup.aws.timed-out").in(language),
+            Text.of("checkup.aws.timed-out.fix").in(language))
         .afterTimeout();
   }
 
   private Diagnosis unknown(String part, String cause) {
     return Diagnosis.unknown(
-        part, messages.text("rights.unknown", cause), messages.text("rights.unknown.fix"));
+        part,
+        Text.of("checkup.aws.rights.unknown", cause).in(language),
+        Text.of("checkup.aws.rights.unknown.fix").in(language));
   }
 
   private String some(List<?> all) {
     String first =
         all.stream().limit(NAMED).map(Object::toString).collect(Collectors.joining(", "));
-    return all.size() > NAMED ? messages.text("more", first, all.size() - NAMED) : first;
+    return all.size() > NAMED
+        ? Text.of("checkup.aws.more", first, all.size() - NAMED).in(language)
+        : first;
   }
 }

@@ -7,8 +7,8 @@ import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.incidents.model.IncidentWords;
 import dev.tasuki.incidents.text.IncidentText;
 import dev.tasuki.protocol.incident.IncidentDelivery;
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.ShortText;
+import dev.tasuki.values.message.Text;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,42 +30,51 @@ record NoticeTexts(ZoneId zone, ConsoleLinks console) {
   }
 
   String open(Locale language) {
-    return Messages.of(NoticeTexts.class, language).text("open");
+    return Text.of("notices.incident.open").in(language);
   }
 
   /** For a chat in which nobody can be mentioned or press a button, below the subject. */
   List<String> posted(IncidentDelivery delivery, Locale language) {
     IncidentView view = delivery.view();
     IncidentNotice notice = delivery.notice();
-    Messages texts = Messages.of(NoticeTexts.class, language);
     String to = String.join(", ", notice.to());
     return switch (notice.kind()) {
       case CALL, CALL_TO_COMMAND ->
-          List.of(texts.text("posted." + notice.kind().word(), to, view.id()), notice.text());
+          List.of(
+              Text.of("notices.incident.posted." + notice.kind().word(), to, view.id())
+                  .in(language),
+              notice.text());
       case LOGGED ->
           notice.entry().stream()
               .flatMap(entry -> IncidentWords.entry(entry, view.runs(), language).lines())
               .toList();
-      default -> List.of(line(delivery, language), texts.text("posted.to", to));
+      default ->
+          List.of(line(delivery, language), Text.of("notices.incident.posted.to", to).in(language));
     };
   }
 
   String line(IncidentDelivery delivery, Locale language) {
     IncidentView view = delivery.view();
     return restricted(view)
-        ? said(view, language, "restricted")
+        ? said(view, language, "notices.incident.restricted")
         : IncidentWords.notice(view, delivery.notice(), language, zone);
   }
 
   /** Without a command line, which nobody can take down by ear. */
   String spoken(IncidentDelivery delivery, Locale language) {
     IncidentView view = delivery.view();
-    return said(view, language, restricted(view) ? "restricted" : "spoken");
+    return said(
+        view,
+        language,
+        restricted(view) ? "notices.incident.restricted" : "notices.incident.spoken");
   }
 
   String subject(IncidentDelivery delivery, Locale language) {
     IncidentView view = delivery.view();
-    return said(view, language, restricted(view) ? "restricted" : "subject");
+    return said(
+        view,
+        language,
+        restricted(view) ? "notices.incident.restricted" : "notices.incident.subject");
   }
 
   /** The notice, and how the incident stands. */
@@ -84,11 +93,10 @@ record NoticeTexts(ZoneId zone, ConsoleLinks console) {
   }
 
   private static String said(IncidentView view, Locale language, String key) {
-    Messages texts = Messages.of(NoticeTexts.class, language);
     String text =
-        texts.text(
-            key, view.id(), view.severity().word(), ShortText.of(view.opening().title(), 150));
-    return view.opening().drill() ? texts.text("training", text) : text;
+        Text.of(key, view.id(), view.severity().word(), ShortText.of(view.opening().title(), 150))
+            .in(language);
+    return view.opening().drill() ? Text.of("notices.incident.training", text).in(language) : text;
   }
 
   private static boolean restricted(IncidentView view) {

@@ -6,8 +6,6 @@ import dev.tasuki.protocol.activity.Announced;
 import dev.tasuki.protocol.activity.Announcement;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.slack.run.MessageContext;
-import dev.tasuki.slack.run.RunMessage;
-import dev.tasuki.values.message.Messages;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -117,17 +115,17 @@ public final class Announcer implements EngineActivity<Announcement, Announced> 
             page -> around.pager().apply(PagerFallback.restricted(page, announcement)));
     while (true) {
       String channel = channels.next();
-      Messages texts = Messages.of(RunMessage.class, settings.language().apply(channel));
+      Locale language = settings.language().apply(channel);
       try {
         return new RunThread(
                 announcement,
-                new PostedMessages(slack, turns, announcement, channel, complete, texts),
-                texts,
+                new PostedMessages(slack, turns, announcement, channel, complete, language),
+                language,
                 ofRun)
             .send();
       } catch (SlackFailure e) {
         if (!e.channelUnusable() || !channels.hasNext()) {
-          pager.call(announcement, texts);
+          pager.call(announcement, language);
           throw e;
         }
         LOG.warn("channel {} takes no messages ({}); the next one gets them", channel, e.word());

@@ -16,11 +16,11 @@ import dev.tasuki.slack.blockkit.SlackText;
 import dev.tasuki.slack.run.ApprovalRequestMessage;
 import dev.tasuki.slack.run.RunMessage;
 import dev.tasuki.values.json.Json;
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -33,11 +33,11 @@ final class ClosedApprovalRequest {
 
   private static final int MOST_ANSWERS = 5;
 
-  private final Messages messages;
+  private final Locale language;
   private final Gson gson = GsonFactory.createSnakeCase();
 
-  ClosedApprovalRequest(Messages messages) {
-    this.messages = messages;
+  ClosedApprovalRequest(Locale language) {
+    this.language = language;
   }
 
   /**
@@ -74,29 +74,30 @@ final class ClosedApprovalRequest {
     String asked =
         id.startsWith(ApprovalRequestMessage.TITLE)
             ? title.substring(Integer.parseInt(id.substring(ApprovalRequestMessage.TITLE.length())))
-            : postedEarlier("question.title", title).orElse(title);
-    return Block.Header.of(messages.text("closed.title." + outcome, asked));
+            : postedEarlier("chat.question.title", title).orElse(title);
+    return Block.Header.of(Text.of("chat.closed.title." + outcome, asked).in(language));
   }
 
   /** An earlier release gave its blocks no ids. */
   private Optional<String> postedEarlier(String key, String text) {
-    return EarlierViews.after(messages.text(key, ""), Text.unkeyed(text));
+    return EarlierViews.after(Text.of(key, "").in(language), Text.unkeyed(text));
   }
 
   private String decision(RunView view, ApprovalRequestKey key, String outcome) {
     List<String> lines = new ArrayList<>();
-    lines.add(messages.text("closed." + outcome));
+    lines.add(Text.of("chat.closed." + outcome).in(language));
     if (outcome.equals("closed") && view.state().ended()) {
-      lines.add(messages.text("run.result", RunMessage.now(view, messages)));
+      lines.add(Text.of("chat.run.result", RunMessage.now(view, language)).in(language));
     }
     answers(view, key)
         .forEach(
             answer ->
                 lines.add(
-                    messages.text(
-                            "closed.by." + answer.what(),
-                            SlackText.line(answer.person(), 100),
-                            SlackText.date(answer.at()))
+                    Text.of(
+                                "chat.closed.by." + answer.what(),
+                                SlackText.line(answer.person(), 100),
+                                SlackText.date(answer.at()))
+                            .in(language)
                         + (answer.reason().isEmpty()
                             ? ""
                             : ": " + SlackText.line(answer.reason(), LONGEST))));

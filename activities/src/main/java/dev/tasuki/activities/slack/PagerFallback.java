@@ -13,13 +13,13 @@ import dev.tasuki.slack.run.DrillMark;
 import dev.tasuki.slack.run.MessageContext;
 import dev.tasuki.slack.run.Wait;
 import dev.tasuki.slack.run.WaitKey;
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -42,16 +42,17 @@ final class PagerFallback {
 
   private record Need(String key, Instant since, List<String> groups) {}
 
-  void call(Announcement announcement, Messages texts) {
+  void call(Announcement announcement, Locale language) {
     RunView view = announcement.view();
     for (Need need : unposted(announcement)) {
       String key = announcement.run().firstRunId() + ":untold:" + need.key();
       if (need.since().plus(PATIENCE).isBefore(clock.instant())) {
         String summary =
             DrillMark.on(
-                texts.text("wait.untold", view.title(), view.target().name(), view.id()),
+                Text.of("chat.wait.untold", view.title(), view.target().name(), view.id())
+                    .in(language),
                 announcement.occasion(),
-                texts.language());
+                language);
         page(
             restricted(
                 new PageRequest(announcement.run(), key, need.groups(), Text.literal(summary)),

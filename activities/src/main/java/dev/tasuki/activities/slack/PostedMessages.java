@@ -10,10 +10,11 @@ import dev.tasuki.protocol.activity.Announcement;
 import dev.tasuki.slack.app.SlackApp;
 import dev.tasuki.slack.blockkit.SlackMessage;
 import dev.tasuki.slack.blockkit.SlackText;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -41,7 +42,7 @@ final class PostedMessages {
   private final Announcement announcement;
   private final String channel;
   private final boolean complete;
-  private final Messages texts;
+  private final Locale language;
   private final SortedMap<String, Posted> places = new TreeMap<>();
 
   /** A message as it is to be; it cannot have been posted before {@code since}. */
@@ -53,13 +54,13 @@ final class PostedMessages {
       Announcement announcement,
       String channel,
       boolean complete,
-      Messages texts) {
+      Locale language) {
     this.slack = slack;
     this.turns = turns;
     this.announcement = announcement;
     this.channel = channel;
     this.complete = complete;
-    this.texts = texts;
+    this.language = language;
     announcement
         .messages()
         .forEach(
@@ -168,7 +169,9 @@ final class PostedMessages {
       }
       String run = announcement.view().id();
       LOG.warn("Slack refused the blocks of a message of {} ({}); it gets the text", run, e.word());
-      String hint = texts.text("run.plain", SlackText.code(SlackApp.COMMAND + " show " + run, 300));
+      String hint =
+          Text.of("chat.run.plain", SlackText.code(SlackApp.COMMAND + " show " + run, 300))
+              .in(language);
       return under(limit, () -> call.apply(message.withoutBlocks(hint)));
     }
   }

@@ -14,9 +14,9 @@ import dev.tasuki.slack.run.Wait;
 import dev.tasuki.slack.run.WaitKey;
 import dev.tasuki.slack.run.WaitMessage;
 import dev.tasuki.slack.run.Waits;
-import dev.tasuki.values.message.Messages;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /** Which messages one announcement sends, and in which order: what calls responders comes first. */
@@ -26,18 +26,18 @@ final class RunThread {
   private final Announcement announcement;
   private final RunView view;
   private final PostedMessages posted;
-  private final Messages texts;
+  private final Locale language;
   private final MessageContext around;
   private final WaitMessage waitMessage;
 
   RunThread(
-      Announcement announcement, PostedMessages posted, Messages texts, MessageContext around) {
+      Announcement announcement, PostedMessages posted, Locale language, MessageContext around) {
     this.announcement = announcement;
     this.view = announcement.view();
     this.posted = posted;
-    this.texts = texts;
+    this.language = language;
     this.around = around;
-    this.waitMessage = new WaitMessage(texts, texts.language(), around);
+    this.waitMessage = new WaitMessage(language, around);
   }
 
   Announced send() {
@@ -64,27 +64,24 @@ final class RunThread {
     List<PostedMessages.Wanted> all = new ArrayList<>();
     all.add(
         new PostedMessages.Wanted(
-            RUN,
-            "",
-            new RunMessage(texts, texts.language(), around.pages()).of(view),
-            view.start().at()));
+            RUN, "", new RunMessage(language, around.pages()).of(view), view.start().at()));
     for (OpenApproval request : view.open().approvals()) {
       all.add(
           new PostedMessages.Wanted(
               ApprovalRequestKey.of(request).text(),
               request.gate(),
-              new ApprovalRequestMessage(texts, around).of(view, request),
+              new ApprovalRequestMessage(language, around).of(view, request),
               request.asked()));
       if (request.reminders() > 0 || request.escalated()) {
         all.add(
             new PostedMessages.Wanted(
                 ReminderMessage.key(request),
                 request.gate(),
-                new ReminderMessage(texts, around).of(view, request),
+                new ReminderMessage(language, around).of(view, request),
                 request.asked()));
       }
     }
-    for (Waits.Due due : new Waits(texts, waitMessage, around).of(announcement)) {
+    for (Waits.Due due : new Waits(language, waitMessage, around).of(announcement)) {
       all.add(
           new PostedMessages.Wanted(
               due.key().text(),
@@ -98,7 +95,7 @@ final class RunThread {
   }
 
   private SlackMessage marked(SlackMessage message) {
-    return DrillMark.on(message, announcement.occasion(), texts.language());
+    return DrillMark.on(message, announcement.occasion(), language);
   }
 
   private void close() throws SlackTurns.NotYet {
@@ -114,7 +111,8 @@ final class RunThread {
             request.get().gate(),
             () ->
                 marked(
-                    new ClosedApprovalRequest(texts).of(view, request.get(), posted.shown(key))));
+                    new ClosedApprovalRequest(language)
+                        .of(view, request.get(), posted.shown(key))));
       }
       Optional<WaitKey> wait = WaitKey.parse(key).filter(one -> !waits.contains(one.about()));
       if (wait.isPresent()) {

@@ -5,7 +5,7 @@ import dev.tasuki.catalogue.Permission.SlackScope;
 import dev.tasuki.protocol.doctor.Checkup;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.protocol.doctor.Diagnosis.Condition;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -25,12 +25,12 @@ public final class SlackChannelCheckup implements Checkup {
 
   private final SlackApi api;
   private final List<String> channels;
-  private final Messages messages;
+  private final Locale language;
 
   public SlackChannelCheckup(SlackApi api, List<String> channels, Locale language) {
     this.api = api;
     this.channels = channels;
-    this.messages = Messages.of(SlackChannelCheckup.class, language);
+    this.language = language;
   }
 
   @Override
@@ -53,18 +53,19 @@ public final class SlackChannelCheckup implements Checkup {
             .toList();
     Diagnosis token =
         scopes.isEmpty() || lacking.isEmpty()
-            ? Diagnosis.good(TOKEN, messages.text("checkup.token"))
+            ? Diagnosis.good(TOKEN, Text.of("notices.slack.checkup.token").in(language))
             : Diagnosis.degraded(
                 TOKEN,
-                messages.text("checkup.scope", String.join(", ", lacking)),
-                messages.text("checkup.scope.fix"));
+                Text.of("notices.slack.checkup.scope", String.join(", ", lacking)).in(language),
+                Text.of("notices.slack.checkup.scope.fix").in(language));
     return Stream.concat(Stream.of(token), channels.stream().map(this::channel)).toList();
   }
 
   private Diagnosis channel(String channel) {
     try {
       api.look(channel);
-      return Diagnosis.good(CHANNEL, messages.text("checkup.channel", channel));
+      return Diagnosis.good(
+          CHANNEL, Text.of("notices.slack.checkup.channel", channel).in(language));
     } catch (SlackFailure e) {
       return failed(channels.size() == 1 ? CHANNEL : CHANNEL + " " + channel, e);
     }

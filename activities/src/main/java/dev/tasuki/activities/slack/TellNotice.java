@@ -9,8 +9,8 @@ import dev.tasuki.protocol.notice.NoticeTold;
 import dev.tasuki.slack.blockkit.Block;
 import dev.tasuki.slack.blockkit.SlackMessage;
 import dev.tasuki.slack.blockkit.SlackText;
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.ShortList;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.ErrorText;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,7 +33,6 @@ public final class TellNotice implements EngineActivity<NoticeRequest, NoticeTol
   private final SlackApi slack;
   private final String channel;
   private final Locale language;
-  private final Messages messages;
 
   /**
    * Tells a channel.
@@ -45,7 +44,6 @@ public final class TellNotice implements EngineActivity<NoticeRequest, NoticeTol
     this.slack = slack;
     this.channel = channel;
     this.language = language;
-    this.messages = Messages.of(TellNotice.class, language);
   }
 
   @Override
@@ -73,17 +71,17 @@ public final class TellNotice implements EngineActivity<NoticeRequest, NoticeTol
   private SlackMessage message(Notice notice) {
     String kind =
         switch (notice.kind()) {
-          case ALERT -> "notice.alert";
-          case SCHEDULE -> "notice.schedule";
-          case READINESS -> "notice.readiness";
-          case FILE -> "notice.file";
-          case SWITCHES -> "notice.switches";
-          case RESTORE -> "notice.restore";
-          case SILENCE -> "notice.silence";
+          case ALERT -> "notices.slack.notice.alert";
+          case SCHEDULE -> "notices.slack.notice.schedule";
+          case READINESS -> "notices.slack.notice.readiness";
+          case FILE -> "notices.slack.notice.file";
+          case SWITCHES -> "notices.slack.notice.switches";
+          case RESTORE -> "notices.slack.notice.restore";
+          case SILENCE -> "notices.slack.notice.silence";
         };
     String title =
-        messages.text(
-            kind, SlackText.line(notice.alert(), 200), SlackText.line(notice.runbook(), 100));
+        Text.of(kind, SlackText.line(notice.alert(), 200), SlackText.line(notice.runbook(), 100))
+            .in(language);
     if (notice.kind() == Notice.Kind.READINESS) {
       return report(title, notice);
     }
@@ -92,14 +90,14 @@ public final class TellNotice implements EngineActivity<NoticeRequest, NoticeTol
             .error()
             .map(error -> ErrorText.of(error, notice.whyText(), language) + " (" + error.id() + ")")
             .orElseGet(notice::why);
-    String why = messages.text("notice.why", SlackText.line(reason, LONGEST));
-    String next = messages.text(kind + ".next", SlackText.code(notice.command(), LONGEST));
+    String why = Text.of("notices.slack.notice.why", SlackText.line(reason, LONGEST)).in(language);
+    String next = Text.of(kind + ".next", SlackText.code(notice.command(), LONGEST)).in(language);
     return SlackMessage.of(
         title,
         List.of(
             Block.Section.of(title),
             Block.Section.of(String.join("\n", why, next, mentions(notice)).strip()),
-            Block.Context.of(messages.text("notice.once"))));
+            Block.Context.of(Text.of("notices.slack.notice.once").in(language))));
   }
 
   private static String mentions(Notice notice) {
@@ -115,7 +113,8 @@ public final class TellNotice implements EngineActivity<NoticeRequest, NoticeTol
         .forEach(line -> blocks.add(Block.Section.of(SlackText.line(line, 500))));
     blocks.add(
         Block.Context.of(
-            messages.text("notice.file.next", SlackText.code(notice.command(), LONGEST))));
+            Text.of("notices.slack.notice.file.next", SlackText.code(notice.command(), LONGEST))
+                .in(language)));
     return SlackMessage.of(title, blocks);
   }
 }

@@ -9,7 +9,7 @@ import dev.tasuki.runs.breaker.Breaker;
 import dev.tasuki.slack.blockkit.Block;
 import dev.tasuki.slack.blockkit.SlackMessage;
 import dev.tasuki.slack.blockkit.SlackText;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -28,7 +28,7 @@ public final class TellOfBreaker implements EngineActivity<BreakerNotice, Breake
 
   private final SlackApi slack;
   private final String channel;
-  private final Messages messages;
+  private final Locale language;
 
   /**
    * Tells a channel.
@@ -39,7 +39,7 @@ public final class TellOfBreaker implements EngineActivity<BreakerNotice, Breake
   public TellOfBreaker(SlackApi slack, String channel, Locale language) {
     this.slack = slack;
     this.channel = channel;
-    this.messages = Messages.of(TellOfBreaker.class, language);
+    this.language = language;
   }
 
   @Override
@@ -69,26 +69,34 @@ public final class TellOfBreaker implements EngineActivity<BreakerNotice, Breake
   private SlackMessage message(Breaker breaker) {
     String kind = breaker.kind().word();
     String title =
-        messages.text(
-            "breaker." + kind,
-            SlackText.line(breaker.runbook(), 100),
-            SlackText.line(breaker.target(), 100));
+        Text.of(
+                "notices.slack.breaker." + kind,
+                SlackText.line(breaker.runbook(), 100),
+                SlackText.line(breaker.target(), 100))
+            .in(language);
     String why =
-        messages.text(
-            "breaker." + breaker.cause() + ".why",
-            Integer.toString(breaker.count()),
-            SlackText.line(breaker.alert(), 200),
-            breaker.runs().stream()
-                .map(run -> SlackText.code(run, 120))
-                .collect(Collectors.joining(", ")));
+        Text.of(
+                "notices.slack.breaker." + breaker.cause() + ".why",
+                Integer.toString(breaker.count()),
+                SlackText.line(breaker.alert(), 200),
+                breaker.runs().stream()
+                    .map(run -> SlackText.code(run, 120))
+                    .collect(Collectors.joining(", ")))
+            .in(language);
     String now =
         breaker
             .until()
-            .map(until -> messages.text("breaker.until", SlackText.date(until)))
-            .orElseGet(() -> messages.text("breaker.open"));
-    String held = messages.text("breaker.held", Integer.toString(breaker.heldBack()));
-    String start = messages.text("breaker.start", SlackText.code(breaker.command(), LONGEST));
-    String close = messages.text("breaker.close", SlackText.code(breaker.close(), LONGEST));
+            .map(
+                until -> Text.of("notices.slack.breaker.until", SlackText.date(until)).in(language))
+            .orElseGet(() -> Text.of("notices.slack.breaker.open").in(language));
+    String held =
+        Text.of("notices.slack.breaker.held", Integer.toString(breaker.heldBack())).in(language);
+    String start =
+        Text.of("notices.slack.breaker.start", SlackText.code(breaker.command(), LONGEST))
+            .in(language);
+    String close =
+        Text.of("notices.slack.breaker.close", SlackText.code(breaker.close(), LONGEST))
+            .in(language);
     return SlackMessage.of(
         title,
         List.of(

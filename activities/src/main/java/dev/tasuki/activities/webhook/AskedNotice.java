@@ -11,8 +11,8 @@ import dev.tasuki.runs.view.asked.HeldCard;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.parts.OpenForm;
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.ShortText;
+import dev.tasuki.values.message.Text;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +35,8 @@ record AskedNotice(RunView view, Locale language, ZoneId zone) {
     List<String> last = new ArrayList<>(rows(card, CardRow.Place.DECISION));
     last.add(
         Stream.concat(
-                Stream.of(text("command", view.id())), rows(card, CardRow.Place.DETAIL).stream())
+                Stream.of(text("notices.webhook.command", view.id())),
+                rows(card, CardRow.Place.DETAIL).stream())
             .collect(Collectors.joining(" · ")));
     lines.addAll(changes(card, WebhookNotice.MOST_LINES - lines.size() - last.size()));
     lines.addAll(last);
@@ -61,7 +62,7 @@ record AskedNotice(RunView view, Locale language, ZoneId zone) {
     }
     List<String> lines = new ArrayList<>();
     card.riskiestFirst().stream().limit(Math.max(0, room - 1)).forEach(it -> lines.add(change(it)));
-    lines.add(text("more", card.changes().size() - lines.size()));
+    lines.add(text("notices.webhook.more", card.changes().size() - lines.size()));
     return lines;
   }
 
@@ -90,6 +91,6 @@ record AskedNotice(RunView view, Locale language, ZoneId zone) {
   }
 
   private String text(String key, Object... arguments) {
-    return Messages.of(AskedNotice.class, language).text(key, arguments);
+    return Text.of(key, arguments).in(language);
   }
 }

@@ -12,9 +12,8 @@ import dev.tasuki.runs.view.run.RunCard;
 import dev.tasuki.slack.run.DrillMark;
 import dev.tasuki.slack.run.FindingLines;
 import dev.tasuki.slack.run.ReminderMessage;
-import dev.tasuki.slack.run.RunMessage;
 import dev.tasuki.slack.run.Wait;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,14 +44,16 @@ public record RunNotices(Locale language, ZoneId zone, Function<RunView, String>
           notice(
               announcement,
               ReminderMessage.key(request),
-              "approval",
+              "notices.webhook.approval",
               asked.of(request, why(view))));
     }
     for (Wait wait : Wait.of(view, Optional.empty())) {
       String key = wait.key() + ":" + wait.reminder(announcement.at());
       switch (wait) {
-        case Wait.Order(var held) -> due.add(notice(announcement, key, "held", asked.of(held)));
-        case Wait.Answer(var form) -> due.add(notice(announcement, key, "form", asked.of(form)));
+        case Wait.Order(var held) ->
+            due.add(notice(announcement, key, "notices.webhook.held", asked.of(held)));
+        case Wait.Answer(var form) ->
+            due.add(notice(announcement, key, "notices.webhook.form", asked.of(form)));
         // No notice: the user who paused the run already knows.
         case Wait.Resume _ -> {}
       }
@@ -62,7 +63,7 @@ public record RunNotices(Locale language, ZoneId zone, Function<RunView, String>
             && (!view.state().good()
                 || view.changes().stream().anyMatch(it -> Bookkeeping.changesSystem(it.action())));
     if (view.state().ended() && (known || matters || hasFinding(view))) {
-      due.add(notice(announcement, "end", "ended", end(view)));
+      due.add(notice(announcement, "end", "notices.webhook.ended", end(view)));
     }
     return due;
   }
@@ -75,12 +76,12 @@ public record RunNotices(Locale language, ZoneId zone, Function<RunView, String>
   }
 
   private List<String> end(RunView view) {
-    Optional<FindingLines> finding = FindingLines.of(view, ofRuns());
+    Optional<FindingLines> finding = FindingLines.of(view, language);
     List<String> lines = new ArrayList<>(plain(finding.map(FindingLines::brief).orElse(List.of())));
     if (finding.isEmpty() || !FindingCard.tellsResult(view)) {
       lines.addFirst(local(card(view).result()));
     }
-    card(view).offers().forEach(offer -> lines.add(text("offer", offer)));
+    card(view).offers().forEach(offer -> lines.add(text("notices.webhook.offer", offer)));
     FixOffer.of(view).stream()
         .map(FixOffer::unlistedNote)
         .filter(view.progress().noteTexts()::contains)
@@ -92,12 +93,8 @@ public record RunNotices(Locale language, ZoneId zone, Function<RunView, String>
     return lines.stream().map(line -> LocalTimes.in(line.plain(), zone)).toList();
   }
 
-  private Messages ofRuns() {
-    return Messages.of(RunMessage.class, language);
-  }
-
   private List<String> why(RunView view) {
-    Optional<FindingLines> finding = FindingLines.of(view, ofRuns());
+    Optional<FindingLines> finding = FindingLines.of(view, language);
     List<String> lines = new ArrayList<>();
     lines.add(
         local(finding.isPresent() ? card(view).wrong(RunCard.Source.ALERT) : card(view).wrong()));
@@ -117,11 +114,11 @@ public record RunNotices(Locale language, ZoneId zone, Function<RunView, String>
             announcement.occasion(),
             language),
         lines,
-        Optional.of(new WebhookNotice.Link(text("open"), pages.apply(view))));
+        Optional.of(new WebhookNotice.Link(text("notices.webhook.open"), pages.apply(view))));
   }
 
   private String text(String key, Object... arguments) {
-    return Messages.of(RunNotices.class, language).text(key, arguments);
+    return Text.of(key, arguments).in(language);
   }
 
   private RunCard card(RunView view) {

@@ -30,8 +30,8 @@ public abstract class ApplicationCommand extends TerminalCommand {
             ? config.toString()
             : terminal()
                 .variable("TASUKI_CONFIG")
-                .orElseThrow(() -> wrongUsage("config.missing", program().module()));
-    ChildJvm room = new ChildJvm(terminal(), messages());
+                .orElseThrow(() -> wrongUsage("cli.config.missing", program().module()));
+    ChildJvm room = new ChildJvm(terminal(), language());
     return exit(room.await(room.serve(program(), List.of("--config", file), new TreeMap<>())));
   }
 

@@ -21,7 +21,7 @@ final class ClusterOption {
       case "fake", "stand-in" -> List.of();
       case "real" -> List.of("--real");
       case "containers" -> List.of("--containers");
-      default -> throw command.wrongUsage("cluster.unknown", kubernetes);
+      default -> throw command.wrongUsage("cli.cluster.unknown", kubernetes);
     };
   }
 }

@@ -78,7 +78,7 @@ public final class DoctorCommand extends ConfiguredCommand {
         .print(
             json
                 ? Json.write(new Answer(well, found)) + "\n"
-                : new DoctorText(messages()).write(file, found));
+                : new DoctorText(language()).write(file, found));
     if (crashed) {
       return ExitCode.INTERNAL_ERROR;
     }
@@ -90,7 +90,7 @@ public final class DoctorCommand extends ConfiguredCommand {
   }
 
   private Map<Side, List<Diagnosis>> look(Path file) throws IOException {
-    ChildJvm rooms = new ChildJvm(terminal(), messages());
+    ChildJvm rooms = new ChildJvm(terminal(), language());
     Path folder = Files.createTempDirectory("tasuki-doctor");
     Map<Side, Process> processes = new EnumMap<>(Side.class);
     Map<Side, List<Diagnosis>> found = new EnumMap<>(Side.class);
@@ -105,7 +105,7 @@ public final class DoctorCommand extends ConfiguredCommand {
                   List.of(file.toString(), folder.resolve(side.name()).toString())));
         } else {
           found.put(
-              side, List.of(Diagnosis.leftOut(side.name(), text("doctor.only", side.name()))));
+              side, List.of(Diagnosis.leftOut(side.name(), text("cli.doctor.only", side.name()))));
         }
       }
       try (ProgressLines _ =
@@ -138,7 +138,7 @@ public final class DoctorCommand extends ConfiguredCommand {
         });
     if (!json && !pending.isEmpty()) {
       String parts = String.join(", ", ShortList.of(List.copyOf(pending), MOST_PENDING));
-      terminal().complain(text("doctor.progress", seconds, parts));
+      terminal().complain(text("cli.doctor.progress", seconds, parts));
     }
   }
 
@@ -149,13 +149,13 @@ public final class DoctorCommand extends ConfiguredCommand {
         return CheckupReport.read(report).diagnoses();
       }
     } catch (IOException e) {
-      throw new CliException(ExitCode.CANNOT_REACH, text("doctor.unread", report), e);
+      throw new CliException(ExitCode.CANNOT_REACH, text("cli.doctor.unread", report), e);
     }
     return List.of(
         new Diagnosis(
             side.name(),
             Condition.BROKEN,
-            text("doctor.ended", side.name(), code),
+            text("cli.doctor.ended", side.name(), code),
             Optional.empty()));
   }
 }

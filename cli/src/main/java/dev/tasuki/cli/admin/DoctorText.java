@@ -3,7 +3,7 @@ package dev.tasuki.cli.admin;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.protocol.doctor.Diagnosis.Condition;
 import dev.tasuki.runs.terminal.TerminalText;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -13,21 +13,24 @@ final class DoctorText {
   /** Root can read files that the service's user cannot. */
   static final String ROOT = "root";
 
-  private final Messages texts;
+  private final Locale language;
 
-  DoctorText(Messages texts) {
-    this.texts = texts;
+  DoctorText(Locale language) {
+    this.language = language;
   }
 
   String write(Path file, List<Diagnosis> found) {
-    StringBuilder text = new StringBuilder(texts.text("doctor.head", file)).append('\n');
+    StringBuilder text =
+        new StringBuilder(Text.of("cli.doctor.head", file).in(language)).append('\n');
     if (ROOT.equals(System.getProperty("user.name"))) {
-      text.append(texts.text("doctor.root")).append('\n');
+      text.append(Text.of("cli.doctor.root").in(language)).append('\n');
     }
     for (Condition condition : Condition.values()) {
       List<Diagnosis> these = found.stream().filter(one -> one.condition() == condition).toList();
       if (!these.isEmpty()) {
-        text.append('\n').append(texts.text("doctor." + word(condition))).append('\n');
+        text.append('\n')
+            .append(Text.of("cli.doctor." + word(condition)).in(language))
+            .append('\n');
         these.forEach(one -> append(text, one));
       }
     }
@@ -38,8 +41,8 @@ final class DoctorText {
     long wrong = found.stream().filter(Diagnosis::wrong).count();
     long unanswered = found.stream().filter(Diagnosis::unanswered).count();
     return wrong == 0 && unanswered > 0
-        ? texts.text("doctor.unanswered", unanswered)
-        : texts.text("doctor.sum", wrong);
+        ? Text.of("cli.doctor.unanswered", unanswered).in(language)
+        : Text.of("cli.doctor.sum", wrong).in(language);
   }
 
   private static String word(Condition condition) {

@@ -68,18 +68,18 @@ public final class KeysCommand extends CommandGroup {
     @Override
     public ExitCode execute() throws IOException {
       if (Stream.of(history, reviewing, journal).filter(given -> given).count() > 1) {
-        throw wrongUsage("keys.one-kind");
+        throw wrongUsage("cli.keys.one-kind");
       }
       String name =
           id.orElseGet(
               () ->
                   kind() + "-" + LocalDate.ofInstant(terminal().clock().instant(), ZoneOffset.UTC));
       if (!name.matches("[a-z0-9][a-z0-9._-]{0,62}")) {
-        throw wrongUsage("keys.id", name);
+        throw wrongUsage("cli.keys.id", name);
       }
       Path target = file.orElseGet(() -> Path.of(name + ".key")).toAbsolutePath().normalize();
       if (Files.exists(target)) {
-        throw new CliException(ExitCode.NO, text("new.exists", target));
+        throw new CliException(ExitCode.NO, text("cli.new.exists", target));
       }
       Optional<SettingsFile> settings = write.fileOf(this);
       if (settings.isPresent()) {
@@ -88,7 +88,8 @@ public final class KeysCommand extends CommandGroup {
       }
       if (history) {
         SecretFile.write(target, HistoryKey.newText());
-        terminal().print(text("keys.history", target) + "\n\nkeys:\n" + historyLines(name, target));
+        terminal()
+            .print(text("cli.keys.history", target) + "\n\nkeys:\n" + historyLines(name, target));
         return ExitCode.DONE;
       }
       SigningKeys keys = SigningKeys.make(name);
@@ -96,13 +97,13 @@ public final class KeysCommand extends CommandGroup {
       if (journal) {
         terminal()
             .print(
-                text("keys.journal", target)
+                text("cli.keys.journal", target)
                     + "\n\n"
                     + starterLines(name, target, keys.publicText())
                         .replaceFirst("keys:", "journal:"));
         return ExitCode.DONE;
       }
-      terminal().print(text(reviewing ? "keys.reviewing" : "keys.done", target) + "\n\n");
+      terminal().print(text(reviewing ? "cli.keys.reviewing" : "cli.keys.done", target) + "\n\n");
       terminal().print(lines(name, target, keys.publicText()));
       return ExitCode.DONE;
     }
@@ -114,16 +115,16 @@ public final class KeysCommand extends CommandGroup {
           settings.prepare(text -> added(text, before, key, pair.publicText()));
       SecretFile.write(key.file(), history ? HistoryKey.newText() : pair.privateText());
       edit.write();
-      terminal().show(text("keys.added", key.file(), key.id(), settings.file()) + "\n");
+      terminal().show(text("cli.keys.added", key.file(), key.id(), settings.file()) + "\n");
       if (!history) {
-        terminal().print(text("keys.public", pair.publicText()) + "\n");
+        terminal().print(text("cli.keys.public", pair.publicText()) + "\n");
       }
       if (journal && before.journal().isEmpty()) {
         SecretFile.folder(journalFolder(before));
-        terminal().show(text("keys.journal-folder", journalFolder(before)) + "\n");
+        terminal().show(text("cli.keys.journal-folder", journalFolder(before)) + "\n");
       }
-      terminal().show(text("keys.next." + kind()) + "\n");
-      inUse(before).ifPresent(setting -> terminal().show(text("keys.rotate", setting) + "\n"));
+      terminal().show(text("cli.keys.next." + kind()) + "\n");
+      inUse(before).ifPresent(setting -> terminal().show(text("cli.keys.rotate", setting) + "\n"));
     }
 
     private EditedYaml added(

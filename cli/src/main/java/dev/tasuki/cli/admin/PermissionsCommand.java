@@ -109,7 +109,7 @@ public final class PermissionsCommand extends LibraryCommand {
                         && Library.isShipped(problem.place().file()))) {
       return Map.of();
     }
-    terminal().complain(text("permissions.left-out"));
+    terminal().complain(text("cli.permissions.left-out"));
     Map<String, CheckedRunbook> shipped =
         new TreeMap<>(Library.load(List.of(), StandardCatalogue.get()).runbooks());
     shipped.keySet().retainAll(leftOut);
@@ -124,13 +124,14 @@ public final class PermissionsCommand extends LibraryCommand {
     TasukiConfiguration configured =
         configuration()
             .filter(file -> !file.accounts().isEmpty())
-            .orElseThrow(() -> wrongUsage("permissions.accounts"));
+            .orElseThrow(() -> wrongUsage("cli.permissions.accounts"));
     List<Account> meant =
         configured.accounts().values().stream()
             .filter(one -> account.map(one.name()::equals).orElse(true))
             .toList();
     if (meant.isEmpty() || (onlyOne && meant.size() > 1)) {
-      throw wrongUsage("permissions.account", String.join(", ", configured.accounts().keySet()));
+      throw wrongUsage(
+          "cli.permissions.account", String.join(", ", configured.accounts().keySet()));
     }
     List<PinnedRunbook> pinned = wanted().stream().map(CheckedRunbook::pin).toList();
     return meant.stream().map(one -> new LeastRights(configured, one, pinned)).toList();
@@ -155,7 +156,7 @@ public final class PermissionsCommand extends LibraryCommand {
   private RoleTemplates roles() {
     LeastRights rights = rights(true).getFirst();
     if (rights.account().read().isEmpty() && rights.account().change().isEmpty()) {
-      throw wrongUsage("permissions.roles", rights.account().name());
+      throw wrongUsage("cli.permissions.roles", rights.account().name());
     }
     return new RoleTemplates(rights);
   }
@@ -174,7 +175,7 @@ public final class PermissionsCommand extends LibraryCommand {
     }
     List<String> said =
         needs.stream().map(need -> Text.ofContract(need).in(terminal().language())).toList();
-    return needs.isEmpty() ? text("permissions.none") + "\n" : String.join("\n", said) + "\n";
+    return needs.isEmpty() ? text("cli.permissions.none") + "\n" : String.join("\n", said) + "\n";
   }
 
   private static Stream<Permission> withFurther(Permission permission) {

@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
 public final class SchedulesCommand extends ServerCommand {
   @Override
   public ExitCode execute() {
-    return printList("schedules", api().list("schedules", ScheduleSummary.class), this::rows);
+    return printList("cli.schedules", api().list("schedules", ScheduleSummary.class), this::rows);
   }
 
   private void rows(TextTable listing, ScheduleSummary one) {
@@ -42,7 +42,7 @@ public final class SchedulesCommand extends ServerCommand {
         one.next().map(this::time).orElse("-"),
         Long.toString(one.skipped() + one.missed()),
         text(
-            "schedules." + one.state().name().toLowerCase(Locale.ROOT),
+            "cli.schedules." + one.state().name().toLowerCase(Locale.ROOT),
             TerminalText.line(one.noteText().in(terminal().language()))));
   }
 
@@ -104,7 +104,7 @@ public final class SchedulesCommand extends ServerCommand {
           Stream.concat(
                   Stream.of(
                       text(
-                          "readiness.head",
+                          "cli.readiness.head",
                           time(report.night()),
                           report.checked(),
                           report.planned(),

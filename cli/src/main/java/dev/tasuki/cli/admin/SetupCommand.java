@@ -72,7 +72,7 @@ public final class SetupCommand extends ConfiguredCommand {
       folder(store.get(), true);
     }
     if (!created.isEmpty() && DoctorText.ROOT.equals(System.getProperty("user.name"))) {
-      tell("setup.root", String.join(" ", created));
+      tell("cli.setup.root", String.join(" ", created));
     }
     ExitCode temporal =
         ApplicationCommand.exit(work(Program.NAMESPACE_SETUP, HEAP, List.of(file.toString())));
@@ -81,26 +81,26 @@ public final class SetupCommand extends ConfiguredCommand {
 
   /** Whether the bucket has everything that the folder has. */
   private boolean copy(Path folder, TasukiConfiguration configuration) {
-    tell("setup.copy.begins", folder);
+    tell("cli.setup.copy.begins", folder);
     try (PayloadStores payloads =
         PayloadStores.of(configuration, Secrets.of(terminal().environment()))) {
       PayloadCopy.Result result = payloads.copyToBucket().orElseThrow();
-      result.damaged().forEach(file -> tell("setup.copy.damaged", file));
-      tell("setup.copy.counts", result.copied(), result.alreadyThere());
+      result.damaged().forEach(file -> tell("cli.setup.copy.damaged", file));
+      tell("cli.setup.copy.counts", result.copied(), result.alreadyThere());
       if (result.damaged().isEmpty()) {
-        tell("setup.copy.done");
+        tell("cli.setup.copy.done");
       }
       return result.damaged().isEmpty();
     } catch (IOException e) {
-      tell("setup.copy.failed", CauseText.ofFile(e).in(terminal().language()));
+      tell("cli.setup.copy.failed", CauseText.ofFile(e).in(terminal().language()));
       return false;
     }
   }
 
   private String lines(OperatorLines temporal) {
-    StringBuilder lines = new StringBuilder(text("setup.print.namespace")).append('\n');
+    StringBuilder lines = new StringBuilder(text("cli.setup.print.namespace")).append('\n');
     lines.append(temporal.create()).append('\n');
-    lines.append(text("setup.print.attributes")).append('\n');
+    lines.append(text("cli.setup.print.attributes")).append('\n');
     for (RunAttribute attribute : RunAttribute.values()) {
       lines.append(temporal.add(attribute)).append('\n');
     }
@@ -113,7 +113,7 @@ public final class SetupCommand extends ConfiguredCommand {
    */
   private void key(Path file, Keys keys) throws IOException {
     if (keys.signing().isPresent() || !keys.verifying().isEmpty()) {
-      tell("setup.key.there");
+      tell("cli.setup.key.there");
       return;
     }
     Path folder = file.resolveSibling("secrets");
@@ -127,11 +127,11 @@ public final class SetupCommand extends ConfiguredCommand {
       Files.writeString(
           lines, KeysCommand.starterLines(id, key, made.publicText()) + historyKey(folder));
       created.add(folder.toString());
-      tell("setup.key.made", key);
+      tell("cli.setup.key.made", key);
     } else if (Files.exists(lines)) {
-      tell("setup.key.unnamed", key);
+      tell("cli.setup.key.unnamed", key);
     } else {
-      tell("setup.key.stranger", key);
+      tell("cli.setup.key.stranger", key);
       return;
     }
     Optional<SettingsFile> settings = write.fileOf(this);
@@ -139,10 +139,10 @@ public final class SetupCommand extends ConfiguredCommand {
       Map<String, Object> entries =
           Json.tree(new EditedYaml(Files.readString(lines)).tree().path("keys"));
       settings.get().prepare(text -> withKeys(text, entries)).write();
-      tell("setup.key.added", file);
+      tell("cli.setup.key.added", file);
       return;
     }
-    tell("setup.key.lines", file);
+    tell("cli.setup.key.lines", file);
     terminal().print("\n" + Files.readString(lines) + "\n");
   }
 
@@ -166,14 +166,14 @@ public final class SetupCommand extends ConfiguredCommand {
 
   private void folder(Path folder, boolean secret) throws IOException {
     if (Files.isDirectory(folder)) {
-      tell("setup.folder.there", folder);
+      tell("cli.setup.folder.there", folder);
     } else if (secret) {
       SecretFile.folder(folder);
       created.add(folder.toString());
-      tell("setup.folder.secret", folder, System.getProperty("user.name", ""));
+      tell("cli.setup.folder.secret", folder, System.getProperty("user.name", ""));
     } else {
       Files.createDirectories(folder);
-      tell("setup.folder.made", folder);
+      tell("cli.setup.folder.made", folder);
     }
   }
 

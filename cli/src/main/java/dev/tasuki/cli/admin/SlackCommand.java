@@ -75,7 +75,7 @@ public final class SlackCommand extends CommandGroup {
               : Optional.of(
                   url.or(() -> configuration.map(found -> found.links().starter()))
                       .map(this::reachable)
-                      .orElseThrow(() -> wrongUsage("slack.url.missing")));
+                      .orElseThrow(() -> wrongUsage("cli.slack.url.missing")));
       Locale language =
           configuration.map(TasukiConfiguration::language).orElse(terminal().language());
       Map<String, Object> manifest =
@@ -88,7 +88,7 @@ public final class SlackCommand extends CommandGroup {
               output == Output.json
                   ? Json.write(manifest) + "\n"
                   : YamlWriter.write(manifest).substring(DOCUMENT.length()));
-      terminal().complain(text("slack.next"));
+      terminal().complain(text("cli.slack.next"));
       return ExitCode.DONE;
     }
 
@@ -106,9 +106,9 @@ public final class SlackCommand extends CommandGroup {
           return address.replaceFirst("/+$", "");
         }
       } catch (URISyntaxException e) {
-        throw new CliException(ExitCode.WRONG_USAGE, text("slack.url", address), e);
+        throw new CliException(ExitCode.WRONG_USAGE, text("cli.slack.url", address), e);
       }
-      throw wrongUsage("slack.url", address);
+      throw wrongUsage("cli.slack.url", address);
     }
   }
 }

@@ -74,10 +74,10 @@ public final class TokenCommand extends CommandGroup {
       boolean client = name.startsWith(ApiSettings.CLIENT);
       String plain = alerts || client ? name.substring(name.indexOf(':') + 1) : name;
       if (!NAME.matcher(plain).matches()) {
-        throw wrongUsage("token.name", name);
+        throw wrongUsage("cli.token.name", name);
       }
       if (alerts && expires.isPresent()) {
-        throw wrongUsage("token.alert.expires");
+        throw wrongUsage("cli.token.alert.expires");
       }
       LocalDate until = until();
       byte[] random = new byte[BYTES];
@@ -117,12 +117,13 @@ public final class TokenCommand extends CommandGroup {
                       : entries.addToMember(text, token, until()));
       hand(token);
       edit.write();
-      terminal().show(text("token.added", settings.file()) + "\n");
+      terminal().show(text("cli.token.added", settings.file()) + "\n");
       if (!known) {
-        terminal().show(text(client ? "token.added.client" : "token.added.member", owner) + "\n");
+        terminal()
+            .show(text(client ? "cli.token.added.client" : "cli.token.added.member", owner) + "\n");
       }
       if (!client) {
-        terminal().show(text("token.member.hand", owner) + "\n");
+        terminal().show(text("cli.token.member.hand", owner) + "\n");
       }
     }
 
@@ -144,12 +145,13 @@ public final class TokenCommand extends CommandGroup {
       out = file;
       hand(token);
       edit.write();
-      terminal().show(text("token.added", settings.file()) + "\n");
+      terminal().show(text("cli.token.added", settings.file()) + "\n");
       if (!before.alerts().containsKey(owner)) {
-        terminal().show(text("token.added.integration", owner) + "\n");
+        terminal().show(text("cli.token.added.integration", owner) + "\n");
       }
       terminal()
-          .show(text("token.added.sender", before.links().starter() + "/alerts/" + owner) + "\n");
+          .show(
+              text("cli.token.added.sender", before.links().starter() + "/alerts/" + owner) + "\n");
     }
 
     private LocalDate until() {
@@ -161,25 +163,25 @@ public final class TokenCommand extends CommandGroup {
       try {
         until = LocalDate.parse(expires.get());
       } catch (DateTimeParseException e) {
-        throw new CliException(ExitCode.WRONG_USAGE, text("token.date", expires.get()), e);
+        throw new CliException(ExitCode.WRONG_USAGE, text("cli.token.date", expires.get()), e);
       }
       if (!until.isAfter(today)) {
-        throw wrongUsage("token.past", until);
+        throw wrongUsage("cli.token.past", until);
       }
       return until;
     }
 
     private void hand(String token) throws IOException {
       if (out == null) {
-        terminal().print(text("token.shown") + "\n\n" + token + "\n\n");
+        terminal().print(text("cli.token.shown") + "\n\n" + token + "\n\n");
         return;
       }
       Path file = out.toAbsolutePath().normalize();
       if (Files.exists(file)) {
-        throw new CliException(ExitCode.NO, text("new.exists", file));
+        throw new CliException(ExitCode.NO, text("cli.new.exists", file));
       }
       SecretFile.write(file, token + "\n");
-      terminal().print(text("token.written", file) + "\n\n");
+      terminal().print(text("cli.token.written", file) + "\n\n");
     }
 
     private String client(String client, String token, LocalDate until) {
@@ -197,11 +199,11 @@ public final class TokenCommand extends CommandGroup {
             # agent: { per-hour: 30 }  # %s
       """
           .formatted(
-              text("token.client"),
+              text("cli.token.client"),
               client,
               Json.digestOfText(token),
               until,
-              text("token.client.agent"));
+              text("cli.token.client.agent"));
     }
 
     private String member(String member, String token, LocalDate until) {
@@ -214,11 +216,11 @@ public final class TokenCommand extends CommandGroup {
                   - { hash: "%s", expires: %s }
           """
               .formatted(member, Json.digestOfText(token), until);
-      return text(known(member) ? "token.member" : "token.member.new", member)
+      return text(known(member) ? "cli.token.member" : "cli.token.member.new", member)
           + "\n\n"
           + entry
           + "\n"
-          + text("token.member.hand", member)
+          + text("cli.token.member.hand", member)
           + "\n";
     }
 
@@ -258,12 +260,12 @@ public final class TokenCommand extends CommandGroup {
               .formatted(
                   here.map(file -> file.links().starter()).orElse("https://YOUR-STARTER"),
                   integration);
-      return text(known ? "token.alert" : "token.alert.new", integration)
+      return text(known ? "cli.token.alert" : "cli.token.alert.new", integration)
           + "\n\n"
           + entry
           + (known ? "" : "    source: alertmanager\n    targets: [YOUR-CLUSTER]\n")
           + "\n"
-          + text("token.alert.hand")
+          + text("cli.token.alert.hand")
           + "\n\n"
           + receiver;
     }

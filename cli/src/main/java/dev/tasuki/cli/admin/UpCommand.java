@@ -61,7 +61,7 @@ public final class UpCommand extends TerminalCommand {
   public ExitCode execute() throws InterruptedException {
     if (config == null) {
       if (temporal != null) {
-        throw wrongUsage("up.temporal");
+        throw wrongUsage("cli.up.temporal");
       }
       List<String> up = new ArrayList<>(List.of("up"));
       up.addAll(cluster.arguments(this));
@@ -70,26 +70,26 @@ public final class UpCommand extends TerminalCommand {
       }
       if (settings != null) {
         if (!Files.isRegularFile(settings)) {
-          throw wrongUsage("up.settings", settings);
+          throw wrongUsage("cli.up.settings", settings);
         }
         up.addAll(List.of("--settings", settings.toString()));
       }
       for (Path folder : runbooks) {
         if (!Files.isDirectory(folder)) {
-          throw wrongUsage("up.folder", folder);
+          throw wrongUsage("cli.up.folder", folder);
         }
         up.addAll(List.of("--runbooks", folder.toString()));
       }
       return Demonstration.run(up, terminal());
     }
     if (aws != null) {
-      throw wrongUsage("up.aws");
+      throw wrongUsage("cli.up.aws");
     }
     if (settings != null) {
-      throw wrongUsage("up.own-settings");
+      throw wrongUsage("cli.up.own-settings");
     }
     if (!runbooks.isEmpty()) {
-      throw wrongUsage("up.own");
+      throw wrongUsage("cli.up.own");
     }
     SortedMap<String, String> more = new TreeMap<>();
     if (temporal != null) {
@@ -101,7 +101,7 @@ public final class UpCommand extends TerminalCommand {
   /** Runs a worker and the starter until one of them ends. */
   private ExitCode runServices(List<String> arguments, SortedMap<String, String> more)
       throws InterruptedException {
-    ChildJvm jvm = new ChildJvm(terminal(), messages());
+    ChildJvm jvm = new ChildJvm(terminal(), language());
     jvm.installation().requireWhole();
     try (Supervisor supervisor = new Supervisor(InstantSource.system())) {
       supervisor.closeAtShutdown();

@@ -154,7 +154,7 @@ public final class AuditCommand extends JournalCommand {
             .gather(Gatherers.windowFixed(ROWS))
             .mapToLong(this::print)
             .sum();
-    terminal().complain(text("audit.count", count));
+    terminal().complain(text("cli.audit.count", count));
     return ExitCode.DONE;
   }
 
@@ -164,15 +164,16 @@ public final class AuditCommand extends JournalCommand {
     for (String kind : search.kinds()) {
       if (!known.contains(kind) && !kind.equals(QUESTION)) {
         throw new CliException(
-            ExitCode.WRONG_USAGE, text("audit.kind", kind, String.join(", ", known)));
+            ExitCode.WRONG_USAGE, text("cli.audit.kind", kind, String.join(", ", known)));
       }
     }
     if (!search.since().isBefore(search.until())) {
       throw new CliException(
-          ExitCode.WRONG_USAGE, text("audit.span", since.orElse("1970-01-01"), until.orElse("")));
+          ExitCode.WRONG_USAGE,
+          text("cli.audit.span", since.orElse("1970-01-01"), until.orElse("")));
     }
     if (!run.isEmpty() && run.split(":", -1).length < 3) {
-      throw new CliException(ExitCode.WRONG_USAGE, text("audit.run", run));
+      throw new CliException(ExitCode.WRONG_USAGE, text("cli.audit.run", run));
     }
   }
 
@@ -181,7 +182,7 @@ public final class AuditCommand extends JournalCommand {
     if (output == Output.json) {
       rows.forEach(row -> terminal().out().println(Json.write(row)));
     } else {
-      TextTable table = new TextTable(text("audit.columns").split(",", -1), terminal());
+      TextTable table = new TextTable(text("cli.audit.columns").split(",", -1), terminal());
       for (JournalRow row : rows) {
         String at =
             DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(
@@ -206,7 +207,7 @@ public final class AuditCommand extends JournalCommand {
           .or(() -> written.contains(":") ? MomentText.parse(written) : Optional.empty())
           .orElseGet(() -> LocalDate.parse(written).atStartOfDay(terminal().zone()).toInstant());
     } catch (DateTimeException e) {
-      throw new CliException(ExitCode.WRONG_USAGE, text("audit.time", written), e);
+      throw new CliException(ExitCode.WRONG_USAGE, text("cli.audit.time", written), e);
     }
   }
 

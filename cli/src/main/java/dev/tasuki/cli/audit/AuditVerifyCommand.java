@@ -56,7 +56,7 @@ final class AuditVerifyCommand extends JournalCommand {
       throws IOException {
     for (String pin : pins) {
       if (!pin.matches("[0-9]+:sha256:[0-9a-f]{64}")) {
-        throw wrongUsage("audit.pin", pin);
+        throw wrongUsage("cli.audit.pin", pin);
       }
     }
     List<String> trusted = keys.isEmpty() ? keysOf(configuration) : keys;
@@ -68,13 +68,13 @@ final class AuditVerifyCommand extends JournalCommand {
             trusted,
             pins);
     List<String> lines =
-        new ArrayList<>(List.of(text("audit.intact", found.entries(), found.head())));
-    found.keys().forEach(key -> lines.add(text("audit.key", key)));
+        new ArrayList<>(List.of(text("cli.audit.intact", found.entries(), found.head())));
+    found.keys().forEach(key -> lines.add(text("cli.audit.key", key)));
     if (trusted.isEmpty()) {
-      lines.add(text("audit.no-key"));
+      lines.add(text("cli.audit.no-key"));
     }
     if (pins.isEmpty()) {
-      lines.add(text("audit.no-pin"));
+      lines.add(text("cli.audit.no-pin"));
     }
     return tell(this, output, found, found.flaws(), lines);
   }

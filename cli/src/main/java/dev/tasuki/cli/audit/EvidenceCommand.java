@@ -65,9 +65,9 @@ public final class EvidenceCommand extends CommandGroup {
         bundle.write(file);
       } catch (IOException e) {
         throw new CliException(
-            ExitCode.NO, text("evidence.unwritten", file, CauseText.ofFile(e)), e);
+            ExitCode.NO, text("cli.evidence.unwritten", file, CauseText.ofFile(e)), e);
       }
-      terminal().print(text("evidence.written", file) + "\n");
+      terminal().print(text("cli.evidence.written", file) + "\n");
       return check(this, bundle, keysOf(configuration), Output.text);
     }
 
@@ -114,31 +114,32 @@ public final class EvidenceCommand extends CommandGroup {
       TerminalCommand command, EvidenceBundle bundle, List<String> keys, Output output) {
     EvidenceCheck found = EvidenceCheck.of(bundle, keys);
     List<String> lines =
-        new ArrayList<>(List.of(command.text("audit.intact", found.entries(), found.head())));
+        new ArrayList<>(List.of(command.text("cli.audit.intact", found.entries(), found.head())));
     if (IncidentIds.whole(found.run()).isPresent()) {
       lines.add(
           command.text(
-              found.whole() ? "evidence.incident" : "evidence.incident.part",
+              found.whole() ? "cli.evidence.incident" : "cli.evidence.incident.part",
               found.run(),
               found.runs().size()));
     } else if (found.runs().size() > 1) {
-      lines.add(command.text("evidence.several", found.runs().size(), found.run()));
+      lines.add(command.text("cli.evidence.several", found.runs().size(), found.run()));
       found.runs().forEach(run -> lines.add("  " + line(command, run)));
     } else {
-      lines.add(command.text(found.whole() ? "evidence.whole" : "evidence.part", found.run()));
+      lines.add(
+          command.text(found.whole() ? "cli.evidence.whole" : "cli.evidence.part", found.run()));
     }
-    found.keys().forEach(key -> lines.add(command.text("audit.key", key)));
-    found.starterKeys().forEach(key -> lines.add(command.text("evidence.starter", key)));
+    found.keys().forEach(key -> lines.add(command.text("cli.audit.key", key)));
+    found.starterKeys().forEach(key -> lines.add(command.text("cli.evidence.starter", key)));
     if (keys.isEmpty()) {
-      lines.add(command.text("audit.no-key"));
+      lines.add(command.text("cli.audit.no-key"));
     }
     return AuditVerifyCommand.tell(command, output, found, found.flaws(), lines);
   }
 
   private static String line(TerminalCommand command, BundledRun run) {
-    String missing = command.text("evidence.missing");
+    String missing = command.text("cli.evidence.missing");
     return command.text(
-        "evidence.one",
+        "cli.evidence.one",
         run.firstRunId().isEmpty() ? missing : run.firstRunId(),
         run.started().map(Instant::toString).orElse(missing),
         run.ended().map(Instant::toString).orElse(missing));

@@ -51,7 +51,7 @@ abstract class JournalCommand extends ConfiguredCommand {
             .flatMap(TasukiConfiguration::journal)
             .map(JournalSettings::location)
             .or(() -> journal.map(JournalSettings.InFolder::new))
-            .orElseThrow(() -> wrongUsage("audit.nowhere"));
+            .orElseThrow(() -> wrongUsage("cli.audit.nowhere"));
     try (JournalStore store = Journals.store(location, Secrets.of(terminal().environment()))) {
       return read(store, configuration);
     } catch (IOException | UncheckedIOException e) {
@@ -65,7 +65,7 @@ abstract class JournalCommand extends ConfiguredCommand {
         .orElseThrow(
             () ->
                 new CliException(
-                    ExitCode.WRONG_USAGE, text("audit.incident", JournalEntry.line(written))));
+                    ExitCode.WRONG_USAGE, text("cli.audit.incident", JournalEntry.line(written))));
   }
 
   static List<String> keysOf(Optional<TasukiConfiguration> configuration) {

@@ -64,7 +64,7 @@ public final class AlertsCommand extends ServerCommand {
                     + query("outcome", outcome)
                     + query("name", name),
                 AlertEntry.class);
-    return printList("alerts", reply, this::rows);
+    return printList("cli.alerts", reply, this::rows);
   }
 
   private void rows(TextTable listing, AlertEntry entry) {
@@ -111,7 +111,7 @@ public final class AlertsCommand extends ServerCommand {
     @Override
     public ExitCode execute() throws IOException {
       if (!Files.isRegularFile(post) || !Files.isReadable(post) || Files.size(post) > MOST_BYTES) {
-        throw wrongUsage("alerts.file", post);
+        throw wrongUsage("cli.alerts.file", post);
       }
       if (found().isPresent()) {
         return run(file());
@@ -134,10 +134,10 @@ public final class AlertsCommand extends ServerCommand {
                   .map(Integration::name)
                   .toList();
       if (meant.size() > 1) {
-        throw wrongUsage("alerts.several", source, String.join(", ", meant));
+        throw wrongUsage("cli.alerts.several", source, String.join(", ", meant));
       }
       if (meant.isEmpty() && !AlertSettings.SOURCES.contains(source)) {
-        throw wrongUsage("alerts.source", source, String.join(", ", AlertSettings.SOURCES));
+        throw wrongUsage("cli.alerts.source", source, String.join(", ", AlertSettings.SOURCES));
       }
       return ExitCode.ofChild(
           work(

@@ -82,12 +82,12 @@ public final class BundleCommand extends LibraryCommand {
   public ExitCode execute() throws IOException {
     if (verify != null) {
       if (!folders.isEmpty() || key != null || out != null) {
-        throw wrongUsage("bundle.both");
+        throw wrongUsage("cli.bundle.both");
       }
       return verify(verify);
     }
     if (folders.isEmpty() || key == null || keyId.isEmpty() || out == null) {
-      throw wrongUsage("bundle.usage");
+      throw wrongUsage("cli.bundle.usage");
     }
     return pack(key, keyId.get(), out);
   }
@@ -102,7 +102,7 @@ public final class BundleCommand extends LibraryCommand {
         .print(
             output == Output.json
                 ? json(signed)
-                : text("bundle.verified", BundleFile.signer(signed)) + "\n");
+                : text("cli.bundle.verified", BundleFile.signer(signed)) + "\n");
     return ExitCode.DONE;
   }
 
@@ -119,15 +119,15 @@ public final class BundleCommand extends LibraryCommand {
           .complain(ProblemRenderer.text(all, new SourceTexts(sources), terminal().language()));
     }
     if (errors > 0) {
-      throw new CliException(ExitCode.NO, text("bundle.errors", errors));
+      throw new CliException(ExitCode.NO, text("cli.bundle.errors", errors));
     }
     if (sources.isEmpty()) {
-      throw new CliException(ExitCode.NO, text("bundle.empty"));
+      throw new CliException(ExitCode.NO, text("cli.bundle.empty"));
     }
     String of =
         commit.orElseGet(
             () ->
-                new Checkout(messages())
+                new Checkout(language())
                     .commit(folders, sources.stream().map(s -> Path.of(s.file())).toList()));
     Bundle bundle = Bundle.of(of, terminal().clock().instant(), packing.texts());
     String text = BundleFile.write(bundle, signer(keyFile, id));
@@ -137,14 +137,14 @@ public final class BundleCommand extends LibraryCommand {
         .print(
             output == Output.json
                 ? json(signed)
-                : told(signed) + text("bundle.done", target) + "\n");
+                : told(signed) + text("cli.bundle.done", target) + "\n");
     tellIfUnknown(signed);
     return ExitCode.DONE;
   }
 
   private Signer signer(Path file, String id) {
     if (!Files.exists(file)) {
-      throw new CliException(ExitCode.NO, text("check.none", file));
+      throw new CliException(ExitCode.NO, text("cli.check.none", file));
     }
     return Signer.of(
         id, Secrets.resolve(new SecretReference("file:" + file.toAbsolutePath().normalize())));
@@ -180,7 +180,7 @@ public final class BundleCommand extends LibraryCommand {
     try {
       BundleFile.verify(signed, known);
     } catch (RunbookException e) {
-      terminal().complain(text("bundle.unknown", String.valueOf(e.getMessage())));
+      terminal().complain(text("cli.bundle.unknown", String.valueOf(e.getMessage())));
     }
   }
 
@@ -196,7 +196,7 @@ public final class BundleCommand extends LibraryCommand {
     StringBuilder told =
         new StringBuilder(
             text(
-                    "bundle.is",
+                    "cli.bundle.is",
                     bundle.commit(),
                     bundle.digest(),
                     TerminalText.line(BundleFile.signer(signed)),

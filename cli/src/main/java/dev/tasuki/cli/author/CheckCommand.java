@@ -117,7 +117,7 @@ public final class CheckCommand extends OutputCommand {
     if (Files.isDirectory(path)) {
       folder(path);
     } else if (!Files.exists(path)) {
-      throw new CliException(ExitCode.NO, text("check.none", path));
+      throw new CliException(ExitCode.NO, text("cli.check.none", path));
     } else if (path.endsWith(CONFIGURATION)) {
       configuration(path);
     } else {
@@ -176,7 +176,7 @@ public final class CheckCommand extends OutputCommand {
     Loaded loaded = ConfigurationReader.read(file.get(), terminal().environment());
     loaded.source().ifPresent(source -> sources.putIfAbsent(source.file(), source));
     if (loaded.configuration().isEmpty() && namedConfiguration().isEmpty()) {
-      terminal().complain(text("check.unread", file.get()));
+      terminal().complain(text("cli.check.unread", file.get()));
     }
     return loaded.configuration();
   }
@@ -186,17 +186,17 @@ public final class CheckCommand extends OutputCommand {
         ProblemRenderer.text(problems, new SourceTexts(sources.values()), terminal().language());
     List<String> counts = new ArrayList<>();
     if (errors > 0) {
-      counts.add(text("check.errors", errors));
+      counts.add(text("cli.check.errors", errors));
     }
     if (problems.size() > errors) {
-      counts.add(text("check.warnings", problems.size() - errors));
+      counts.add(text("cli.check.warnings", problems.size() - errors));
     }
     if (counts.isEmpty()) {
       if (!checksWholeConfiguration()) {
         return good() + "\n";
       }
       return (files.isEmpty() ? "" : good() + "\n")
-          + text("check.configuration", namedConfiguration().orElseThrow())
+          + text("cli.check.configuration", namedConfiguration().orElseThrow())
           + "\n";
     }
     return shown + "\n" + String.join(", ", counts) + "\n";
@@ -208,12 +208,12 @@ public final class CheckCommand extends OutputCommand {
     files.forEach(
         file -> counts.merge(RunbookFolders.kind(file).orElse(FileKind.RUNBOOK), 1, Integer::sum));
     if (counts.isEmpty()) {
-      return text("check.nothing");
+      return text("cli.check.nothing");
     }
     List<String> parts = new ArrayList<>();
-    counts.forEach((kind, count) -> parts.add(text("check.kind." + kind.word(), count)));
+    counts.forEach((kind, count) -> parts.add(text("cli.check.kind." + kind.word(), count)));
     return text(
-        "check.good",
+        "cli.check.good",
         String.join(terminal().language().equals(Locale.JAPANESE) ? "、" : ", ", parts));
   }
 }

@@ -4,12 +4,12 @@ import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.Output;
-import dev.tasuki.cli.customise.CustomiseTexts;
 import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.parameter.ParameterValues;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,10 +57,7 @@ public final class DescribeCommand extends LibraryCommand {
     } else if (output == Output.json) {
       terminal().print(Json.write(found.pin()) + "\n");
     } else {
-      terminal()
-          .show(
-              new RunbookText(messages(), terminal().color(), terminal().language().getLanguage())
-                  .of(found, details));
+      terminal().show(new RunbookText(language(), terminal().color()).of(found, details));
     }
     return ExitCode.DONE;
   }
@@ -80,7 +77,7 @@ public final class DescribeCommand extends LibraryCommand {
             () ->
                 new CliException(
                     ExitCode.WRONG_USAGE,
-                    CustomiseTexts.in(terminal().language()).text("describe.no-target", target)));
+                    Text.of("customise.describe.no-target", target).in(terminal().language())));
   }
 
   private String manual(CheckedRunbook found) {
@@ -99,7 +96,7 @@ public final class DescribeCommand extends LibraryCommand {
             found.pin(),
             ParameterValues.bind(definition, checked.values()),
             target,
-            messages())
+            language())
         .text();
   }
 }

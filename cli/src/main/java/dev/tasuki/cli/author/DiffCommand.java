@@ -6,13 +6,13 @@ import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.Output;
 import dev.tasuki.cli.customise.CopyDifferences;
-import dev.tasuki.cli.customise.CustomiseTexts;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.copy.Origin;
 import dev.tasuki.runbook.format.Differences;
 import dev.tasuki.runbook.library.Library;
 import dev.tasuki.runbook.library.SingleFiles;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problems;
 import dev.tasuki.values.yaml.SourceText;
 import java.io.IOException;
@@ -54,14 +54,14 @@ public final class DiffCommand extends LibraryCommand {
     }
     if (merged) {
       throw new CliException(
-          ExitCode.WRONG_USAGE, CustomiseTexts.in(terminal().language()).text("diff.merged.one"));
+          ExitCode.WRONG_USAGE, Text.of("customise.diff.merged.one").in(terminal().language()));
     }
     List<Differences.Difference> differences =
         Differences.between(find(before).pin(), find(after.get()).pin());
     if (output == Output.json) {
       terminal().print(Json.write(Map.of("differences", differences)) + "\n");
     } else if (differences.isEmpty()) {
-      terminal().print(text("diff.none") + "\n");
+      terminal().print(text("cli.diff.none") + "\n");
     } else {
       differences.forEach(difference -> terminal().print(difference.text() + "\n"));
     }
@@ -77,7 +77,7 @@ public final class DiffCommand extends LibraryCommand {
     if (!Files.exists(file)) {
       throw new CliException(
           ExitCode.WRONG_USAGE,
-          CustomiseTexts.in(terminal().language()).text("diff.no-origin", before));
+          Text.of("customise.diff.no-origin", before).in(terminal().language()));
     }
     Origin origin =
         Origin.read(file)
@@ -85,10 +85,10 @@ public final class DiffCommand extends LibraryCommand {
                 () ->
                     new CliException(
                         ExitCode.NO,
-                        CustomiseTexts.in(terminal().language()).text("diff.damaged", file)));
+                        Text.of("customise.diff.damaged", file).in(terminal().language())));
     if (merged) {
       if (origin.latest().files().isEmpty()) {
-        throw new CliException(ExitCode.NO, text("runbook.unknown", origin.runbook()));
+        throw new CliException(ExitCode.NO, text("cli.runbook.unknown", origin.runbook()));
       }
       Files.writeString(file, origin.latest().json());
       origin = origin.latest();
@@ -110,6 +110,6 @@ public final class DiffCommand extends LibraryCommand {
             ? SourceText.read(file, new Problems())
                 .flatMap(source -> SingleFiles.runbook(source, folders(), catalogue))
             : library().find(name);
-    return found.orElseThrow(() -> new CliException(ExitCode.NO, text("diff.unsound", name)));
+    return found.orElseThrow(() -> new CliException(ExitCode.NO, text("cli.diff.unsound", name)));
   }
 }

@@ -45,7 +45,7 @@ public final class FmtCommand extends TerminalCommand {
     int files = 0;
     for (Path path : paths.isEmpty() ? List.of(Path.of("")) : paths) {
       if (!path.toString().isEmpty() && !Files.exists(path)) {
-        throw new CliException(ExitCode.NO, text("check.none", path));
+        throw new CliException(ExitCode.NO, text("cli.check.none", path));
       }
       for (Path file : Files.isDirectory(path) ? within(path) : List.of(path)) {
         good &= format(file);
@@ -58,7 +58,7 @@ public final class FmtCommand extends TerminalCommand {
       return ExitCode.NO;
     }
     if (good) {
-      terminal().print(text("fmt.good", files) + "\n");
+      terminal().print(text("cli.fmt.good", files) + "\n");
     }
     return good || !check ? ExitCode.DONE : ExitCode.NO;
   }
@@ -76,10 +76,10 @@ public final class FmtCommand extends TerminalCommand {
       return true;
     }
     if (check) {
-      terminal().print(text("fmt.would", file) + "\n");
+      terminal().print(text("cli.fmt.would", file) + "\n");
     } else {
       Files.writeString(file, formatted.get());
-      terminal().print(text("fmt.done", file) + "\n");
+      terminal().print(text("cli.fmt.done", file) + "\n");
     }
     return false;
   }

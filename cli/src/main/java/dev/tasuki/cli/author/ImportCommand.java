@@ -6,7 +6,6 @@ import dev.tasuki.cli.TerminalCommand;
 import dev.tasuki.cli.importer.DocumentText;
 import dev.tasuki.cli.importer.DraftIds;
 import dev.tasuki.cli.importer.Importer;
-import dev.tasuki.cli.importer.draft.Draft;
 import dev.tasuki.cli.importer.draft.NotUnderstoodException;
 import dev.tasuki.cli.importer.draft.WrittenDraft;
 import dev.tasuki.configuration.ConfigurationReader;
@@ -74,17 +73,17 @@ public final class ImportCommand extends TerminalCommand {
   @Override
   public ExitCode execute() throws IOException {
     if (!Files.isRegularFile(file)) {
-      throw new CliException(ExitCode.NO, text("import.none", file));
+      throw new CliException(ExitCode.NO, text("cli.import.none", file));
     }
     String name = file.getFileName().toString();
     String id = named.orElseGet(() -> DraftIds.ofFile(name));
     if (!id.matches(ID) || id.length() > DraftIds.LONGEST) {
-      throw wrongUsage("new.id", id);
+      throw wrongUsage("cli.new.id", id);
     }
     List<Importer.Imported> drafts = read(name, id);
     for (Importer.Imported imported : drafts) {
       if (Files.exists(fileOf(imported))) {
-        throw new CliException(ExitCode.NO, text("import.exists", fileOf(imported)));
+        throw new CliException(ExitCode.NO, text("cli.import.exists", fileOf(imported)));
       }
     }
     boolean checked = true;
@@ -92,7 +91,7 @@ public final class ImportCommand extends TerminalCommand {
       checked &= write(imported);
     }
     if (!drafts.getLast().id().equals(id)) {
-      terminal().print(text("import.several", file) + "\n");
+      terminal().print(text("cli.import.several", file) + "\n");
     }
     return checked ? ExitCode.DONE : ExitCode.NO;
   }
@@ -117,14 +116,14 @@ public final class ImportCommand extends TerminalCommand {
         .print(
             "\n"
                 + text(
-                    "import.done",
+                    "cli.import.done",
                     written,
                     draft.actions(),
                     draft.tasks(),
                     draft.decisions().size())
                 + "\n");
     if (ShippedFiles.folders().containsKey(id)) {
-      terminal().print(text("new.hides", id) + "\n");
+      terminal().print(text("cli.new.hides", id) + "\n");
     }
     if (imported.errors().isEmpty()) {
       return true;
@@ -140,18 +139,16 @@ public final class ImportCommand extends TerminalCommand {
     try (InputStream in = Files.newInputStream(file)) {
       byte[] bytes = in.readNBytes(SourceText.MAXIMUM_BYTES + 1);
       if (bytes.length > SourceText.MAXIMUM_BYTES) {
-        throw new NotUnderstoodException("file.large");
+        throw new NotUnderstoodException("draft.file.large");
       }
       DocumentText document = DocumentText.of(bytes, charset);
       if (charset.isEmpty() && !document.charset().equals(StandardCharsets.UTF_8)) {
-        terminal().print(text("import.encoding", file, document.charset().name()) + "\n");
+        terminal().print(text("cli.import.encoding", file, document.charset().name()) + "\n");
       }
       return new Importer(document, name, group, terminal().language()).drafts(id, single);
     } catch (NotUnderstoodException why) {
       throw new CliException(
-          ExitCode.NO,
-          text("import.refused", file, why.in(Draft.texts(terminal().language()))),
-          why);
+          ExitCode.NO, text("cli.import.refused", file, why.in(terminal().language())), why);
     }
   }
 
@@ -159,7 +156,7 @@ public final class ImportCommand extends TerminalCommand {
     try {
       return Charset.forName(name);
     } catch (IllegalArgumentException e) {
-      throw new CliException(ExitCode.WRONG_USAGE, text("import.charset", name), e);
+      throw new CliException(ExitCode.WRONG_USAGE, text("cli.import.charset", name), e);
     }
   }
 
@@ -180,7 +177,7 @@ public final class ImportCommand extends TerminalCommand {
             .orElse("sre")
             .replaceFirst("^@", "");
     if (!group.matches(ID)) {
-      throw wrongUsage("import.owner", group);
+      throw wrongUsage("cli.import.owner", group);
     }
     return "@" + group;
   }

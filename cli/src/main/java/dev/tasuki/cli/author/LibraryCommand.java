@@ -53,8 +53,8 @@ public abstract class LibraryCommand extends OutputCommand {
                 new CliException(
                     ExitCode.WRONG_USAGE,
                     NearestName.of(runbook, library.runbooks().keySet())
-                        .map(near -> text("runbook.near", runbook, near))
-                        .orElseGet(() -> text("runbook.unknown", runbook))));
+                        .map(near -> text("cli.runbook.near", runbook, near))
+                        .orElseGet(() -> text("cli.runbook.unknown", runbook))));
   }
 
   /** The configured folders of runbooks. */

@@ -17,7 +17,6 @@ import dev.tasuki.runbook.expression.Bindings;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runbook.plan.PlannedStep;
 import dev.tasuki.runbook.plan.PlannedSteps;
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.DurationText;
 import java.util.List;
@@ -36,7 +35,7 @@ final class ManualLines {
 
   private final Catalogue catalogue;
   private final PinnedRunbook runbook;
-  private final Messages texts;
+  private final Locale language;
   private final StringBuilder lines = new StringBuilder();
   private ManualCommands commands;
 
@@ -51,13 +50,13 @@ final class ManualLines {
       PinnedRunbook runbook,
       SortedMap<String, Object> parameters,
       String target,
-      Messages texts) {
+      Locale language) {
     this.catalogue = catalogue;
     this.runbook = runbook;
-    this.texts = texts;
+    this.language = language;
     this.commands =
         new ManualCommands(
-            texts.language(),
+            language,
             catalogue,
             Bindings.of(
                 Map.of(
@@ -69,14 +68,16 @@ final class ManualLines {
 
   String text() {
     lines
-        .append(texts.text("manual.head", runbook.definition().id(), runbook.definition().title()))
+        .append(
+            Text.of("cli.manual.head", runbook.definition().id(), runbook.definition().title())
+                .in(language))
         .append('\n');
-    guards("manual.premise", runbook.definition().premise());
+    guards("cli.manual.premise", runbook.definition().premise());
     cover(runbook.definition().cover());
     for (Phase phase : runbook.definition().body()) {
       if (phase.name() != PhaseName.STEPS) {
         lines.append('\n');
-        comment(texts.text("manual.phase", phase.name().word()));
+        comment(Text.of("cli.manual.phase", phase.name().word()).in(language));
       }
       steps(phase.steps());
     }
@@ -87,12 +88,11 @@ final class ManualLines {
 
   private void guard(String id, GuardDefinition guard) {
     lines.append('\n');
-    comment(texts.text("manual.guard.steps", id));
+    comment(Text.of("cli.manual.guard.steps", id).in(language));
     ManualCommands outside = commands;
     SortedMap<String, Object> unknown = new TreeMap<>();
     guard.parameters().forEach(one -> unknown.put(one.name(), "<" + one.name() + ">"));
-    commands =
-        new ManualCommands(texts.language(), catalogue, Bindings.of(Map.of("params", unknown)));
+    commands = new ManualCommands(language, catalogue, Bindings.of(Map.of("params", unknown)));
     steps(guard.steps());
     commands = outside;
   }
@@ -102,7 +102,9 @@ final class ManualLines {
       lines.append('\n');
       String title = step.head().title().map(this::shown).orElse("");
       comment(step.name() + (title.isEmpty() ? "" : ": " + title));
-      step.head().when().ifPresent(when -> comment(texts.text("manual.when", when.text())));
+      step.head()
+          .when()
+          .ifPresent(when -> comment(Text.of("cli.manual.when", when.text()).in(language)));
       cover(step.cover());
       step(step);
       lastly(step.cover());
@@ -110,33 +112,37 @@ final class ManualLines {
   }
 
   private void cover(Cover cover) {
-    cover.target().ifPresent(target -> comment(texts.text("manual.target", shown(target))));
+    cover
+        .target()
+        .ifPresent(target -> comment(Text.of("cli.manual.target", shown(target)).in(language)));
     if (!cover.allLocks().isEmpty()) {
       comment(
-          texts.text(
-              "manual.lock",
-              cover.allLocks().stream().map(this::shown).collect(Collectors.joining(", "))));
+          Text.of(
+                  "cli.manual.lock",
+                  cover.allLocks().stream().map(this::shown).collect(Collectors.joining(", ")))
+              .in(language));
     }
     cover.gate().ifPresent(this::gate);
-    guards("manual.guard", cover.guards());
+    guards("cli.manual.guard", cover.guards());
   }
 
   private void guards(String key, List<GuardUse> guards) {
     for (GuardUse guard : guards) {
       comment(
-          texts.text(
-              key,
-              guard.guard(),
-              guard.with().entrySet().stream()
-                  .map(entry -> entry.getKey() + "=" + commands.written(entry.getValue()))
-                  .collect(Collectors.joining(" "))));
+          Text.of(
+                  key,
+                  guard.guard(),
+                  guard.with().entrySet().stream()
+                      .map(entry -> entry.getKey() + "=" + commands.written(entry.getValue()))
+                      .collect(Collectors.joining(" ")))
+              .in(language));
     }
   }
 
   private void lastly(Cover cover) {
     if (!cover.lastly().isEmpty()) {
       lines.append('\n');
-      comment(texts.text("manual.finally"));
+      comment(Text.of("cli.manual.finally").in(language));
       steps(cover.lastly());
     }
   }
@@ -149,26 +155,26 @@ final class ManualLines {
         steps(group.steps());
       }
       case Step.Block block -> {
-        comment(texts.text("manual.block", block.block()));
+        comment(Text.of("cli.manual.block", block.block()).in(language));
         ManualCommands outside = commands;
-        commands = new ManualCommands(texts.language(), catalogue, outside.inside(block));
+        commands = new ManualCommands(language, catalogue, outside.inside(block));
         steps(block.steps());
         commands = outside;
         end(block);
       }
       case Step.Run run -> run(run);
       case Step.Loop loop -> {
-        comment(texts.text("manual.loop", loop.as(), loop.in().text(), loop.max()));
+        comment(Text.of("cli.manual.loop", loop.as(), loop.in().text(), loop.max()).in(language));
         comment(
             loop.atMost() > 1
-                ? texts.text("manual.loop.many", loop.atMost(), loop.stopAfter())
-                : texts.text("manual.loop.one", loop.stopAfter()));
+                ? Text.of("cli.manual.loop.many", loop.atMost(), loop.stopAfter()).in(language)
+                : Text.of("cli.manual.loop.one", loop.stopAfter()).in(language));
         late(loop);
         steps(loop.steps());
         end(loop);
       }
       case Step.Parallel parallel -> {
-        comment(texts.text("manual.parallel", parallel.branches().size()));
+        comment(Text.of("cli.manual.parallel", parallel.branches().size()).in(language));
         late(parallel);
         steps(parallel.branches());
         end(parallel);
@@ -177,11 +183,16 @@ final class ManualLines {
       case Step.Ask ask -> ask(ask);
       case Step.Finish finish -> {
         comment(
-            texts.text(
-                "manual.finish", finish.outcome().word(), shown(PlannedSteps.result(finish))));
+            Text.of(
+                    "cli.manual.finish",
+                    finish.outcome().word(),
+                    shown(PlannedSteps.result(finish)))
+                .in(language));
         finish
             .next()
-            .ifPresent(next -> comment(texts.text("manual.next", other(next, finish.with()))));
+            .ifPresent(
+                next ->
+                    comment(Text.of("cli.manual.next", other(next, finish.with())).in(language)));
       }
       case Step.Leaf leaf -> PlannedSteps.of(runbook, leaf, this::shown).forEach(this::planned);
     }
@@ -190,22 +201,25 @@ final class ManualLines {
   /** The text {@code manual.KIND}, with the words that the plan has for this kind. */
   private void planned(PlannedStep line) {
     String kind = line.kind().name().toLowerCase(Locale.ROOT);
-    comment(texts.text("manual." + kind, line.words().toArray()));
+    comment(Text.of("cli.manual." + kind, line.words().toArray()).in(language));
   }
 
   private void late(Step.Composite group) {
-    group.timeout().ifPresent(time -> comment(texts.text("manual.timeout", shown(time))));
+    group
+        .timeout()
+        .ifPresent(time -> comment(Text.of("cli.manual.timeout", shown(time)).in(language)));
   }
 
   private void end(Step group) {
     lines.append('\n');
-    comment(texts.text("manual.end", group.name()));
+    comment(Text.of("cli.manual.end", group.name()).in(language));
   }
 
   private void run(Step.Run run) {
     String command = other(run.runbook(), run.with());
-    comment(texts.text(run.await() ? "manual.run" : "manual.run.beside", command));
-    run.mode().ifPresent(mode -> comment(texts.text("manual.run.mode", mode.word())));
+    comment(
+        Text.of(run.await() ? "cli.manual.run" : "cli.manual.run.beside", command).in(language));
+    run.mode().ifPresent(mode -> comment(Text.of("cli.manual.run.mode", mode.word()).in(language)));
   }
 
   /** The command that prints the lines of another runbook. */
@@ -229,30 +243,33 @@ final class ManualLines {
   }
 
   private void choose(Step.Choose choose) {
-    comment(texts.text("manual.choose"));
+    comment(Text.of("cli.manual.choose").in(language));
     late(choose);
     for (Step.Case one : choose.cases()) {
       lines.append('\n');
       comment(
-          texts.text(
-              "manual.case",
-              one.when().text(),
-              one.title().map(this::shown).map(title -> " " + title).orElse("")));
+          Text.of(
+                  "cli.manual.case",
+                  one.when().text(),
+                  one.title().map(this::shown).map(title -> " " + title).orElse(""))
+              .in(language));
       steps(one.steps());
     }
     lines.append('\n');
     if (choose.otherwise().isEmpty()) {
-      comment(texts.text("manual.otherwise.nothing"));
+      comment(Text.of("cli.manual.otherwise.nothing").in(language));
     } else {
-      comment(texts.text("manual.otherwise"));
+      comment(Text.of("cli.manual.otherwise").in(language));
       steps(choose.otherwise());
     }
     end(choose);
   }
 
   private void ask(Step.Ask ask) {
-    comment(texts.text("manual.ask", String.join(", ", ask.who()), shown(ask.text())));
-    ask.within().ifPresent(time -> comment(texts.text("manual.timeout", shown(time))));
+    comment(
+        Text.of("cli.manual.ask", String.join(", ", ask.who()), shown(ask.text())).in(language));
+    ask.within()
+        .ifPresent(time -> comment(Text.of("cli.manual.timeout", shown(time)).in(language)));
     for (FormField field : ask.fields()) {
       comment(
           "  "
@@ -280,17 +297,18 @@ final class ManualLines {
                                 all.stream()
                                     .map(String::valueOf)
                                     .collect(Collectors.joining(", "))));
-    return choices.map(all -> " " + texts.text("manual.choices", all)).orElse("");
+    return choices.map(all -> " " + Text.of("cli.manual.choices", all).in(language)).orElse("");
   }
 
   private void action(Step.Action step) {
     List<Line> typed = commands.of(step);
     if (typed.isEmpty()) {
       comment(
-          texts.text(
-              "manual.none",
-              step.action(),
-              Text.ofContract(commands.contract(step.action()).summary()).in(texts.language())));
+          Text.of(
+                  "cli.manual.none",
+                  step.action(),
+                  Text.ofContract(commands.contract(step.action()).summary()).in(language))
+              .in(language));
     }
     for (Line line : typed) {
       if (line.typed() && !undoing) {
@@ -300,24 +318,28 @@ final class ManualLines {
       }
     }
 
-    step.evidence().ifPresent(title -> comment(texts.text("manual.evidence", shown(title))));
-    step.keep().forEach((name, value) -> comment(texts.text("manual.set", name, value.text())));
+    step.evidence()
+        .ifPresent(title -> comment(Text.of("cli.manual.evidence", shown(title)).in(language)));
+    step.keep()
+        .forEach(
+            (name, value) -> comment(Text.of("cli.manual.set", name, value.text()).in(language)));
     step.until()
         .ifPresent(
             until ->
                 comment(
-                    texts.text(
-                            "manual.until",
-                            shown(until.every()),
-                            until.condition().text(),
-                            shown(until.within()))
+                    Text.of(
+                                "cli.manual.until",
+                                shown(until.every()),
+                                until.condition().text(),
+                                shown(until.within()))
+                            .in(language)
                         + stable(until)));
     undo(step);
   }
 
   private String stable(Until until) {
     String time = shown(until.stable());
-    return time.equals("0s") ? "" : "\n" + texts.text("manual.stable", time);
+    return time.equals("0s") ? "" : "\n" + Text.of("cli.manual.stable", time).in(language);
   }
 
   private void undo(Step.Action step) {
@@ -326,26 +348,30 @@ final class ManualLines {
     }
     if (step.undo().isPresent()) {
       switch (step.undo().get()) {
-        case Undo.None none -> comment(texts.text("manual.noundo", none.why()));
+        case Undo.None none -> comment(Text.of("cli.manual.noundo", none.why()).in(language));
         case Undo.BySteps own -> {
-          comment(texts.text("manual.undo.steps"));
+          comment(Text.of("cli.manual.undo.steps").in(language));
           undoing = true;
           steps(own.steps());
           undoing = false;
         }
       }
     } else {
-      commands.inverse(step).forEach(line -> comment(texts.text("manual.undo", line.text())));
+      commands
+          .inverse(step)
+          .forEach(line -> comment(Text.of("cli.manual.undo", line.text()).in(language)));
     }
   }
 
   private void gate(Gate gate) {
-    comment(texts.text("manual.gate", shown(gate.ask())));
+    comment(Text.of("cli.manual.gate", shown(gate.ask())).in(language));
     if (!gate.approvers().isEmpty()) {
-      comment(texts.text("manual.gate.approvers", String.join(", ", gate.approvers())));
+      comment(
+          Text.of("cli.manual.gate.approvers", String.join(", ", gate.approvers())).in(language));
     }
     gate.expires()
-        .ifPresent(time -> comment(texts.text("manual.timeout", DurationText.write(time))));
+        .ifPresent(
+            time -> comment(Text.of("cli.manual.timeout", DurationText.write(time)).in(language)));
   }
 
   private String shown(Template template) {

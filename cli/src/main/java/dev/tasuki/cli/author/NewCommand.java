@@ -3,11 +3,11 @@ package dev.tasuki.cli.author;
 import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.TerminalCommand;
-import dev.tasuki.cli.customise.CustomiseTexts;
 import dev.tasuki.runbook.copy.Origin;
 import dev.tasuki.runbook.copy.ShippedCopy;
 import dev.tasuki.runbook.format.RunbookSkeleton;
 import dev.tasuki.runbook.library.ShippedFiles;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,13 +46,13 @@ public final class NewCommand extends TerminalCommand {
   public ExitCode execute() throws IOException {
     String id = named.or(() -> from).orElse("");
     if (!id.matches("[a-z][a-z0-9]*(-[a-z0-9]+)*") || id.length() > 63) {
-      throw wrongUsage("new.id", id);
+      throw wrongUsage("cli.new.id", id);
     }
     Map<String, String> files =
         from.isPresent() ? copy(from.get(), id) : Map.of(id + ".yaml", RunbookSkeleton.runbook(id));
     for (String name : files.keySet()) {
       if (Files.exists(folder.resolve(name))) {
-        throw new CliException(ExitCode.NO, text("new.exists", folder.resolve(name)));
+        throw new CliException(ExitCode.NO, text("cli.new.exists", folder.resolve(name)));
       }
     }
     Files.createDirectories(folder.toAbsolutePath());
@@ -60,24 +60,24 @@ public final class NewCommand extends TerminalCommand {
       Files.writeString(
           folder.resolve(file.getKey()), file.getValue(), StandardOpenOption.CREATE_NEW);
     }
-    terminal().print(text("new.done", folder.resolve(id + ".yaml")) + "\n");
+    terminal().print(text("cli.new.done", folder.resolve(id + ".yaml")) + "\n");
     from.ifPresent(shipped -> explainCopy(shipped, id));
     return ExitCode.DONE;
   }
 
   private void explainCopy(String shipped, String id) {
-    terminal().print(text(shipped.equals(id) ? "new.hides" : "new.beside", shipped) + "\n");
+    terminal().print(text(shipped.equals(id) ? "cli.new.hides" : "cli.new.beside", shipped) + "\n");
     List<String> shared = ShippedCopy.shared(ShippedCopy.files(shipped, id));
     if (!shared.isEmpty()) {
       terminal()
           .print(
-              CustomiseTexts.in(terminal().language()).text("new.shared", String.join(", ", shared))
+              Text.of("customise.new.shared", String.join(", ", shared)).in(terminal().language())
                   + "\n");
     }
     terminal()
         .print(
-            CustomiseTexts.in(terminal().language())
-                    .text("new.origin", Origin.beside(folder.resolve(id + ".yaml")))
+            Text.of("customise.new.origin", Origin.beside(folder.resolve(id + ".yaml")))
+                    .in(terminal().language())
                 + "\n");
   }
 
@@ -87,8 +87,8 @@ public final class NewCommand extends TerminalCommand {
       throw new CliException(
           ExitCode.WRONG_USAGE,
           NearestName.of(shipped, known)
-              .map(near -> text("runbook.near", shipped, near))
-              .orElseGet(() -> text("runbook.unknown", shipped)));
+              .map(near -> text("cli.runbook.near", shipped, near))
+              .orElseGet(() -> text("cli.runbook.unknown", shipped)));
     }
     Origin origin = Origin.now(shipped, id);
     Map<String, String> files = new TreeMap<>(origin.files());

@@ -46,7 +46,7 @@ public final class OperationsCommand extends TerminalCommand {
   }
 
   private String services() {
-    TextTable table = table("operations.services");
+    TextTable table = table("cli.operations.services");
     for (String name : AwsServices.names()) {
       AwsService one = AwsServices.of(name);
       table.row(name, String.valueOf(one.operationNames().size()), one.metadata().title());
@@ -68,11 +68,11 @@ public final class OperationsCommand extends TerminalCommand {
   }
 
   private String listed(List<String> names) {
-    TextTable table = table("operations.list");
+    TextTable table = table("cli.operations.list");
     for (String name : names) {
       ReviewedRow row = AwsServices.of(service).row(name);
       if (row.refused().isPresent()) {
-        table.row(name, "-", "-", text("operations.refused"));
+        table.row(name, "-", "-", text("cli.operations.refused"));
       } else {
         table.row(name, row.risk().word(), repeat(row), judged(row));
       }
@@ -97,20 +97,20 @@ public final class OperationsCommand extends TerminalCommand {
     ContractFacts facts = facts(name);
     AwsService known = AwsServices.of(service);
     ReviewedRow row = known.row(name);
-    TextTable params = table("operations.params");
+    TextTable params = table("cli.operations.params");
     params(params, "", facts.schema().input("params").orElseThrow().fields());
-    TextTable answer = table("operations.answer");
+    TextTable answer = table("cli.operations.answer");
     answer(answer, "", facts.schema().outputs());
-    return text("operations.risk", service, name, row.risk().word(), repeat(row), judged(row))
+    return text("cli.operations.risk", service, name, row.risk().word(), repeat(row), judged(row))
         + "\n"
-        + line("operations.undo", Stream.of(undo(facts.inverse())))
-        + line("operations.facts", facts.approvalFacts().stream())
-        + line("operations.done", row.done().stream())
+        + line("cli.operations.undo", Stream.of(undo(facts.inverse())))
+        + line("cli.operations.facts", facts.approvalFacts().stream())
+        + line("cli.operations.done", row.done().stream())
         + line(
-            "operations.waiters",
+            "cli.operations.waiters",
             known.operation(name).waiters().stream().map(AwsOperation.Waiter::name))
         + line(
-            "operations.iam",
+            "cli.operations.iam",
             facts.permissions().stream().map(one -> ((Permission.Iam) one).action()))
         + "https://docs.aws.amazon.com/goto/WebAPI/%s/%s\n\n%s\n%s"
             .formatted(known.metadata().uid(), name, params.text(), answer.text());
@@ -120,10 +120,10 @@ public final class OperationsCommand extends TerminalCommand {
     return switch (inverse) {
       case Inverse.ByAction by ->
           text(
-              by.asked() ? "operations.undo.asked" : "operations.undo.by",
+              by.asked() ? "cli.operations.undo.asked" : "cli.operations.undo.by",
               String.valueOf(by.constants().get("operation")));
       case Inverse.NotNeeded none -> Text.ofContract(none.why()).in(terminal().language());
-      case Inverse.Unknown _ -> text("operations.undo.unknown");
+      case Inverse.Unknown _ -> text("cli.operations.undo.unknown");
     };
   }
 
@@ -131,7 +131,7 @@ public final class OperationsCommand extends TerminalCommand {
     for (ContractSchema.Input field : fields) {
       table.row(
           above + field.name(),
-          field.required() ? text("operations.required") : "",
+          field.required() ? text("cli.operations.required") : "",
           type(field.type(), field.words()));
       params(table, above + "  ", field.fields());
     }
@@ -155,7 +155,7 @@ public final class OperationsCommand extends TerminalCommand {
   }
 
   private String judged(ReviewedRow row) {
-    return text(row.reviewed() ? "operations.reviewed" : "operations.default");
+    return text(row.reviewed() ? "cli.operations.reviewed" : "cli.operations.default");
   }
 
   private static String repeat(ReviewedRow row) {

@@ -17,11 +17,11 @@ import dev.tasuki.runbook.plan.KnownText;
 import dev.tasuki.runbook.plan.PlannedStep;
 import dev.tasuki.runbook.plan.PlannedSteps;
 import dev.tasuki.runs.terminal.TerminalText;
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.DurationText;
 import dev.tasuki.values.type.Values;
 import java.util.List;
+import java.util.Locale;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -30,8 +30,8 @@ import java.util.stream.Collectors;
 final class RunbookText {
   private static final int LONGEST_SUMMARY = 2000;
 
-  private final Messages texts;
-  private final String language;
+  private final Locale language;
+
   private final IndentedText text;
 
   /**
@@ -39,9 +39,8 @@ final class RunbookText {
    *
    * @param language two letters, such as {@code ja}
    */
-  RunbookText(Messages texts, boolean color, String language) {
+  RunbookText(Locale language, boolean color) {
     this.language = language;
-    this.texts = texts;
     this.text = new IndentedText(color);
   }
 
@@ -51,32 +50,31 @@ final class RunbookText {
    * @param details whether triggers, steps and permissions follow, with their expressions
    */
   String of(CheckedRunbook runbook, boolean details) {
-    RunbookDefinition definition = runbook.definition(language);
+    RunbookDefinition definition = runbook.definition(language.getLanguage());
     text.head(definition.id() + ": " + definition.title());
     definition
         .summary()
         .ifPresent(summary -> text.line(0, TerminalText.line(summary, LONGEST_SUMMARY)));
-    text.line(0, texts.text("describe.target", definition.target().word()));
-    text.line(0, texts.text("describe.owner", definition.owner()));
-    PinnedRunbook pinned = runbook.pin(language);
+    text.line(0, Text.of("cli.describe.target", definition.target().word()).in(language));
+    text.line(0, Text.of("cli.describe.owner", definition.owner()).in(language));
+    PinnedRunbook pinned = runbook.pin(language.getLanguage());
     List<PlannedStep> steps = PlannedSteps.of(pinned, Template::text);
     text.line(0, "");
-    KnownText known = KnownText.beforeAnyStart(pinned.definition(), texts.language());
-    ChangesText.write(
-        ChangeList.of(PlannedChanges.of(pinned, known), steps, texts.language()), text);
+    KnownText known = KnownText.beforeAnyStart(pinned.definition(), language);
+    ChangesText.write(ChangeList.of(PlannedChanges.of(pinned, known), steps, language), text);
     if (!definition.parameters().isEmpty()) {
       text.line(0, "");
-      text.head(texts.text("describe.parameters"));
+      text.head(Text.of("cli.describe.parameters").in(language));
       definition.parameters().forEach(this::parameter);
     }
-    new SettingsText(texts.language(), text).write(runbook);
+    new SettingsText(language, text).write(runbook);
     if (details) {
       triggers(definition);
       steps(definition, steps);
       needs(runbook);
     } else {
       text.line(0, "");
-      text.line(0, texts.text("describe.more"));
+      text.line(0, Text.of("cli.describe.more").in(language));
     }
     return text.toString();
   }
@@ -84,7 +82,7 @@ final class RunbookText {
   private void triggers(RunbookDefinition definition) {
     if (!definition.triggers().isEmpty()) {
       text.line(0, "");
-      text.head(texts.text("describe.triggers"));
+      text.head(Text.of("cli.describe.triggers").in(language));
       definition
           .triggers()
           .forEach(
@@ -105,23 +103,25 @@ final class RunbookText {
 
   private void steps(RunbookDefinition definition, List<PlannedStep> steps) {
     text.line(0, "");
-    text.head(texts.text("describe.steps"));
+    text.head(Text.of("cli.describe.steps").in(language));
     if (!definition.premise().isEmpty()) {
       String guards =
           definition.premise().stream().map(GuardUse::guard).collect(Collectors.joining(", "));
-      text.line(1, texts.text("describe.premise", guards));
+      text.line(1, Text.of("cli.describe.premise", guards).in(language));
     }
-    new StepText(texts, text).write(steps, 1);
+    new StepText(language, text).write(steps, 1);
   }
 
   private void parameter(Parameter parameter) {
     String need =
         parameter.required()
-            ? texts.text("describe.required")
+            ? Text.of("cli.describe.required").in(language)
             : parameter
                 .defaultValue()
-                .map(value -> texts.text("describe.default", asWritten(parameter, value)))
-                .orElseGet(() -> texts.text("describe.optional"));
+                .map(
+                    value ->
+                        Text.of("cli.describe.default", asWritten(parameter, value)).in(language))
+                .orElseGet(() -> Text.of("cli.describe.optional").in(language));
     text.line(
         1,
         "%s (%s, %s)%s"
@@ -145,13 +145,11 @@ final class RunbookText {
       call.permissions()
           .forEach(
               permission ->
-                  needs.add(
-                      Text.ofContract(PermissionsCommand.written(permission))
-                          .in(texts.language())));
+                  needs.add(Text.ofContract(PermissionsCommand.written(permission)).in(language)));
     }
     if (!needs.isEmpty()) {
       text.line(0, "");
-      text.head(texts.text("describe.needs"));
+      text.head(Text.of("cli.describe.needs").in(language));
       needs.forEach(need -> text.line(1, need));
     }
   }

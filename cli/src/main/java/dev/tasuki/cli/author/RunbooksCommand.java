@@ -50,9 +50,9 @@ public final class RunbooksCommand extends LibraryCommand {
     if (found.isEmpty()) {
       List<Ranked> nearest = search.nearest();
       if (nearest.isEmpty()) {
-        terminal().show(text("runbooks.none", typed) + "\n");
+        terminal().show(text("cli.runbooks.none", typed) + "\n");
       } else {
-        terminal().show(text("runbooks.nearest") + "\n");
+        terminal().show(text("cli.runbooks.nearest") + "\n");
         list(summaries(nearest), nearest);
       }
       return ExitCode.NO;
@@ -66,7 +66,7 @@ public final class RunbooksCommand extends LibraryCommand {
                     .print(
                         "\n"
                             + text(
-                                "runbooks.bundle",
+                                "cli.runbooks.bundle",
                                 bundle.commit(),
                                 bundle.digest(),
                                 bundle.signer(),
@@ -76,13 +76,13 @@ public final class RunbooksCommand extends LibraryCommand {
   }
 
   private void list(List<RunbookSummary> runbooks, List<Ranked> ranked) {
-    TextTable listing = table("runbooks.head");
+    TextTable listing = table("cli.runbooks.head");
     for (int i = 0; i < runbooks.size(); i++) {
       RunbookSummary runbook = runbooks.get(i);
       listing.row(
           runbook.id(), runbook.title(), runbook.category(), runbook.risk(), runbook.owner());
       if (!ranked.isEmpty()) {
-        listing.note(text("runbooks.because", ranked.get(i).because(terminal().language())));
+        listing.note(text("cli.runbooks.because", ranked.get(i).because(terminal().language())));
       }
     }
     terminal().print(listing.text());

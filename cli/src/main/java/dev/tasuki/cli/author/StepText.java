@@ -3,17 +3,18 @@ package dev.tasuki.cli.author;
 import dev.tasuki.cli.IndentedText;
 import dev.tasuki.runbook.plan.PlannedStep;
 import dev.tasuki.runs.terminal.TerminalText;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.util.List;
+import java.util.Locale;
 
 /** The steps of a runbook for users, one below the other. */
 public final class StepText {
 
-  private final Messages texts;
+  private final Locale language;
   private final IndentedText text;
 
-  public StepText(Messages texts, IndentedText text) {
-    this.texts = texts;
+  public StepText(Locale language, IndentedText text) {
+    this.language = language;
     this.text = text;
   }
 
@@ -24,28 +25,28 @@ public final class StepText {
   }
 
   private void step(PlannedStep step, int depth) {
-    step.when().ifPresent(when -> text.line(depth, told("describe.when", when)));
+    step.when().ifPresent(when -> text.line(depth, told("cli.describe.when", when)));
     boolean whole = step.kind() == PlannedStep.Kind.GROUP && step.step().isEmpty();
-    text.line(depth, whole ? told("outline.whole") : first(step));
-    step.target().ifPresent(target -> text.line(depth + 1, told("outline.target", target)));
-    step.gate().ifPresent(gate -> text.line(depth + 1, told("describe.gate", gate)));
+    text.line(depth, whole ? told("cli.outline.whole") : first(step));
+    step.target().ifPresent(target -> text.line(depth + 1, told("cli.outline.target", target)));
+    step.gate().ifPresent(gate -> text.line(depth + 1, told("cli.describe.gate", gate)));
     if (!step.locks().isEmpty()) {
-      text.line(depth + 1, told("outline.lock", String.join(", ", step.locks())));
+      text.line(depth + 1, told("cli.outline.lock", String.join(", ", step.locks())));
     }
     if (!step.guards().isEmpty()) {
-      text.line(depth + 1, told("outline.guards", String.join(", ", step.guards())));
+      text.line(depth + 1, told("cli.outline.guards", String.join(", ", step.guards())));
     }
     step.undo()
         .filter(undo -> !undo.isEmpty())
-        .ifPresent(undo -> text.line(depth + 1, told("describe.undo", undo)));
+        .ifPresent(undo -> text.line(depth + 1, told("cli.describe.undo", undo)));
     step.noUndo()
         .ifPresent(
             why ->
                 text.line(
                     depth + 1,
                     told(
-                        "describe.noundo",
-                        why.isEmpty() ? "-" : step.noUndoText().in(texts.language()))));
+                        "cli.describe.noundo",
+                        why.isEmpty() ? "-" : step.noUndoText().in(language))));
   }
 
   private String first(PlannedStep step) {
@@ -64,24 +65,24 @@ public final class StepText {
           named(step)
               + " "
               + (words.size() > 1
-                  ? told("outline.run.mode", words.get(0), words.get(1))
-                  : told("outline.run", words.get(0)));
-      case BLOCK -> named(step) + " " + told("outline.block", words.get(0));
+                  ? told("cli.outline.run.mode", words.get(0), words.get(1))
+                  : told("cli.outline.run", words.get(0)));
+      case BLOCK -> named(step) + " " + told("cli.outline.block", words.get(0));
       case GROUP -> named(step);
       case LOOP ->
-          named(step) + " " + told("outline.loop", words.get(0), words.get(1), words.get(2));
-      case PARALLEL -> named(step) + " " + told("outline.parallel");
-      case CHOOSE -> named(step) + " " + told("outline.choose");
+          named(step) + " " + told("cli.outline.loop", words.get(0), words.get(1), words.get(2));
+      case PARALLEL -> named(step) + " " + told("cli.outline.parallel");
+      case CHOOSE -> named(step) + " " + told("cli.outline.choose");
       case CASE ->
-          told("outline.case", words.get(0))
+          told("cli.outline.case", words.get(0))
               + (step.title().isEmpty() ? "" : " " + clean(step.title()));
-      case OTHERWISE -> told("outline.otherwise");
+      case OTHERWISE -> told("cli.outline.otherwise");
       case ASK ->
           named(step)
               + " "
               + (words.size() > 2
-                  ? told("outline.ask.within", words.get(0), words.get(1), words.get(2))
-                  : told("outline.ask", words.get(0), words.get(1)));
+                  ? told("cli.outline.ask.within", words.get(0), words.get(1), words.get(2))
+                  : told("cli.outline.ask", words.get(0), words.get(1)));
       case FIELD ->
           clean(words.get(0))
               + " ("
@@ -89,25 +90,25 @@ public final class StepText {
               + ")"
               + (step.title().isEmpty() ? "" : ": " + clean(step.title()));
       case CHECK -> "[ ] " + clean(words.get(0));
-      case WAIT -> told("outline.wait", words.get(0));
+      case WAIT -> told("cli.outline.wait", words.get(0));
       case SET -> clean(words.get(0)) + " = " + clean(words.get(1));
       case ASSERT ->
-          told("describe.assert", words.get(0))
-              + (words.size() > 1 ? "; " + told("outline.assert.else", words.get(1)) : "");
+          told("cli.describe.assert", words.get(0))
+              + (words.size() > 1 ? "; " + told("cli.outline.assert.else", words.get(1)) : "");
       case FINISH ->
           words.size() > 2
-              ? told("outline.finish.next", words.get(0), words.get(1), words.get(2))
-              : told("describe.finish", words.get(0), words.get(1));
-      case UNDO -> told("outline.undo");
-      case FINALLY -> told("outline.finally");
+              ? told("cli.outline.finish.next", words.get(0), words.get(1), words.get(2))
+              : told("cli.describe.finish", words.get(0), words.get(1));
+      case UNDO -> told("cli.outline.undo");
+      case FINALLY -> told("cli.outline.finally");
     };
   }
 
   private String until(List<String> words) {
     return switch (words.size()) {
       case 1, 2 -> "";
-      case 3 -> " " + told("outline.until", words.get(1), words.get(2));
-      default -> " " + told("outline.until.stable", words.get(1), words.get(2), words.get(3));
+      case 3 -> " " + told("cli.outline.until", words.get(1), words.get(2));
+      default -> " " + told("cli.outline.until.stable", words.get(1), words.get(2), words.get(3));
     };
   }
 
@@ -120,7 +121,7 @@ public final class StepText {
     for (int i = 0; i < words.length; i++) {
       shown[i] = clean(words[i]);
     }
-    return texts.text(key, shown);
+    return Text.of(key, shown).in(language);
   }
 
   private static String clean(String outside) {

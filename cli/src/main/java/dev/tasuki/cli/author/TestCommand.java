@@ -60,10 +60,10 @@ public final class TestCommand extends LibraryCommand {
   @Override
   public ExitCode execute() {
     if (least < 0 || least > MOST_PERCENT) {
-      throw wrongUsage("test.percent", least);
+      throw wrongUsage("cli.test.percent", least);
     }
     if (watch && output == Output.json) {
-      throw wrongUsage("test.watch");
+      throw wrongUsage("cli.test.watch");
     }
     List<String> arguments = new ArrayList<>();
     for (Path folder : folders()) {

@@ -5,7 +5,7 @@ import com.github.difflib.UnifiedDiffUtils;
 import dev.tasuki.cli.IndentedText;
 import dev.tasuki.runbook.copy.Origin;
 import dev.tasuki.runs.terminal.TerminalText;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,16 +68,19 @@ public record CopyDifferences(
   }
 
   public String text(Path copy, Locale language, boolean color) {
-    Messages texts = CustomiseTexts.in(language);
     IndentedText text = new IndentedText(color);
-    text.head(texts.text(ours.isEmpty() ? "ours.none" : "ours", runbook, release));
+    text.head(
+        Text.of(ours.isEmpty() ? "customise.ours.none" : "customise.ours", runbook, release)
+            .in(language));
     ours.forEach(line -> text.line(0, shown(line)));
     text.line(0, "");
-    text.head(texts.text(theirs.isEmpty() ? "theirs.none" : "theirs", runbook));
+    text.head(
+        Text.of(theirs.isEmpty() ? "customise.theirs.none" : "customise.theirs", runbook)
+            .in(language));
     theirs.forEach(line -> text.line(0, shown(line)));
     if (!theirs.isEmpty()) {
       text.line(0, "");
-      text.line(0, texts.text("theirs.next", copy));
+      text.line(0, Text.of("customise.theirs.next", copy).in(language));
     }
     return text.toString();
   }

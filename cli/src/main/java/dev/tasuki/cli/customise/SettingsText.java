@@ -6,17 +6,17 @@ import dev.tasuki.runbook.customise.SettingLines;
 import dev.tasuki.runbook.parse.Limit;
 import dev.tasuki.runbook.pinned.AppliedSetting;
 import dev.tasuki.runs.terminal.TerminalText;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Locale;
 
 /** Formats a runbook's settings from tasuki.yml, and the targets they apply to. */
 public final class SettingsText {
-  private final Messages texts;
+  private final Locale language;
   private final IndentedText text;
 
   public SettingsText(Locale language, IndentedText text) {
-    this.texts = CustomiseTexts.in(language);
+    this.language = language;
     this.text = text;
   }
 
@@ -24,7 +24,7 @@ public final class SettingsText {
   public void write(CheckedRunbook runbook) {
     if (!runbook.limits().isEmpty()) {
       text.line(0, "");
-      text.head(texts.text("limits"));
+      text.head(Text.of("customise.limits").in(language));
       runbook.limits().forEach(this::limit);
     }
     List<AppliedSetting> all =
@@ -34,7 +34,7 @@ public final class SettingsText {
             .toList();
     if (!all.isEmpty()) {
       text.line(0, "");
-      SettingLines lines = new SettingLines(texts.language());
+      SettingLines lines = new SettingLines(language);
       text.head(lines.heading());
       lines
           .of(runbook.definition().id(), all)
@@ -44,11 +44,12 @@ public final class SettingsText {
 
   private void limit(Limit limit) {
     String bounds =
-        texts.text(
-            "bounds",
-            limit.declared().min().map(limit::shown).orElse("…"),
-            limit.declared().max().map(limit::shown).orElse("…"));
-    String description = limit.description(texts.language().getLanguage());
+        Text.of(
+                "customise.bounds",
+                limit.declared().min().map(limit::shown).orElse("…"),
+                limit.declared().max().map(limit::shown).orElse("…"))
+            .in(language);
+    String description = limit.description(language.getLanguage());
     text.line(
         1,
         TerminalText.line(

@@ -38,7 +38,7 @@ public record DocumentText(String text, Charset charset) {
         .or(() -> named.isPresent() ? Optional.empty() : japanese(bytes))
         .filter(one -> one.text().indexOf(0) < 0)
         .map(DocumentText::cleaned)
-        .orElseThrow(() -> new NotUnderstoodException("file.encoding", first.name()));
+        .orElseThrow(() -> new NotUnderstoodException("draft.file.encoding", first.name()));
   }
 
   /** Much is valid in these encodings by chance; only Japanese has kana. */

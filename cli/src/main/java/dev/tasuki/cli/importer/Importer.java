@@ -73,7 +73,7 @@ public final class Importer {
       }
     }
     if (drafts.isEmpty()) {
-      throw new NotUnderstoodException("file.empty");
+      throw new NotUnderstoodException("draft.file.empty");
     }
     return drafts;
   }
@@ -94,7 +94,8 @@ public final class Importer {
               DraftIds.ofProcedure(id, procedure.title(), taken),
               draft -> {
                 DraftBody body = MarkdownSteps.read(draft, tree, text, before, procedure, after);
-                List<String> open = apart ? List.of(draft.text("todo.outside", id)) : List.of();
+                List<String> open =
+                    apart ? List.of(draft.text("draft.todo.outside", id)) : List.of();
                 return new DraftBody(
                     body.title(), body.summary(), body.steps(), open, body.after());
               })
@@ -114,7 +115,7 @@ public final class Importer {
       WrittenDraft written = new WrittenDraft(draft, body, id, name);
       if (draft.overfull()
           || written.text().getBytes(StandardCharsets.UTF_8).length > SourceText.MAXIMUM_BYTES) {
-        throw new NotUnderstoodException("file.large");
+        throw new NotUnderstoodException("draft.file.large");
       }
       List<Problem> errors =
           RunbookChecker.check(

@@ -259,7 +259,7 @@ final class MarkdownSteps {
         && !ProseWords.BACKGROUND_SECTION.in(heading)) {
       commands(lines, line)
           .filter(_ -> worded)
-          .ifPresent(first -> first.decide(draft.text("todo.sentence")));
+          .ifPresent(first -> first.decide(draft.text("draft.todo.sentence")));
     }
   }
 
@@ -352,8 +352,8 @@ final class MarkdownSteps {
     }
     switch (CodeBlocks.kindOf(language, text)) {
       case COMMANDS -> commands(text.lines().toList(), line);
-      case OTHER_PROGRAM -> blockAsTask(text, line, draft.text("why.language", language));
-      case MIXED -> blockAsTask(text, line, draft.text("why.mixed", language));
+      case OTHER_PROGRAM -> blockAsTask(text, line, draft.text("draft.why.language", language));
+      case MIXED -> blockAsTask(text, line, draft.text("draft.why.mixed", language));
       case UNKNOWN -> blockAsTask(text, line, "");
       case TEXT -> comments.add(text.stripTrailing().indent(2).stripTrailing());
     }
@@ -379,7 +379,8 @@ final class MarkdownSteps {
       if (ProseWords.PROHIBITION.in(lead) || (ProseWords.CONDITION.in(lead) && !asked)) {
         first
             .get()
-            .decide(draft.text("todo.condition", DraftText.line(DraftText.masked(lead), 200)));
+            .decide(
+                draft.text("draft.todo.condition", DraftText.line(DraftText.masked(lead), 200)));
       }
     }
     // A block that only sets variables is part of its item all the same.
@@ -413,7 +414,7 @@ final class MarkdownSteps {
 
   private void task(
       String text, int line, String named, String why, boolean gated, String labelled) {
-    String place = draft.text("place.line", String.valueOf(line));
+    String place = draft.text("draft.place.line", String.valueOf(line));
     List<DraftStep> steps =
         draft.byHand(
             new DraftOrigin(draft.nextOrigin(), place, named, text, text), why, gated, Map.of());

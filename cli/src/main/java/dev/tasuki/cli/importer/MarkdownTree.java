@@ -70,7 +70,7 @@ final class MarkdownTree {
 
   private static void requireShallow(Node node, int depth) {
     if (depth > DEEPEST) {
-      throw new NotUnderstoodException("file.large");
+      throw new NotUnderstoodException("draft.file.large");
     }
     children(node).forEach(child -> requireShallow(child, depth + 1));
   }

@@ -60,7 +60,7 @@ public final class DrillGroup extends CommandGroup {
     @Override
     public ExitCode execute() {
       var _ = scenario(file, terminal());
-      terminal().print(text("check.configuration", file) + "\n");
+      terminal().print(text("cli.check.configuration", file) + "\n");
       return ExitCode.DONE;
     }
   }
@@ -95,7 +95,7 @@ public final class DrillGroup extends CommandGroup {
               .stream()
               .map(drills -> words(drills, terminal()))
               .collect(Collectors.joining("\n"));
-      return print(reply, _ -> shown.isEmpty() ? text("drill.none") + "\n" : shown);
+      return print(reply, _ -> shown.isEmpty() ? text("cli.drill.none") + "\n" : shown);
     }
   }
 

@@ -44,7 +44,7 @@ final class IncidentLeading {
     @Override
     public ExitCode execute() {
       if (customer && outside) {
-        throw wrongUsage("incident.customer-twice");
+        throw wrongUsage("cli.incident.customer-twice");
       }
       return send(new IncidentCommand.StatusUpdate(joined(words), customer || outside));
     }
@@ -84,7 +84,7 @@ final class IncidentLeading {
       return send(
           new IncidentCommand.SetPhase(
               IncidentPhase.of(phase)
-                  .orElseThrow(() -> wrongUsage("incident.phase", TerminalText.line(phase))),
+                  .orElseThrow(() -> wrongUsage("cli.incident.phase", TerminalText.line(phase))),
               joined(words)));
     }
   }

@@ -88,6 +88,6 @@ final class IncidentOpenCommand extends ServerCommand {
 
   static IncidentSeverity severity(String typed, TerminalCommand command) {
     return IncidentSeverity.of(typed)
-        .orElseThrow(() -> command.wrongUsage("incident.severity", TerminalText.line(typed)));
+        .orElseThrow(() -> command.wrongUsage("cli.incident.severity", TerminalText.line(typed)));
   }
 }

@@ -74,9 +74,9 @@ final class IncidentReadings {
       try {
         Files.write(pdf, paper);
       } catch (IOException e) {
-        throw new CliException(ExitCode.NO, command.text("incident.unwritten", pdf), e);
+        throw new CliException(ExitCode.NO, command.text("cli.incident.unwritten", pdf), e);
       }
-      command.terminal().print(command.text("incident.written", pdf) + "\n");
+      command.terminal().print(command.text("cli.incident.written", pdf) + "\n");
       return ExitCode.DONE;
     }
   }
@@ -90,7 +90,7 @@ final class IncidentReadings {
     public ExitCode execute() {
       Wording words = new Wording(terminal().language(), terminal().zone());
       return printList(
-          "incident",
+          "cli.incident",
           api().list(all ? "incidents?all=true" : "incidents", IncidentView.class),
           (table, one) ->
               table.row(

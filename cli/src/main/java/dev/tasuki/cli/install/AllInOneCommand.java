@@ -42,7 +42,7 @@ public final class AllInOneCommand extends ConfiguredCommand {
 
   @Override
   public ExitCode execute() throws IOException, InterruptedException {
-    Path file = found().orElseThrow(() -> wrongUsage("server.no-settings"));
+    Path file = found().orElseThrow(() -> wrongUsage("cli.server.no-settings"));
     TasukiConfiguration first = terminal().configuration(file);
     Optional<Path> database = first.temporal().database();
     Path folder = database.or(() -> first.evidence().folder()).orElse(file).resolveSibling("");
@@ -55,7 +55,7 @@ public final class AllInOneCommand extends ConfiguredCommand {
                 StandardOpenOption.WRITE);
         parts) {
       if (lock.tryLock() == null) {
-        throw new CliException(ExitCode.NO, text("server.running", file));
+        throw new CliException(ExitCode.NO, text("cli.server.running", file));
       }
       parts.check(first, List.of());
       InForce inForce = watched(file, first);
@@ -84,7 +84,7 @@ public final class AllInOneCommand extends ConfiguredCommand {
   private InForce serve(ServerParts parts, Path file, InForce inForce)
       throws IOException, InterruptedException {
     TasukiConfiguration settings = inForce.settings();
-    terminal().complain(text("server.ready", settings.links().starter()));
+    terminal().complain(text("cli.server.ready", settings.links().starter()));
     Optional<GeneratedSettings> generated =
         from.map(source -> new GeneratedSettings(source, new SettingsFile(file, this), user));
     String tried = "";
@@ -120,9 +120,9 @@ public final class AllInOneCommand extends ConfiguredCommand {
     if (leavesRunsBehind(present.temporal(), next.temporal())) {
       if (from.isPresent()) {
         // The chart moves to another Temporal this way: Kubernetes starts the container again.
-        throw new CliException(ExitCode.NO, text("server.other-temporal"));
+        throw new CliException(ExitCode.NO, text("cli.server.other-temporal"));
       }
-      terminal().complain(text("server.other-temporal"));
+      terminal().complain(text("cli.server.other-temporal"));
       return false;
     }
     try {
@@ -133,7 +133,8 @@ public final class AllInOneCommand extends ConfiguredCommand {
     }
     terminal()
         .complain(
-            text("server.restarting", String.join(", ", present.live().state().needsRestart())));
+            text(
+                "cli.server.restarting", String.join(", ", present.live().state().needsRestart())));
     try {
       parts.start(next);
       return true;
@@ -154,6 +155,6 @@ public final class AllInOneCommand extends ConfiguredCommand {
         failure instanceof RunbookException known
             ? ErrorText.of(known, terminal().language())
             : String.valueOf(failure.getMessage());
-    terminal().complain(text("server.not-applied", reason));
+    terminal().complain(text("cli.server.not-applied", reason));
   }
 }

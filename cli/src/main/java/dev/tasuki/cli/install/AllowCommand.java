@@ -64,7 +64,7 @@ public final class AllowCommand extends LibraryCommand {
   public ExitCode execute() throws IOException, InterruptedException {
     Path file =
         configurationFile()
-            .orElseThrow(() -> wrongUsage("server.no-settings"))
+            .orElseThrow(() -> wrongUsage("cli.server.no-settings"))
             .toAbsolutePath()
             .normalize();
     TasukiConfiguration configuration = terminal().configuration(file);
@@ -76,7 +76,7 @@ public final class AllowCommand extends LibraryCommand {
             .change()
             .filter(change -> !change.tokenFile().equals(Optional.of(token)))
             .isPresent()) {
-      throw wrongUsage("allow.own-identity", target.name());
+      throw wrongUsage("cli.allow.own-identity", target.name());
     }
     Library library = library();
     Map<String, List<Permission.Rbac>> rights = new TreeMap<>();
@@ -96,7 +96,7 @@ public final class AllowCommand extends LibraryCommand {
     terminal()
         .show(
             text(
-                    "allow.plan",
+                    "cli.allow.plan",
                     ChangeIdentity.NAMESPACE + "/" + ChangeIdentity.ACCOUNT,
                     target.name())
                 + "\n");
@@ -117,7 +117,7 @@ public final class AllowCommand extends LibraryCommand {
             terminal()
                 .show(
                     text(
-                            "allow.policy",
+                            "cli.allow.policy",
                             target.owner(),
                             file,
                             String.join(", ", ids),
@@ -125,13 +125,13 @@ public final class AllowCommand extends LibraryCommand {
                         + "\n"));
     rights.keySet().forEach(id -> showOtherClusters(configuration, target, id));
     rights.keySet().forEach(id -> showUnapproved(configuration, target, known(library, id)));
-    confirm(yes, "allow.confirm");
+    confirm(yes, "cli.allow.confirm");
 
     String secret = new ChangeIdentity(login, this).apply(rights);
     SecretFile.folder(token.resolveSibling(""));
     SecretFile.replace(token, secret);
     edit.write();
-    terminal().show(text("allow.done", String.join(", ", rights.keySet())) + "\n");
+    terminal().show(text("cli.allow.done", String.join(", ", rights.keySet())) + "\n");
     return ExitCode.DONE;
   }
 
@@ -141,7 +141,7 @@ public final class AllowCommand extends LibraryCommand {
             .filter(one -> cluster.map(one.name()::equals).orElse(true))
             .toList();
     if (meant.size() != 1) {
-      throw wrongUsage("allow.cluster", String.join(", ", configuration.clusters().keySet()));
+      throw wrongUsage("cli.allow.cluster", String.join(", ", configuration.clusters().keySet()));
     }
     return meant.getFirst();
   }
@@ -162,7 +162,7 @@ public final class AllowCommand extends LibraryCommand {
     for (String id : new LinkedHashSet<>(runbooks)) {
       boolean onAccount = known(library, id).definition().target() == TargetKind.ACCOUNT;
       if (onAccount && target.account().isEmpty()) {
-        throw wrongUsage("allow.no-account", id, target.name());
+        throw wrongUsage("cli.allow.no-account", id, target.name());
       }
       groups
           .computeIfAbsent(
@@ -186,7 +186,9 @@ public final class AllowCommand extends LibraryCommand {
     String id = runbook.definition().id();
     terminal()
         .show(
-            (changes.isEmpty() ? text("allow.all-approved", id) : text("allow.unapproved", id))
+            (changes.isEmpty()
+                    ? text("cli.allow.all-approved", id)
+                    : text("cli.allow.unapproved", id))
                 + "\n");
     changes.forEach(change -> terminal().show("  " + change + "\n"));
   }
@@ -213,7 +215,7 @@ public final class AllowCommand extends LibraryCommand {
             .map(ClusterSettings::name)
             .toList();
     if (!others.isEmpty()) {
-      terminal().show(text("allow.elsewhere", runbook, String.join(", ", others)) + "\n");
+      terminal().show(text("cli.allow.elsewhere", runbook, String.join(", ", others)) + "\n");
     }
   }
 

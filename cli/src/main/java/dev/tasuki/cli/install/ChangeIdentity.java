@@ -105,7 +105,8 @@ record ChangeIdentity(ClusterAccess.Login.Kubeconfig administrator, TerminalComm
     Path program =
         SearchPath.find(command.terminal().variable("PATH").orElse(""), "kubectl")
             .orElseThrow(
-                () -> new CliException(ExitCode.CANNOT_REACH, command.text("allow.no-kubectl")));
+                () ->
+                    new CliException(ExitCode.CANNOT_REACH, command.text("cli.allow.no-kubectl")));
     List<String> line = new ArrayList<>(List.of(program.toString(), "--namespace=" + NAMESPACE));
     administrator.context().ifPresent(context -> line.add("--context=" + context));
     line.addAll(List.of(arguments));
@@ -118,7 +119,7 @@ record ChangeIdentity(ClusterAccess.Login.Kubeconfig administrator, TerminalComm
     }
     String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     if (process.waitFor() != 0) {
-      throw new CliException(ExitCode.NO, command.text("allow.refused", arguments[0]));
+      throw new CliException(ExitCode.NO, command.text("cli.allow.refused", arguments[0]));
     }
     return printed;
   }
@@ -131,7 +132,7 @@ record ChangeIdentity(ClusterAccess.Login.Kubeconfig administrator, TerminalComm
     } else if (!files.isEmpty()) {
       for (Path file : files) {
         if (!Files.isReadable(file) || file.toString().contains(File.pathSeparator)) {
-          throw command.wrongUsage("kubeconfig.not-merged", file);
+          throw command.wrongUsage("cli.kubeconfig.not-merged", file);
         }
       }
       kubectl

@@ -60,7 +60,7 @@ final class GeneratedSettings {
       TerminalCommand command = settings.command();
       command
           .terminal()
-          .complain(command.text("server.refused", source, String.valueOf(e.getMessage())));
+          .complain(command.text("cli.server.refused", source, String.valueOf(e.getMessage())));
     }
   }
 

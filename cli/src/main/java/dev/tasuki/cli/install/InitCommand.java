@@ -71,7 +71,7 @@ public final class InitCommand extends ConfiguredCommand {
     Path file = found().orElseGet(() -> Path.of("tasuki.yml").toAbsolutePath());
     if (Files.exists(file) && from.isEmpty()) {
       var _ = terminal().configuration(file);
-      terminal().show(text("init.exists", file) + "\n");
+      terminal().show(text("cli.init.exists", file) + "\n");
       return ExitCode.DONE;
     }
     FirstSecrets secrets = FirstSecrets.beside(file, terminal());
@@ -90,7 +90,7 @@ public final class InitCommand extends ConfiguredCommand {
       throw new CliException(
           ExitCode.NO,
           text(
-              "init.failed",
+              "cli.init.failed",
               String.valueOf(e.getMessage()),
               CauseText.ofFile(e).in(terminal().language())),
           e);
@@ -103,7 +103,10 @@ public final class InitCommand extends ConfiguredCommand {
     for (String entry : chosen.undefined()) {
       terminal()
           .complain(
-              text("init.undefined", TerminalText.line(chosen.name()), TerminalText.line(entry)));
+              text(
+                  "cli.init.undefined",
+                  TerminalText.line(chosen.name()),
+                  TerminalText.line(entry)));
     }
     String name =
         checked(
@@ -120,7 +123,7 @@ public final class InitCommand extends ConfiguredCommand {
     terminal()
         .show(
             text(
-                    "init.plan",
+                    "cli.init.plan",
                     TerminalText.line(chosen.name()),
                     name,
                     member,
@@ -128,7 +131,7 @@ public final class InitCommand extends ConfiguredCommand {
                     secrets.folder(),
                     file.resolveSibling("data"))
                 + "\n");
-    confirm(yes, "init.confirm");
+    confirm(yes, "cli.init.confirm");
     Files.createDirectories(file.resolveSibling(""));
     String settings =
         new SettingsFile(file, this)
@@ -138,7 +141,7 @@ public final class InitCommand extends ConfiguredCommand {
         .print(
             "\n"
                 + text(
-                    "init.done",
+                    "cli.init.done",
                     config == null ? "" : " --config " + file,
                     isDefault ? "" : " --credentials " + secrets.token(member))
                 + "\n");
@@ -191,19 +194,19 @@ public final class InitCommand extends ConfiguredCommand {
         folder: data/journal
       """
         .formatted(
-            text("init.comment.head"),
+            text("cli.init.comment.head"),
             terminal().language().getLanguage(),
             EditedYaml.flow(terminal().zone().getId()),
-            text("init.comment.temporal"),
+            text("cli.init.comment.temporal"),
             EditedYaml.flow(name),
-            text("init.comment.cluster"),
+            text("cli.init.comment.cluster"),
             EditedYaml.flow(files.size() == 1 ? files.getFirst() : files),
             EditedYaml.flow(chosen.name()),
-            text("init.comment.poll"),
+            text("cli.init.comment.poll"),
             EditedYaml.flow(
                 SecretReference.writtenIn(secrets.settingsFile(), secrets.token("alerts.main"))),
             EditedYaml.flow(member),
-            text("init.comment.requester"));
+            text("cli.init.comment.requester"));
   }
 
   /** Whether commands find the member's token by themselves. The settings are written last. */
@@ -225,7 +228,7 @@ public final class InitCommand extends ConfiguredCommand {
     KubeContexts contexts = KubeContexts.read(kubeconfig, this);
     if (contexts.all().isEmpty()) {
       throw wrongUsage(
-          "init.no-kubeconfig",
+          "cli.init.no-kubeconfig",
           contexts.files().stream().map(Path::toString).collect(Collectors.joining(", ")));
     }
     List<String> all = contexts.all().stream().map(KubeContexts.KubeContext::name).toList();
@@ -233,16 +236,16 @@ public final class InitCommand extends ConfiguredCommand {
     String usual = contexts.current().orElse(all.size() == 1 ? all.getFirst() : "");
     String name =
         context.orElseGet(
-            () -> all.size() == 1 ? usual : answer(text("init.ask.context", names), usual));
+            () -> all.size() == 1 ? usual : answer(text("cli.init.ask.context", names), usual));
     return contexts
         .find(name)
-        .orElseThrow(() -> wrongUsage("init.no-context", TerminalText.line(name), names));
+        .orElseThrow(() -> wrongUsage("cli.init.no-context", TerminalText.line(name), names));
   }
 
   private String member() {
     String login =
         asName(terminal().variable("USER").orElse(System.getProperty("user.name", "")), "me");
-    return checked("--user", user.orElseGet(() -> answer(text("init.ask.user"), login)));
+    return checked("--user", user.orElseGet(() -> answer(text("cli.init.ask.user"), login)));
   }
 
   private String answer(String question, String usual) {
@@ -259,7 +262,7 @@ public final class InitCommand extends ConfiguredCommand {
 
   private String checked(String option, String name) {
     if (!NAME.matcher(name).matches()) {
-      throw wrongUsage("init.name", option, TerminalText.line(name));
+      throw wrongUsage("cli.init.name", option, TerminalText.line(name));
     }
     return name;
   }

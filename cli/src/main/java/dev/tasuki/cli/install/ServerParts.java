@@ -71,7 +71,7 @@ final class ServerParts implements AutoCloseable {
     this.command = command;
     this.file = file;
     this.lastGood = folder.resolve("server.settings.json");
-    this.installation = new ChildJvm(command.terminal(), command.messages()).installation();
+    this.installation = new ChildJvm(command.terminal(), command.language()).installation();
     // Before anything is fetched, this says if the programs are missing.
     SERVICES.forEach(program -> installation.command(program, SMALL));
     this.temporalPrograms =
@@ -88,13 +88,14 @@ final class ServerParts implements AutoCloseable {
         if (other.number() == port.number()) {
           throw new CliException(
               ExitCode.NO,
-              command.text("server.same-port", other.setting(), port.setting(), number));
+              command.text("cli.server.same-port", other.setting(), port.setting(), number));
         }
       }
       earlier.add(port);
       // Otherwise another program on that port would be taken for ours.
       if (ours.stream().noneMatch(own -> own.number() == port.number()) && port.listens()) {
-        throw new CliException(ExitCode.NO, command.text("server.port", number, port.setting()));
+        throw new CliException(
+            ExitCode.NO, command.text("cli.server.port", number, port.setting()));
       }
     }
     Optional<EmbeddedTemporal> wanted = EmbeddedTemporal.of(settings);
@@ -148,7 +149,8 @@ final class ServerParts implements AutoCloseable {
     } else if (TemporalProgram.recorded(database).isEmpty()) {
       command
           .terminal()
-          .complain(command.text("server.unrecorded", database, program.path(), program.server()));
+          .complain(
+              command.text("cli.server.unrecorded", database, program.path(), program.server()));
     }
     startTemporal(wanted);
     ServerPort port = ServerPort.of(wanted);
@@ -212,13 +214,14 @@ final class ServerParts implements AutoCloseable {
       if (refused || failure.inARow() >= ATTEMPTS_TO_START) {
         throw new CliException(
             refused ? ExitCode.WRONG_USAGE : ExitCode.CANNOT_REACH,
-            command.text("server.stopped", failure.name()));
+            command.text("cli.server.stopped", failure.name()));
       }
       report(failure);
     }
     if (deadline.hasPassed()) {
       throw new CliException(
-          ExitCode.CANNOT_REACH, command.text("server.late", port.setting(), TO_START.toMinutes()));
+          ExitCode.CANNOT_REACH,
+          command.text("cli.server.late", port.setting(), TO_START.toMinutes()));
     }
   }
 

@@ -3,7 +3,6 @@ package dev.tasuki.cli.install;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ExitCode;
-import dev.tasuki.cli.Tasuki;
 import dev.tasuki.cli.TerminalCommand;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.outbound.Outbound;
@@ -11,7 +10,7 @@ import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.slack.app.SlackApp;
 import dev.tasuki.values.json.Json;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -54,46 +53,44 @@ final class SlackChecks implements AutoCloseable {
   }
 
   String workspaceOf(String bot) throws InterruptedException {
-    Reply reply = accepted(call("auth.test", bot, Map.of()), "slack.refused.bot");
+    Reply reply = accepted(call("auth.test", bot, Map.of()), "cli.slack.refused.bot");
     if (reply.scopes().isPresent()) {
       SortedSet<String> lacking = SlackApp.scopes(SlackApp.usesGroups(configuration.people()));
       lacking.removeAll(List.of(reply.scopes().get().split("\\s*,\\s*", -1)));
       if (!lacking.isEmpty()) {
         throw new CliException(
-            ExitCode.NO, command.text("slack.scopes", String.join(", ", lacking)));
+            ExitCode.NO, command.text("cli.slack.scopes", String.join(", ", lacking)));
       }
     }
     return reply.body().path("team_id").asText();
   }
 
   void requireSocketMode(String app) throws InterruptedException {
-    var _ = accepted(call("apps.connections.open", app, Map.of()), "slack.refused.app");
+    var _ = accepted(call("apps.connections.open", app, Map.of()), "cli.slack.refused.app");
   }
 
   void requireUser(String bot, String id) throws InterruptedException {
     JsonNode user =
-        accepted(call("users.info", bot, Map.of("user", id)), "slack.refused.user")
+        accepted(call("users.info", bot, Map.of("user", id)), "cli.slack.refused.user")
             .body()
             .path("user");
     if (Stream.of("deleted", "is_bot", "is_restricted", "is_stranger")
         .anyMatch(mark -> user.path(mark).asBoolean())) {
-      throw new CliException(ExitCode.NO, command.text("slack.guest", id));
+      throw new CliException(ExitCode.NO, command.text("cli.slack.guest", id));
     }
   }
 
   /** Inviting the app is easily forgotten, so a user at a terminal can do it now. */
   void greet(String bot, String channel, String user) throws InterruptedException {
-    String text =
-        Messages.of(Tasuki.class, configuration.language())
-            .text("slack.greeting", "<@" + user + ">");
+    String text = Text.of("cli.slack.greeting", "<@" + user + ">").in(configuration.language());
     Map<String, String> message = Map.of("channel", channel, "text", text);
     Reply reply = call("chat.postMessage", bot, message);
     if (List.of("not_in_channel", "channel_not_found").contains(reply.error())
         && command.terminal().interactive()
-        && command.terminal().ask().apply(command.text("slack.ask.invite") + " ").isPresent()) {
+        && command.terminal().ask().apply(command.text("cli.slack.ask.invite") + " ").isPresent()) {
       reply = call("chat.postMessage", bot, message);
     }
-    var _ = accepted(reply, "slack.refused.post");
+    var _ = accepted(reply, "cli.slack.refused.post");
   }
 
   private Reply accepted(Reply reply, String complaint) {
@@ -124,14 +121,15 @@ final class SlackChecks implements AutoCloseable {
       if (answer.statusCode() != HttpURLConnection.HTTP_OK) {
         throw new CliException(
             ExitCode.CANNOT_REACH,
-            command.text("slack.unreachable", api, "HTTP " + answer.statusCode()));
+            command.text("cli.slack.unreachable", api, "HTTP " + answer.statusCode()));
       }
       return new Reply(
           Json.mapper().readTree(answer.body()), answer.headers().firstValue("x-oauth-scopes"));
     } catch (IOException e) {
       throw new CliException(
           ExitCode.CANNOT_REACH,
-          command.text("slack.unreachable", api, CauseText.of(e).in(command.terminal().language())),
+          command.text(
+              "cli.slack.unreachable", api, CauseText.of(e).in(command.terminal().language())),
           e);
     }
   }

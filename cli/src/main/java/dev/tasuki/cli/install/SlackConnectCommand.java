@@ -81,14 +81,14 @@ public final class SlackConnectCommand extends ConfiguredCommand {
     Optional<SlackConfiguration> present = configuration.slack();
     if (present.isPresent()
         && Stream.of(botFile, appFile, channel, api).anyMatch(Optional::isPresent)) {
-      throw wrongUsage("slack.connected", file());
+      throw wrongUsage("cli.slack.connected", file());
     }
     if (api.filter(
             url ->
                 !url.matches(
                     "(https://[-\\w.]+|http://(localhost|127\\.0\\.0\\.1))(:\\d+)?(/[-\\w/]*)?"))
         .isPresent()) {
-      throw wrongUsage("slack.api");
+      throw wrongUsage("cli.slack.api");
     }
     String address =
         present.map(SlackConfiguration::api).or(() -> api).orElse("https://slack.com/api");
@@ -107,9 +107,9 @@ public final class SlackConnectCommand extends ConfiguredCommand {
         edit.write();
       }
     }
-    terminal().show(text("slack.done", file()) + "\n");
+    terminal().show(text("cli.slack.done", file()) + "\n");
     if (present.isEmpty()) {
-      terminal().show(text("slack.restart") + "\n");
+      terminal().show(text("cli.slack.restart") + "\n");
     }
     return ExitCode.DONE;
   }
@@ -124,24 +124,24 @@ public final class SlackConnectCommand extends ConfiguredCommand {
                   Optional.empty(),
                   SlackApp.usesGroups(configuration.people()),
                   configuration.language()));
-      terminal().show(text("slack.create") + "\n\n");
+      terminal().show(text("cli.slack.create") + "\n\n");
       terminal()
           .print(
               NEW_APP
                   + URLEncoder.encode(manifest, StandardCharsets.UTF_8).replace("+", "%20")
                   + "\n\n");
     }
-    String bot = token(botFile, "--bot-token-file", "slack.ask.bot", "xoxb-");
+    String bot = token(botFile, "--bot-token-file", "cli.slack.ask.bot", "xoxb-");
     String team = slack.workspaceOf(bot);
-    String app = token(appFile, "--app-token-file", "slack.ask.app", "xapp-");
+    String app = token(appFile, "--app-token-file", "cli.slack.ask.app", "xapp-");
     slack.requireSocketMode(app);
     String id = idOf(member);
     slack.requireUser(bot, id);
     String where =
         idIn(
-            channel.orElseGet(() -> answer("--channel", "slack.ask.channel")),
+            channel.orElseGet(() -> answer("--channel", "cli.slack.ask.channel")),
             "CG",
-            "slack.channel");
+            "cli.slack.channel");
 
     Path folder = file().resolveSibling("secrets");
     Map<String, String> section =
@@ -174,12 +174,12 @@ public final class SlackConnectCommand extends ConfiguredCommand {
     SortedMap<String, Member> members = configuration.people().members();
     String name =
         user.orElseGet(
-            () -> members.size() == 1 ? members.firstKey() : answer("--user", "init.ask.user"));
+            () -> members.size() == 1 ? members.firstKey() : answer("--user", "cli.init.ask.user"));
     return Optional.ofNullable(members.get(name))
         .orElseThrow(
             () ->
                 wrongUsage(
-                    "slack.member",
+                    "cli.slack.member",
                     TerminalText.line(name),
                     String.join(", ", ShortList.of(List.copyOf(members.keySet()), 10))));
   }
@@ -189,11 +189,11 @@ public final class SlackConnectCommand extends ConfiguredCommand {
         idIn(
             slackUser
                 .or(member::slackUser)
-                .orElseGet(() -> answer("--slack-user", "slack.ask.user")),
+                .orElseGet(() -> answer("--slack-user", "cli.slack.ask.user")),
             "UW",
-            "slack.user");
+            "cli.slack.user");
     if (!member.slackUser().orElse(id).equals(id)) {
-      throw wrongUsage("slack.other-user", member.name());
+      throw wrongUsage("cli.slack.other-user", member.name());
     }
     return id;
   }
@@ -215,7 +215,7 @@ public final class SlackConnectCommand extends ConfiguredCommand {
     String token =
         file.map(this::content).orElseGet(() -> answer(terminal().askSecret(), option, question));
     if (!token.matches(prefix + "[!-~]+")) {
-      throw wrongUsage("slack.token", prefix);
+      throw wrongUsage("cli.slack.token", prefix);
     }
     return token;
   }
@@ -226,7 +226,7 @@ public final class SlackConnectCommand extends ConfiguredCommand {
     } catch (IOException e) {
       throw new CliException(
           ExitCode.WRONG_USAGE,
-          text("slack.token-file", CauseText.ofFile(e).in(terminal().language())),
+          text("cli.slack.token-file", CauseText.ofFile(e).in(terminal().language())),
           e);
     }
   }
@@ -237,7 +237,7 @@ public final class SlackConnectCommand extends ConfiguredCommand {
 
   private String answer(Function<String, Optional<String>> ask, String option, String question) {
     if (!terminal().interactive()) {
-      throw wrongUsage("slack.unasked", option);
+      throw wrongUsage("cli.slack.unasked", option);
     }
     return ask.apply(text(question) + " ").orElse("").strip();
   }

@@ -47,7 +47,7 @@ record TemporalProgram(Path path, String server) {
         && Files.isExecutable(fetch)
         && Stream.of("micromamba", "mamba", "conda")
             .anyMatch(name -> SearchPath.find(path, name).isPresent())) {
-      command.terminal().complain(command.text("server.fetching", PINNED));
+      command.terminal().complain(command.text("cli.server.fetching", PINNED));
       // It says itself why it has failed, and the PATH is tried then.
       var _ = new ProcessBuilder(fetch.toString(), folder.toString()).inheritIO().start().waitFor();
     }
@@ -57,7 +57,7 @@ record TemporalProgram(Path path, String server) {
                 SearchPath.all(path, "temporal").stream())
             .toList();
     if (found.isEmpty()) {
-      throw new CliException(ExitCode.CANNOT_REACH, command.text("server.no-temporal", PINNED));
+      throw new CliException(ExitCode.CANNOT_REACH, command.text("cli.server.no-temporal", PINNED));
     }
     return found;
   }

@@ -18,16 +18,16 @@ import picocli.CommandLine.Parameters;
 public final class BreakersCommand extends ServerCommand {
   @Override
   public ExitCode execute() {
-    return printList("breakers", api().list("breakers", Breaker.class), this::rows);
+    return printList("cli.breakers", api().list("breakers", Breaker.class), this::rows);
   }
 
   private void rows(TextTable listing, Breaker breaker) {
     listing.row(
         TerminalText.line(breaker.runbook()),
         TerminalText.line(breaker.target()),
-        text("breakers." + breaker.cause(), breaker.count()),
+        text("cli.breakers." + breaker.cause(), breaker.count()),
         time(breaker.opened()),
-        breaker.until().map(this::time).orElseGet(() -> text("breakers.person")),
+        breaker.until().map(this::time).orElseGet(() -> text("cli.breakers.person")),
         Integer.toString(breaker.heldBack()),
         "./" + TerminalText.line(breaker.close()));
   }

@@ -51,6 +51,6 @@ final class FreezeDeclareCommand extends FreezeOrder {
   }
 
   private Instant moment(String written) {
-    return MomentText.parse(written).orElseThrow(() -> wrongUsage("freezes.until", written));
+    return MomentText.parse(written).orElseThrow(() -> wrongUsage("cli.freezes.until", written));
   }
 }

@@ -23,10 +23,10 @@ public final class FreezesCommand extends ServerCommand {
   private String told(SwitchesAnswer answer) {
     StringBuilder text = new StringBuilder();
     if (answer.lost()) {
-      text.append(text("freezes.lost")).append('\n');
+      text.append(text("cli.freezes.lost")).append('\n');
     }
     if (answer.paused().isEmpty()) {
-      text.append(text("freezes.none")).append('\n');
+      text.append(text("cli.freezes.none")).append('\n');
     } else {
       text.append(paused(answer));
     }
@@ -34,7 +34,7 @@ public final class FreezesCommand extends ServerCommand {
   }
 
   private String paused(SwitchesAnswer answer) {
-    TextTable listing = table("freezes.head");
+    TextTable listing = table("cli.freezes.head");
     for (Pause pause : answer.paused()) {
       listing.row(
           what(pause),
@@ -47,13 +47,13 @@ public final class FreezesCommand extends ServerCommand {
   }
 
   private String frozen(SwitchesAnswer answer) {
-    TextTable listing = table("freezes.calendar");
+    TextTable listing = table("cli.freezes.calendar");
     for (FreezeView freeze : answer.freezes()) {
       listing.row(
           freeze.name(),
-          text(freeze.on() ? "freezes.on" : "freezes.off"),
+          text(freeze.on() ? "cli.freezes.on" : "cli.freezes.off"),
           freeze.places().isEmpty()
-              ? text("freezes.everywhere")
+              ? text("cli.freezes.everywhere")
               : TerminalText.line(String.join(", ", freeze.places())),
           TerminalText.line(freeze.when()),
           TerminalText.line(freeze.by().orElse("tasuki.yml")),
@@ -67,7 +67,7 @@ public final class FreezesCommand extends ServerCommand {
 
   private String what(Pause pause) {
     return pause.scope() == SwitchScope.EVERYTHING
-        ? text("freezes.everything")
+        ? text("cli.freezes.everything")
         : TerminalText.line(pause.name());
   }
 
@@ -75,6 +75,7 @@ public final class FreezesCommand extends ServerCommand {
     String command = "./" + TerminalText.line(pause.resume());
     return pause.resumedBy().isEmpty()
         ? command
-        : text("freezes.half", command, TerminalText.line(String.join(", ", pause.resumedBy())));
+        : text(
+            "cli.freezes.half", command, TerminalText.line(String.join(", ", pause.resumedBy())));
   }
 }

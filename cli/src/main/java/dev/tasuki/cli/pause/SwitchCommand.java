@@ -41,7 +41,7 @@ abstract class SwitchCommand extends ServerCommand {
   public ExitCode execute() {
     int named = (run == null ? 0 : 1) + (target == null ? 0 : 1) + (all ? 1 : 0);
     if (named != 1) {
-      throw wrongUsage("switch.one");
+      throw wrongUsage("cli.switch.one");
     }
     checkReason(command(), reason);
     return order(

@@ -28,12 +28,12 @@ public final class AbortCommand extends HeldStepCommand {
   public ExitCode execute() {
     checkReason(UserCommand.ABORT, reason);
     if (undo && leave) {
-      throw wrongUsage("abort.both");
+      throw wrongUsage("cli.abort.both");
     }
     Api api = api();
     RunPage page = page(api);
     if (!page.view().changes().isEmpty() && !undo && !leave) {
-      throw wrongUsage("abort.which", page.view().changes().size());
+      throw wrongUsage("cli.abort.which", page.view().changes().size());
     }
     String path = "";
     int revision = 0;

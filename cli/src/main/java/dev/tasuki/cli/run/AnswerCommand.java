@@ -54,7 +54,7 @@ public final class AnswerCommand extends OneRunCommand {
                 new CliException(
                     ExitCode.NO,
                     text(
-                        "answer.not",
+                        "cli.answer.not",
                         step,
                         open.isEmpty()
                             ? "-"

@@ -88,7 +88,7 @@ abstract class DecisionCommand extends OneRunCommand {
     }
     var matcher = PREFIX.matcher(digest.toLowerCase(Locale.ROOT));
     if (!matcher.matches()) {
-      throw wrongUsage("digest.invalid", digest);
+      throw wrongUsage("cli.digest.invalid", digest);
     }
     return matcher.group(1);
   }
@@ -101,7 +101,7 @@ abstract class DecisionCommand extends OneRunCommand {
     if (!terminal().interactive()) {
       throw unreadable(page, approval);
     }
-    return terminal().ask().apply(text("confirm.type", approval.confirm())).orElse("").strip();
+    return terminal().ask().apply(text("cli.confirm.type", approval.confirm())).orElse("").strip();
   }
 
   private void confirm(RunPage page, OpenApproval approval) {
@@ -109,16 +109,16 @@ abstract class DecisionCommand extends OneRunCommand {
     if (!terminal().interactive()) {
       throw unreadable(page, approval);
     }
-    String typed = terminal().ask().apply(text("confirm." + verb)).orElse("").strip();
+    String typed = terminal().ask().apply(text("cli.confirm." + verb)).orElse("").strip();
     if (!typed.equalsIgnoreCase("y") && !typed.equalsIgnoreCase("yes")) {
-      throw new CliException(ExitCode.NO, text("confirm.no"));
+      throw new CliException(ExitCode.NO, text("cli.confirm.no"));
     }
   }
 
   private CliException unreadable(RunPage page, OpenApproval approval) {
     String all = approval.digest().substring(approval.digest().indexOf(':') + 1);
     return wrongUsage(
-        "digest.missing",
+        "cli.digest.missing",
         verdict() == Verdict.APPROVE ? "approve" : "deny",
         page.view().id(),
         approval.gate(),
@@ -129,7 +129,7 @@ abstract class DecisionCommand extends OneRunCommand {
     List<OpenApproval> open = page.view().open().approvals();
     if (open.isEmpty()) {
       throw new CliException(
-          ExitCode.NO, text("question.none", page.view().id(), page.view().state().word()));
+          ExitCode.NO, text("cli.question.none", page.view().id(), page.view().state().word()));
     }
     if (step != null) {
       String wanted = step;
@@ -137,13 +137,13 @@ abstract class DecisionCommand extends OneRunCommand {
           .filter(approval -> approval.gate().equals(wanted))
           .findFirst()
           .orElseThrow(
-              () -> new CliException(ExitCode.NO, text("question.not", wanted, names(open))));
+              () -> new CliException(ExitCode.NO, text("cli.question.not", wanted, names(open))));
     }
     List<OpenApproval> yours =
         open.stream().filter(approval -> page.yours().contains(approval.gate())).toList();
     List<OpenApproval> candidates = yours.isEmpty() ? open : yours;
     if (candidates.size() > 1) {
-      throw wrongUsage("question.many", names(candidates));
+      throw wrongUsage("cli.question.many", names(candidates));
     }
     return candidates.getFirst();
   }

@@ -127,7 +127,7 @@ public final class DiagnoseCommand extends OutputCommand {
   DiagnoseRequest request() {
     Optional<String> target = withNamespace();
     if (all && (target.isPresent() || snapshot.isPresent())) {
-      throw wrongUsage("diagnose.all");
+      throw wrongUsage("cli.diagnose.all");
     }
     if (!all
         && target.isEmpty()
@@ -135,22 +135,22 @@ public final class DiagnoseCommand extends OutputCommand {
             || context.isPresent()
             || kubeconfig.isPresent()
             || prometheus.isPresent())) {
-      throw wrongUsage("diagnose.no-target");
+      throw wrongUsage("cli.diagnose.no-target");
     }
     for (String mask : masks) {
       if (!Masks.isUsablePattern(mask)) {
-        throw wrongUsage("diagnose.mask", TerminalText.line(mask));
+        throw wrongUsage("cli.diagnose.mask", TerminalText.line(mask));
       }
     }
     // It is not quoted, since a URL may have a password.
     if (prometheus.isPresent() && !PROMETHEUS.matcher(prometheus.get()).matches()) {
       throw prometheus.get().matches("https?://[^@?]+[?].*")
-          ? wrongUsage("diagnose.prometheus-query")
-          : wrongUsage("diagnose.prometheus");
+          ? wrongUsage("cli.diagnose.prometheus-query")
+          : wrongUsage("cli.diagnose.prometheus");
     }
     Optional<Matcher> parts = target.map(TARGET::matcher);
     if (parts.isPresent() && !parts.get().matches()) {
-      throw wrongUsage("diagnose.target", TerminalText.line(target.orElseThrow()));
+      throw wrongUsage("cli.diagnose.target", TerminalText.line(target.orElseThrow()));
     }
     return new DiagnoseRequest(
         parts.map(one -> one.group(1)),
@@ -172,7 +172,7 @@ public final class DiagnoseCommand extends OutputCommand {
   private Optional<String> withNamespace() {
     boolean namesOne = typed.filter(it -> !it.matches("[^/]+/[^/]+")).isPresent();
     if (namespace.isPresent() && namesOne) {
-      throw wrongUsage("diagnose.two-namespaces", TerminalText.line(typed.orElseThrow()));
+      throw wrongUsage("cli.diagnose.two-namespaces", TerminalText.line(typed.orElseThrow()));
     }
     boolean ofContext =
         CommandName.isKubectlPlugin()
@@ -198,7 +198,7 @@ public final class DiagnoseCommand extends OutputCommand {
     SortedMap<String, String> byName = new TreeMap<>();
     for (String label : labels) {
       if (!LABEL.matcher(label).matches()) {
-        throw wrongUsage("diagnose.label", TerminalText.line(label));
+        throw wrongUsage("cli.diagnose.label", TerminalText.line(label));
       }
       byName.put(label.substring(0, label.indexOf('=')), label.substring(label.indexOf('=') + 1));
     }
@@ -218,7 +218,7 @@ public final class DiagnoseCommand extends OutputCommand {
       case "service", "services", "svc" -> "Service";
       case "ingress", "ingresses", "ing" -> "Ingress";
       case "poddisruptionbudget", "poddisruptionbudgets", "pdb" -> "PodDisruptionBudget";
-      default -> throw wrongUsage("diagnose.kind", TerminalText.line(name));
+      default -> throw wrongUsage("cli.diagnose.kind", TerminalText.line(name));
     };
   }
 }

@@ -55,7 +55,7 @@ public final class DoneCommand extends HeldStepCommand {
   @Override
   String proof(HeldStep held) {
     if (held.proof() && proof.isBlank()) {
-      throw wrongUsage("proof.missing", held.path());
+      throw wrongUsage("cli.proof.missing", held.path());
     }
     return proof;
   }

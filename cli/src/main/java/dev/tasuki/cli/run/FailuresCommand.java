@@ -24,9 +24,9 @@ public final class FailuresCommand extends ServerCommand {
     List<String> parts = new ArrayList<>(list.failures().stream().map(this::told).toList());
     list.unheard().stream().map(why -> TerminalText.line(why, 1_000)).forEach(parts::add);
     if (list.cut()) {
-      parts.add(text("failures.cut"));
+      parts.add(text("cli.failures.cut"));
     } else if (parts.isEmpty()) {
-      parts.add(text("failures.none"));
+      parts.add(text("cli.failures.none"));
     }
     return terminal().fitted(String.join("\n\n", parts) + "\n");
   }
@@ -36,29 +36,29 @@ public final class FailuresCommand extends ServerCommand {
     List<String> lines = new ArrayList<>();
     lines.add(
         text(
-            "failures.head",
+            "cli.failures.head",
             TerminalText.line(name),
             TerminalText.line(failure.run().target()),
             time(failure.since())));
-    add(lines, "failures.alerts", String.join(", ", failure.alerts()));
-    add(lines, "failures.harm", failure.harm());
+    add(lines, "cli.failures.alerts", String.join(", ", failure.alerts()));
+    add(lines, "cli.failures.harm", failure.harm());
     boolean looking = failure.cause().isEmpty() && failure.run().ended().isEmpty();
-    add(lines, "failures.cause", looking ? text("failures.looking") : failure.cause());
-    add(lines, "failures.show", show(failure.run()));
+    add(lines, "cli.failures.cause", looking ? text("cli.failures.looking") : failure.cause());
+    add(lines, "cli.failures.show", show(failure.run()));
     failure
         .fixRun()
         .ifPresent(
             run ->
                 add(
                     lines,
-                    run.ended().isEmpty() ? "failures.fixing" : "failures.tried",
+                    run.ended().isEmpty() ? "cli.failures.fixing" : "cli.failures.tried",
                     show(run)));
     for (FixOffer fix : failure.fixes()) {
-      add(lines, "failures.fix", fix.title().orElse(fix.runbook()));
+      add(lines, "cli.failures.fix", fix.title().orElse(fix.runbook()));
       if (fix.unavailable().isPresent()) {
         lines.add(TerminalText.line(fix.unavailable().get(), 1_000));
       } else {
-        add(lines, "failures.start", StartCommandLine.ofFix(failure.run().id(), fix));
+        add(lines, "cli.failures.start", StartCommandLine.ofFix(failure.run().id(), fix));
       }
     }
     return String.join("\n  ", lines);

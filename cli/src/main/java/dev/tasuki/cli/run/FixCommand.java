@@ -41,9 +41,9 @@ public final class FixCommand extends OneRunCommand {
     }
     print(
         reply,
-        _ -> terminal().fitted(StartCommand.told(started.get(), Mode.EXECUTE.word(), messages())));
+        _ -> terminal().fitted(StartCommand.told(started.get(), Mode.EXECUTE.word(), language())));
     return watch
-        ? new RunWatch(api, terminal(), output, messages(), false).afterStart(started.get().id())
+        ? new RunWatch(api, terminal(), output, language(), false).afterStart(started.get().id())
         : ExitCode.DONE;
   }
 
@@ -56,9 +56,9 @@ public final class FixCommand extends OneRunCommand {
                 request.reason().orElse(""))
             + request.incident().map(id -> " --incident " + StartCommandLine.quoted(id)).orElse("")
             + (request.drill().orElse(false) ? " --drill" : "");
-    return text(found.start().agent().isPresent() ? "fix.of-agent" : "fix.needs-plan")
+    return text(found.start().agent().isPresent() ? "cli.fix.of-agent" : "cli.fix.needs-plan")
         + "\n"
-        + text("fix.plan")
+        + text("cli.fix.plan")
         + "\n  "
         + command
         + "\n";

@@ -69,14 +69,15 @@ abstract class HeldStepCommand extends OneRunCommand {
       return all.stream()
           .filter(held -> held.path().equals(wanted))
           .findFirst()
-          .orElseThrow(() -> new CliException(ExitCode.NO, text("held.not", wanted, names(all))));
+          .orElseThrow(
+              () -> new CliException(ExitCode.NO, text("cli.held.not", wanted, names(all))));
     }
     if (all.size() == 1) {
       return all.getFirst();
     }
     throw all.isEmpty()
-        ? new CliException(ExitCode.NO, text("held.none", page.view().state().word()))
-        : wrongUsage("held.many", names(all));
+        ? new CliException(ExitCode.NO, text("cli.held.none", page.view().state().word()))
+        : wrongUsage("cli.held.many", names(all));
   }
 
   private static String names(List<HeldStep> all) {

@@ -26,20 +26,21 @@ public final class LocksCommand extends ServerCommand {
   @Override
   public ExitCode execute() {
     return printList(
-        "locks",
+        "cli.locks",
         api().list(page == 1 ? "locks" : "locks?page=" + page, LockSummary.class),
         this::rows);
   }
 
   private void rows(TextTable listing, LockSummary lock) {
     String key = TerminalText.line(lock.key());
-    lock.holder().ifPresent(run -> listing.row(row(key, text("locks.has"), run)));
-    lock.settled().ifPresent(until -> listing.row(key, text("locks.settles"), "", time(until), ""));
-    lock.with().forEach(run -> listing.row(row("", text("locks.with"), run)));
+    lock.holder().ifPresent(run -> listing.row(row(key, text("cli.locks.has"), run)));
+    lock.settled()
+        .ifPresent(until -> listing.row(key, text("cli.locks.settles"), "", time(until), ""));
+    lock.with().forEach(run -> listing.row(row("", text("cli.locks.with"), run)));
     int place = 0;
     for (LockSummary.Standing run : lock.queue()) {
       place++;
-      listing.row(row("", text("locks.waits", place), run));
+      listing.row(row("", text("cli.locks.waits", place), run));
     }
   }
 

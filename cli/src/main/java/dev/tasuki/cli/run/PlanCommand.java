@@ -31,7 +31,7 @@ public final class PlanCommand extends NewRunCommand {
                     Optional.empty(),
                     Optional.empty()),
                 PlanAnswer.class);
-    PlanText text = new PlanText(messages(), terminal().color());
+    PlanText text = new PlanText(language(), terminal().color());
     return print(reply, plan -> terminal().fitted(details ? text.whole(plan) : text.of(plan)));
   }
 }

@@ -6,22 +6,23 @@ import dev.tasuki.cli.author.StepText;
 import dev.tasuki.protocol.api.PlanAnswer;
 import dev.tasuki.protocol.plan.PlanCard;
 import dev.tasuki.runs.terminal.TerminalText;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
+import java.util.Locale;
 import java.util.function.Consumer;
 
 /** Formats a plan: its target, changes and approvers, and in the full form every step. */
 final class PlanText {
-  private final Messages texts;
+  private final Locale language;
   private final IndentedText text;
 
-  PlanText(Messages texts, boolean color) {
-    this.texts = texts;
+  PlanText(Locale language, boolean color) {
+    this.language = language;
     this.text = new IndentedText(color);
   }
 
   /** For the person who is about to start it. */
   String of(PlanAnswer plan) {
-    PlanCard card = PlanCard.of(plan, texts.language());
+    PlanCard card = PlanCard.of(plan, language);
     text.head(clean(card.where()));
     text.line(1, "%s (%s)".formatted(clean(plan.title()), clean(plan.runbook())));
     card.parameters().forEach((name, value) -> text.line(1, clean(name) + " = " + clean(value)));
@@ -38,8 +39,8 @@ final class PlanText {
   /** All that is known. */
   String whole(PlanAnswer plan) {
     var _ = of(plan);
-    text.head(texts.text("describe.steps"));
-    new StepText(texts, text).write(plan.steps(), 1);
+    text.head(Text.of("cli.describe.steps").in(language));
+    new StepText(language, text).write(plan.steps(), 1);
     return text.toString();
   }
 

@@ -39,7 +39,7 @@ public final class ReviewCommand extends OneRunCommand {
     for (BrokenGate gate : view.gates()) {
       text.append(
               text(
-                  "review.gate",
+                  "cli.review.gate",
                   gate.at().toString(),
                   TerminalText.line(gate.person()),
                   TerminalText.line(gate.ask()),
@@ -52,11 +52,11 @@ public final class ReviewCommand extends OneRunCommand {
                 .map(
                     review ->
                         text(
-                            "review.done",
+                            "cli.review.done",
                             TerminalText.line(review.person().name()),
                             review.at().toString(),
                             TerminalText.line(review.note())))
-                .orElseGet(() -> text("review.open", TerminalText.line(view.run()))))
+                .orElseGet(() -> text("cli.review.open", TerminalText.line(view.run()))))
         .append('\n')
         .toString();
   }

@@ -7,8 +7,9 @@ import dev.tasuki.cli.Output;
 import dev.tasuki.cli.Terminal;
 import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.runs.view.RunText;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
+import java.util.Locale;
 
 /** Shows a run: once, or until it is over. */
 final class RunWatch {
@@ -19,15 +20,15 @@ final class RunWatch {
   private final Api api;
   private final Terminal terminal;
   private final Output output;
-  private final Messages texts;
+  private final Locale language;
   private final boolean details;
 
-  RunWatch(Api api, Terminal terminal, Output output, Messages texts, boolean details) {
+  RunWatch(Api api, Terminal terminal, Output output, Locale language, boolean details) {
     this.details = details;
     this.api = api;
     this.terminal = terminal;
     this.output = output;
-    this.texts = texts;
+    this.language = language;
   }
 
   void once(String run) {
@@ -75,7 +76,7 @@ final class RunWatch {
           throw e;
         }
         if (tries == 1) {
-          terminal.complain(texts.text("watch.away"));
+          terminal.complain(Text.of("cli.watch.away").in(language));
         }
         pause();
       }
@@ -91,7 +92,7 @@ final class RunWatch {
     return terminal.fitted(
         text.render(page.view(), page.yours(), terminal.clock().instant())
             + "\n"
-            + texts.text("links", page.links().temporal())
+            + Text.of("cli.links", page.links().temporal()).in(language)
             + "\n");
   }
 
@@ -100,7 +101,7 @@ final class RunWatch {
       Thread.sleep(EVERY);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new CliException(ExitCode.NO, texts.text("interrupted"), e);
+      throw new CliException(ExitCode.NO, Text.of("cli.interrupted").in(language), e);
     }
   }
 }

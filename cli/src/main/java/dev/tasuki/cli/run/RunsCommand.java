@@ -74,16 +74,16 @@ public final class RunsCommand extends ServerCommand {
     reply
         .headers()
         .firstValue(RunSummary.MISSING_ATTRIBUTE)
-        .ifPresent(name -> terminal().complain(text("runs.missing", TerminalText.line(name))));
+        .ifPresent(name -> terminal().complain(text("cli.runs.missing", TerminalText.line(name))));
     if (output == Output.json) {
       terminal().print(reply.json() + "\n");
       return ExitCode.DONE;
     }
     if (reply.value().isEmpty()) {
-      terminal().print(text("runs.none") + "\n");
+      terminal().print(text("cli.runs.none") + "\n");
       return ExitCode.DONE;
     }
-    TextTable listing = table("runs.head");
+    TextTable listing = table("cli.runs.head");
     for (RunSummary run : reply.value()) {
       listing.row(
           run.id(),
@@ -97,7 +97,7 @@ public final class RunsCommand extends ServerCommand {
     reply
         .headers()
         .firstValue(RunSummary.NEXT_PAGE)
-        .ifPresent(next -> terminal().complain(text("runs.more", TerminalText.line(next))));
+        .ifPresent(next -> terminal().complain(text("cli.runs.more", TerminalText.line(next))));
     return ExitCode.DONE;
   }
 
@@ -108,16 +108,16 @@ public final class RunsCommand extends ServerCommand {
 
   private String now(RunSummary run) {
     if (run.ended().isPresent()) {
-      return text("runs.now.over", state(run));
+      return text("cli.runs.now.over", state(run));
     }
     if (run.lock().isPresent()) {
-      return text("runs.now.lock", TerminalText.line(run.lock().get()));
+      return text("cli.runs.now.lock", TerminalText.line(run.lock().get()));
     }
     if (run.waitsFor().filter(RunSummary.WaitsFor.OTHER::equals).isPresent()) {
-      return text("runs.now.other");
+      return text("cli.runs.now.other");
     }
     return switch (run.state()) {
-      case "running", "waiting", "held", "paused", "undoing" -> text("runs.now." + run.state());
+      case "running", "waiting", "held", "paused", "undoing" -> text("cli.runs.now." + run.state());
       default -> TerminalText.line(run.now());
     };
   }

@@ -17,7 +17,7 @@ public final class ShowCommand extends OneRunCommand {
 
   @Override
   public ExitCode execute() {
-    RunWatch view = new RunWatch(api(), terminal(), output, messages(), details);
+    RunWatch view = new RunWatch(api(), terminal(), output, language(), details);
     if (watch) {
       return view.untilOver(run);
     }

@@ -9,8 +9,9 @@ import dev.tasuki.protocol.api.StartAnswer;
 import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.record.Target;
 import dev.tasuki.runs.terminal.TerminalText;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -60,11 +61,11 @@ public final class StartCommand extends NewRunCommand {
   @Override
   public ExitCode execute() {
     if (!MODES.contains(mode)) {
-      throw wrongUsage("start.mode", mode);
+      throw wrongUsage("cli.start.mode", mode);
     }
     boolean executes = mode.equals(EXECUTE);
     if (executes && !yes && !terminal().interactive()) {
-      throw wrongUsage("start.yes");
+      throw wrongUsage("cli.start.yes");
     }
     Api api = api();
     StartRequest request = request(Optional.ofNullable(target), Optional.empty());
@@ -81,9 +82,9 @@ public final class StartCommand extends NewRunCommand {
     }
     Api.Reply<StartAnswer> reply = api.post("runs", request, StartAnswer.class);
     StartAnswer answer = reply.value();
-    print(reply, started -> terminal().fitted(told(started, mode, messages())));
+    print(reply, started -> terminal().fitted(told(started, mode, language())));
     return watch
-        ? new RunWatch(api, terminal(), output, messages(), false).afterStart(answer.id())
+        ? new RunWatch(api, terminal(), output, language(), false).afterStart(answer.id())
         : ExitCode.DONE;
   }
 
@@ -101,7 +102,7 @@ public final class StartCommand extends NewRunCommand {
 
   /** With JSON output, the plan is only for the user to read, so it goes to standard error. */
   private void show(PlanAnswer plan) {
-    String text = new PlanText(messages(), terminal().color()).of(plan);
+    String text = new PlanText(language(), terminal().color()).of(plan);
     if (output == Output.json) {
       terminal().complain(text.stripTrailing());
     } else {
@@ -117,25 +118,29 @@ public final class StartCommand extends NewRunCommand {
     boolean named = where.isPlace() && where.environment().equals(PRODUCTION);
     String approval =
         named
-            ? text("start.confirm.name", where.kind(), where.name())
-            : text("start.confirm.yes", runbook);
+            ? text("cli.start.confirm.name", where.kind(), where.name())
+            : text("cli.start.confirm.yes", runbook);
     String wanted = named ? where.name() : "yes";
     String typed = terminal().ask().apply(approval).map(String::strip).orElse("");
     if (!typed.equals(wanted)) {
-      throw new CliException(ExitCode.NO, text("start.unconfirmed", wanted));
+      throw new CliException(ExitCode.NO, text("cli.start.unconfirmed", wanted));
     }
   }
 
-  static String told(StartAnswer answer, String mode, Messages texts) {
+  static String told(StartAnswer answer, String mode, Locale language) {
     StringBuilder text = new StringBuilder();
-    text.append(texts.text(answer.joined() ? "start.joined" : "start.started", answer.id(), mode));
-    text.append('\n').append(texts.text("links", answer.links().temporal())).append('\n');
+    text.append(
+        Text.of(answer.joined() ? "cli.start.joined" : "cli.start.started", answer.id(), mode)
+            .in(language));
+    text.append('\n')
+        .append(Text.of("cli.links", answer.links().temporal()).in(language))
+        .append('\n');
     answer.warning().ifPresent(why -> text.append(TerminalText.line(why)).append('\n'));
     if (!answer.open().isEmpty()) {
-      text.append(texts.text("start.open")).append('\n');
+      text.append(Text.of("cli.start.open").in(language)).append('\n');
       answer.open().forEach(line -> text.append("  ").append(TerminalText.line(line)).append('\n'));
     }
-    text.append(texts.text("start.next", answer.id())).append('\n');
+    text.append(Text.of("cli.start.next", answer.id()).in(language)).append('\n');
     return text.toString();
   }
 }

@@ -22,7 +22,7 @@ public final class TemporaryCommand extends ServerCommand {
   @Override
   public ExitCode execute() {
     return printList(
-        "temporary",
+        "cli.temporary",
         api().list(page == 1 ? "temporary" : "temporary?page=" + page, TemporaryMeasure.class),
         this::row);
   }

@@ -28,7 +28,7 @@ public record SettingsFile(Path file, TerminalCommand command) {
 
     public void write() {
       if (!read().equals(before)) {
-        throw new CliException(ExitCode.NO, command.text("settings.edited-meanwhile", file));
+        throw new CliException(ExitCode.NO, command.text("cli.settings.edited-meanwhile", file));
       }
       SettingsFile.this.write(after);
     }
@@ -48,7 +48,9 @@ public record SettingsFile(Path file, TerminalCommand command) {
       return change.apply(new EditedYaml(text)).text();
     } catch (EditedYaml.NotEditable e) {
       throw new CliException(
-          ExitCode.NO, command.text("settings.not-editable", String.valueOf(e.getMessage())), e);
+          ExitCode.NO,
+          command.text("cli.settings.not-editable", String.valueOf(e.getMessage())),
+          e);
     }
   }
 
@@ -100,7 +102,7 @@ public record SettingsFile(Path file, TerminalCommand command) {
     return new CliException(
         ExitCode.NO,
         command.text(
-            "settings.failed", file, CauseText.ofFile(cause).in(command.terminal().language())),
+            "cli.settings.failed", file, CauseText.ofFile(cause).in(command.terminal().language())),
         cause);
   }
 }

@@ -22,7 +22,7 @@ public final class WriteOption {
     if (write.orElse(false)) {
       SettingsFile settings = new SettingsFile(command.file(), command);
       if (settings.isGenerated()) {
-        throw command.wrongUsage("settings.generated", settings.file());
+        throw command.wrongUsage("cli.settings.generated", settings.file());
       }
       return Optional.of(settings);
     }

@@ -2,9 +2,7 @@ package dev.tasuki.cli.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.cli.Tasuki;
 import dev.tasuki.protocol.doctor.Diagnosis;
-import dev.tasuki.values.message.Messages;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -17,8 +15,7 @@ final class DoctorTextTest {
       Diagnosis.unknown("accounts.prod.change", "IAM did not answer", "run this again");
 
   private static String write(Diagnosis... found) {
-    return new DoctorText(Messages.of(Tasuki.class, Locale.ENGLISH))
-        .write(Path.of("tasuki.yml"), List.of(found));
+    return new DoctorText(Locale.ENGLISH).write(Path.of("tasuki.yml"), List.of(found));
   }
 
   @Test

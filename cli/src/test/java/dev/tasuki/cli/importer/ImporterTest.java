@@ -2,7 +2,7 @@ package dev.tasuki.cli.importer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.cli.importer.draft.Draft;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -151,8 +151,8 @@ class ImporterTest {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         for (String one :
             key.matcher(Files.readString(file)).results().map(found -> found.group(1)).toList()) {
-          assertThat(Draft.texts(Locale.JAPANESE).text(one))
-              .isNotEqualTo(Draft.texts(Locale.ENGLISH).text(one));
+          assertThat(Text.of(one, "a", "b", "c", "d").in(Locale.JAPANESE))
+              .isNotEqualTo(Text.of(one, "a", "b", "c", "d").in(Locale.ENGLISH));
         }
       }
     }

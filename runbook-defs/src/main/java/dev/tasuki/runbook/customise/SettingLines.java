@@ -1,20 +1,20 @@
 package dev.tasuki.runbook.customise;
 
 import dev.tasuki.runbook.pinned.AppliedSetting;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Locale;
 
 /** What tasuki.yml has set of a runbook, and for which targets, in plain text for any plan. */
 public final class SettingLines {
-  private final Messages texts;
+  private final Locale language;
 
   public SettingLines(Locale language) {
-    this.texts = Messages.of(SettingLines.class, language);
+    this.language = language;
   }
 
   public String heading() {
-    return texts.text("heading");
+    return Text.of("customise.settings.heading").in(language);
   }
 
   /** Formats one line per setting. A child runbook's settings are prefixed with its id. */
@@ -26,9 +26,15 @@ public final class SettingLines {
     String key = one.runbook().equals(runbook) ? one.key() : one.runbook() + ": " + one.key();
     String value =
         one.instead()
-            .map(shipped -> texts.text("instead", one.value(), shipped))
+            .map(
+                shipped -> Text.of("customise.settings.instead", one.value(), shipped).in(language))
             .orElse(one.value());
-    return texts.text(
-        "setting", key, value, texts.text("scope." + one.scope().kind(), one.scope().name()));
+    return Text.of(
+            "customise.settings.setting",
+            key,
+            value,
+            Text.of("customise.settings.scope." + one.scope().kind(), one.scope().name())
+                .in(language))
+        .in(language);
   }
 }

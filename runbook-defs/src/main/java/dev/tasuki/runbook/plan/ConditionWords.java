@@ -6,7 +6,7 @@ import dev.tasuki.runbook.expression.ExpressionTree.Call;
 import dev.tasuki.runbook.expression.ExpressionTree.Constant;
 import dev.tasuki.runbook.expression.ExpressionTree.Field;
 import dev.tasuki.runbook.expression.ExpressionTree.Items;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
@@ -31,7 +31,7 @@ final class ConditionWords {
   private final ConditionPhrases phrases;
   private final ValueWords values;
   private final Terms terms;
-  private final Messages messages;
+  private final Locale language;
   private final boolean inBlock;
 
   /**
@@ -43,7 +43,7 @@ final class ConditionWords {
     this.sources = sources;
     this.values = new ValueWords(sources, language);
     this.terms = new Terms(language);
-    this.messages = Messages.of(ConditionWords.class, language);
+    this.language = language;
     this.inBlock = inBlock;
     this.phrases = new ConditionPhrases(sources, language, this::operand);
   }
@@ -52,13 +52,14 @@ final class ConditionWords {
     String clause =
         ExpressionTree.written(condition.text())
             .map(tree -> clause(tree, true, ""))
-            .orElseGet(() -> say("fits", true, messages.text("value.any")));
-    return Terms.spaced(messages.text("when", clause));
+            .orElseGet(() -> say("fits", true, Text.of("planned.words.value.any").in(language)));
+    return Terms.spaced(Text.of("planned.words.when", clause).in(language));
   }
 
   /** When the last branch of a choice is taken. */
   String otherwise() {
-    return messages.text("when", messages.text("when.no-other"));
+    return Text.of("planned.words.when", Text.of("planned.words.when.no-other").in(language))
+        .in(language);
   }
 
   /**
@@ -154,12 +155,17 @@ final class ConditionWords {
   }
 
   private String pair(String word, String first, String second) {
-    return messages.text(
-        "when." + word, word.equals("and") ? terms.continued(first) : first, second);
+    return Text.of(
+            "planned.words.when." + word,
+            word.equals("and") ? terms.continued(first) : first,
+            second)
+        .in(language);
   }
 
   private String grouped(String both, String word, String around) {
-    return around.isEmpty() || around.equals(word) ? both : messages.text("when.group", both);
+    return around.isEmpty() || around.equals(word)
+        ? both
+        : Text.of("planned.words.when.group", both).in(language);
   }
 
   private String equal(ExpressionTree left, ExpressionTree right, boolean holds) {
@@ -205,7 +211,7 @@ final class ConditionWords {
     }
     List<String> sought =
         Stream.of(words.group(1).replace("?", "").split("\\|", -1))
-            .map(word -> messages.text("when.quoted", word))
+            .map(word -> Text.of("planned.words.when.quoted", word).in(language))
             .toList();
     return say(
         sought.size() == 1 ? "contains" : "contains-one", holds, subject(text), listed(sought));
@@ -263,12 +269,12 @@ final class ConditionWords {
   private String subject(ExpressionTree tree) {
     boolean named =
         !isParameter(tree) && !ValueWords.path(tree).isEmpty() && !(tree instanceof Items);
-    return named ? messages.text("value.the", operand(tree)) : operand(tree);
+    return named ? Text.of("planned.words.value.the", operand(tree)).in(language) : operand(tree);
   }
 
   private String listed(List<String> items) {
     return items.stream()
-        .reduce((some, next) -> messages.text("when.list", some, next))
+        .reduce((some, next) -> Text.of("planned.words.when.list", some, next).in(language))
         .orElse("[]");
   }
 
@@ -276,7 +282,7 @@ final class ConditionWords {
     return switch (tree) {
       case Constant constant ->
           constant.value() instanceof String text
-              ? messages.text("when.quoted", text)
+              ? Text.of("planned.words.when.quoted", text).in(language)
               : written(constant);
       case Items items -> listed(items.items().stream().map(this::operand).toList());
       case Call call when call.function().equals("duration") ->
@@ -289,7 +295,8 @@ final class ConditionWords {
               + operand(call.arguments().getLast());
       default ->
           isParameter(tree)
-              ? messages.text("value.parameter", ValueWords.path(tree).getLast())
+              ? Text.of("planned.words.value.parameter", ValueWords.path(tree).getLast())
+                  .in(language)
               : values.noun(tree);
     };
   }
@@ -310,6 +317,6 @@ final class ConditionWords {
   }
 
   private String say(String key, boolean holds, Object... operands) {
-    return messages.text("when." + key + (holds ? "" : ".not"), operands);
+    return Text.of("planned.words.when." + key + (holds ? "" : ".not"), operands).in(language);
   }
 }

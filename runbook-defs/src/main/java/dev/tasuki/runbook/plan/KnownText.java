@@ -13,7 +13,7 @@ import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.runbook.parameter.ParameterValues;
 import dev.tasuki.runs.terminal.TerminalText;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -142,17 +142,16 @@ public final class KnownText implements ShownTemplates {
 
   /** Conditions in words that must all hold, as one phrase. */
   public static String allOf(List<String> conditions, Locale language) {
-    Messages messages = Messages.of(KnownText.class, language);
     return Terms.spaced(
         conditions.stream()
-            .reduce((some, next) -> messages.text("when.all", some, next))
+            .reduce((some, next) -> Text.of("planned.words.when.all", some, next).in(language))
             .orElse(""));
   }
 
   /** What a loop is said to go over, by the name of its item. */
   public static String forEach(String item, Locale language) {
     String name = new Terms(language).of(Terms.isThing(item) ? item : "item");
-    return Terms.spaced(Messages.of(KnownText.class, language).text("when.each", name));
+    return Terms.spaced(Text.of("planned.words.when.each", name).in(language));
   }
 
   @Override

@@ -8,7 +8,7 @@ import dev.tasuki.runbook.expression.ExpressionTree.Field;
 import dev.tasuki.runbook.expression.ExpressionTree.Loop;
 import dev.tasuki.runbook.expression.ExpressionTree.Name;
 import dev.tasuki.runbook.expression.TemplateText;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -29,7 +29,7 @@ final class ValueWords {
   private static final int MOST_SOURCES = 5;
 
   private final ValueSources sources;
-  private final Messages messages;
+  private final Locale language;
   private final Terms terms;
 
   /** A value's display name, and whether it is too vague to help a reader. */
@@ -37,7 +37,7 @@ final class ValueWords {
 
   ValueWords(ValueSources sources, Locale language) {
     this.sources = sources;
-    this.messages = Messages.of(ValueWords.class, language);
+    this.language = language;
     this.terms = new Terms(language);
   }
 
@@ -45,7 +45,10 @@ final class ValueWords {
   String inText(String code) {
     return ExpressionTree.written(code)
         .map(this::inText)
-        .orElseGet(() -> messages.text("value", messages.text("value.any")));
+        .orElseGet(
+            () ->
+                Text.of("planned.words.value", Text.of("planned.words.value.any").in(language))
+                    .in(language));
   }
 
   private String inText(ExpressionTree tree) {
@@ -61,13 +64,14 @@ final class ValueWords {
         return inText(given.getFirst()) + inText(given.getLast());
       }
       if (call.function().equals("counted") && given.size() > 1) {
-        return messages.text("value", messages.text("value.count"))
+        return Text.of("planned.words.value", Text.of("planned.words.value.count").in(language))
+                .in(language)
             + " "
             + inText(given.getLast())
             + (given.size() == 2 ? "s" : "");
       }
     }
-    return messages.text("value", Terms.spaced(noun(tree)));
+    return Text.of("planned.words.value", Terms.spaced(noun(tree))).in(language);
   }
 
   private static boolean isWritten(ExpressionTree tree) {
@@ -78,11 +82,14 @@ final class ValueWords {
     if (one.isBlank() || other.isBlank()) {
       String text = one + other;
       return (text.startsWith(" ") || text.startsWith(",") ? " " : "")
-          + messages.text("value.possibly", text.replaceFirst("^[,、]", "").strip())
+          + Text.of("planned.words.value.possibly", text.replaceFirst("^[,、]", "").strip())
+              .in(language)
           + (text.endsWith(" ") ? " " : "");
     }
     return (one.startsWith(" ") ? " " : "")
-        + (one.equals(other) ? one.strip() : messages.text("value.either", bare(one), bare(other)));
+        + (one.equals(other)
+            ? one.strip()
+            : Text.of("planned.words.value.either", bare(one), bare(other)).in(language));
   }
 
   /** What stands for a second value of the same name. A known value stays as it is. */
@@ -90,7 +97,10 @@ final class ValueWords {
     String name = bare(said);
     return name.equals(said.strip())
         ? said
-        : messages.text("value", Terms.spaced(messages.text("value.another", name)));
+        : Text.of(
+                "planned.words.value",
+                Terms.spaced(Text.of("planned.words.value.another", name).in(language)))
+            .in(language);
   }
 
   private static String bare(String text) {
@@ -107,13 +117,13 @@ final class ValueWords {
       Noun counted = noun(call.arguments().getFirst(), scope, sourcesLeft);
       return new Noun(
           counted.vague()
-              ? messages.text("value.count")
-              : messages.text("value.count-of", counted.text()),
+              ? Text.of("planned.words.value.count").in(language)
+              : Text.of("planned.words.value.count-of", counted.text()).in(language),
           counted.vague());
     }
     List<String> path = path(tree);
     if (path.isEmpty()) {
-      return new Noun(messages.text("value.any"), true);
+      return new Noun(Text.of("planned.words.value.any").in(language), true);
     }
     Noun own = noun(path, scope);
     if (!own.vague() || sourcesLeft == 0) {
@@ -129,10 +139,10 @@ final class ValueWords {
   private Noun noun(List<String> path, ValueSources scope) {
     String last = path.getLast();
     if (path.equals(List.of("now"))) {
-      return new Noun(messages.text("value.now"), false);
+      return new Noun(Text.of("planned.words.value.now").in(language), false);
     }
     if (path.size() == 2 && path.getFirst().equals("state")) {
-      return new Noun(messages.text("value.state", step(last, scope)), false);
+      return new Noun(Text.of("planned.words.value.state", step(last, scope)).in(language), false);
     }
     String owner = path.size() > 1 ? path.get(path.size() - 2) : "";
     if (!Terms.isVague(last)
@@ -144,7 +154,7 @@ final class ValueWords {
     return new Noun(
         last.equals("name") || last.equals("names")
             ? terms.of(owner)
-            : messages.text("value.of", terms.of(owner), terms.of(last)),
+            : Text.of("planned.words.value.of", terms.of(owner), terms.of(last)).in(language),
         false);
   }
 
@@ -178,8 +188,8 @@ final class ValueWords {
   String step(String id, ValueSources scope) {
     return scope
         .title(id)
-        .map(title -> messages.text("when.quoted", inTitle(title)))
-        .orElseGet(() -> messages.text("value.step"));
+        .map(title -> Text.of("planned.words.when.quoted", inTitle(title)).in(language))
+        .orElseGet(() -> Text.of("planned.words.value.step").in(language));
   }
 
   /** A title may name the state of a step, which is not followed any further. */

@@ -20,10 +20,10 @@ import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.sandbox.scenario.NodeOutage;
 import dev.tasuki.values.json.Json;
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -39,7 +39,7 @@ final class Demo {
 
   private final Sandbox sandbox;
   private final Screen screen;
-  private final Messages messages;
+  private final Locale language;
   private final LiveView view;
   private final Timings timings;
   private final Optional<Keyboard> keyboard;
@@ -53,7 +53,7 @@ final class Demo {
   Demo(Sandbox sandbox, Screen screen, Timings timings, Optional<Keyboard> keyboard) {
     this.sandbox = sandbox;
     this.screen = screen;
-    this.messages = screen.messages();
+    this.language = screen.language();
     this.view = new LiveView(screen);
     this.timings = timings;
     this.keyboard = keyboard;
@@ -71,11 +71,12 @@ final class Demo {
         page(run)
             .map(it -> new ShownLinks(sandbox).of(it.view()))
             .orElseGet(() -> sandbox.temporalPage(run));
-    screen.line(messages.text("run", run, link));
+    screen.line(Text.of("demo.run", run, link).in(language));
     screen.line(
-        messages.text("answer", run, sandbox.slack().url(), command(sandbox, "approve", run)));
+        Text.of("demo.answer", run, sandbox.slack().url(), command(sandbox, "approve", run))
+            .in(language));
     RunView end = follow(run, barrier);
-    timings.add(messages.text("timing.run"), begin);
+    timings.add(Text.of("demo.timing.run").in(language), begin);
     timings.addSteps(screen.steps().headings(end));
     Await.until(
         AFTERMATH,
@@ -85,7 +86,9 @@ final class Demo {
 
   /** Sends the alert, and gives the run that replaces the node. */
   private String replacement(NodeOutage outage) {
-    screen.line(messages.text(outage.needsDiagnosis() ? "alert.workload" : "alert", outage.node()));
+    screen.line(
+        Text.of(outage.needsDiagnosis() ? "demo.alert.workload" : "demo.alert", outage.node())
+            .in(language));
     String run = sandbox.send(outage.alert()).getFirst();
     if (!outage.needsDiagnosis()) {
       return run;
@@ -124,11 +127,11 @@ final class Demo {
     sandbox.killWorker();
     workerKilled = true;
     barrier.drop();
-    view.say(messages.text("killed", pod));
+    view.say(Text.of("demo.killed", pod).in(language));
     long begin = System.nanoTime();
     sandbox.startWorker();
-    timings.add(messages.text("timing.worker"), begin);
-    view.say(messages.text("restarted"));
+    timings.add(Text.of("demo.timing.worker").in(language), begin);
+    view.say(Text.of("demo.restarted").in(language));
   }
 
   private void answer(RunPage page) {
@@ -157,9 +160,11 @@ final class Demo {
                 DecisionRequest.on(request, Verdict.APPROVE, ""));
     view.say(
         answer.status() == 200
-            ? messages.text("approved", DemoPerson.HANAKO)
-            : messages.text(
-                "refused", Json.read(answer.body(), JsonNode.class).path("detail").asText()));
+            ? Text.of("demo.approved", DemoPerson.HANAKO).in(language)
+            : Text.of(
+                    "demo.refused",
+                    Json.read(answer.body(), JsonNode.class).path("detail").asText())
+                .in(language));
   }
 
   /** Empty while the run cannot be looked at, as between two workers. */
@@ -172,7 +177,7 @@ final class Demo {
       if (e.error() == RunbookError.STARTER_UNREACHABLE) {
         if (System.nanoTime() - lastSeen > WORTH_A_WORD.toNanos()) {
           lastSeen = System.nanoTime();
-          view.say(messages.text("unseen"));
+          view.say(Text.of("demo.unseen").in(language));
         }
         return Optional.empty();
       }
@@ -194,7 +199,7 @@ final class Demo {
 
   private boolean summary(Evidence evidence, RunView end) {
     screen.line("");
-    screen.line(messages.text("summary.changes"));
+    screen.line(Text.of("demo.summary.changes").in(language));
     Stream.concat(
             sandbox.kubernetes().effects().counts().entrySet().stream(),
             sandbox.aws().effects().counts().entrySet().stream())
@@ -211,10 +216,10 @@ final class Demo {
     List<Evidence.Check> checks = evidence.checks(sandbox, end, workerKilled);
     checks.forEach(check -> screen.check(check.holds(), check.key(), check.found()));
     screen.line("");
-    screen.line(messages.text("summary.timings"));
+    screen.line(Text.of("demo.summary.timings").in(language));
     screen.line(timings.text().stripTrailing());
     long bytes = sandbox.processes().stream().mapToLong(ChildProcess::residentBytes).sum();
-    screen.line(messages.text("summary.memory", Long.toString(bytes / (1024 * 1024))));
+    screen.line(Text.of("demo.summary.memory", Long.toString(bytes / (1024 * 1024))).in(language));
     screen.line("");
     return checks.stream().allMatch(Evidence.Check::holds);
   }

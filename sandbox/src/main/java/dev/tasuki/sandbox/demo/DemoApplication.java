@@ -13,7 +13,7 @@ import dev.tasuki.sandbox.scenario.NodeOutage;
 import dev.tasuki.sandbox.scenario.ScenarioFiles;
 import dev.tasuki.sandbox.scenario.ScenarioSandbox;
 import dev.tasuki.sandbox.tools.ToolsCache;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.ErrorText;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -43,14 +44,14 @@ public final class DemoApplication {
 
   private final Map<String, String> environment;
   private final Screen screen;
-  private final Messages messages;
+  private final Locale language;
   private final Path home;
   private volatile boolean finished;
 
   private DemoApplication(Map<String, String> environment, PrintStream out, Path home) {
     this.environment = environment;
     this.screen = Screen.of(environment, out);
-    this.messages = screen.messages();
+    this.language = screen.language();
     this.home = home;
   }
 
@@ -158,7 +159,7 @@ public final class DemoApplication {
   }
 
   private int usage() {
-    screen.line(messages.text("usage"));
+    screen.line(Text.of("demo.usage").in(language));
     return 2;
   }
 
@@ -168,13 +169,13 @@ public final class DemoApplication {
     if (kubernetes) {
       cache.fetchKubernetes();
     }
-    screen.line(messages.text("tools.there"));
+    screen.line(Text.of("demo.tools.there").in(language));
     return 0;
   }
 
   private int demo(
       Path state, SandboxOptions.Cluster cluster, Optional<Keyboard> keyboard, boolean keep) {
-    screen.line(messages.text("banner"));
+    screen.line(Text.of("demo.banner").in(language));
     screen.line("");
     Timings timings = new Timings();
     long begin = System.nanoTime();
@@ -182,15 +183,15 @@ public final class DemoApplication {
     try (Sandbox sandbox = Sandbox.prepare(options(state).on(cluster))) {
       NodeOutage.configure(sandbox);
       screen.line(
-          messages.text(
-              "progress",
-              Messages.of(Sandbox.class, screen.language()).text("progress.applications")));
+          Text.of("demo.progress", Text.of("demo.progress.applications").in(screen.language()))
+              .in(language));
       sandbox.startApplications();
-      timings.add(messages.text("timing.start"), begin);
+      timings.add(Text.of("demo.timing.start").in(language), begin);
       links(sandbox);
       return end(sandbox, new Demo(sandbox, screen, timings, keyboard).play(), keep);
     } catch (IOException | IllegalStateException e) {
-      screen.line(messages.text("scenario.failed", String.valueOf(e.getMessage()), state));
+      screen.line(
+          Text.of("demo.scenario.failed", String.valueOf(e.getMessage()), state).in(language));
       return 1;
     }
   }
@@ -210,13 +211,13 @@ public final class DemoApplication {
       needed = SandboxOptions.Cluster.CONTAINERS;
     } else if (written.usesCluster()) {
       if (cluster == SandboxOptions.Cluster.CONTAINERS) {
-        screen.line(messages.text("scenario.simulated", name));
+        screen.line(Text.of("demo.scenario.simulated", name).in(language));
         list(FailureScenario::containers);
         return 2;
       }
       needed = SandboxOptions.Cluster.REAL;
     }
-    screen.line(messages.text("scenario.banner", story(written), written.runbook()));
+    screen.line(Text.of("demo.scenario.banner", story(written), written.runbook()).in(language));
     tellWhenStopped();
     SandboxOptions options = options(state).on(needed);
     try (ScenarioSandbox scenarios = new ScenarioSandbox(options, !written.metrics().isEmpty())) {
@@ -225,7 +226,8 @@ public final class DemoApplication {
       return end(
           scenarios.sandbox(), new ScenarioDemo(scenarios, screen, keyboard).play(scenario), keep);
     } catch (IOException | IllegalStateException e) {
-      screen.line(messages.text("scenario.failed", String.valueOf(e.getMessage()), state));
+      screen.line(
+          Text.of("demo.scenario.failed", String.valueOf(e.getMessage()), state).in(language));
       return 1;
     }
   }
@@ -240,11 +242,11 @@ public final class DemoApplication {
   }
 
   private String story(FailureScenario scenario) {
-    return scenario.story().getOrDefault(messages.language().getLanguage(), "");
+    return scenario.story().getOrDefault(language.getLanguage(), "");
   }
 
   private int end(Sandbox sandbox, boolean held, boolean keep) {
-    screen.line(messages.text(held ? "held" : "not.held", sandbox.folder()));
+    screen.line(Text.of(held ? "demo.held" : "demo.not.held", sandbox.folder()).in(language));
     if (keep) {
       untilInterrupted(sandbox);
     }
@@ -262,7 +264,7 @@ public final class DemoApplication {
       new UpSession(screen, options(state).on(cluster)).run(folders, settings, aws, this::links);
       return 0;
     } catch (IOException | IllegalStateException e) {
-      screen.line(messages.text("up.failed", String.valueOf(e.getMessage())));
+      screen.line(Text.of("demo.up.failed", String.valueOf(e.getMessage())).in(language));
       return 1;
     }
   }
@@ -276,7 +278,7 @@ public final class DemoApplication {
       Optional<UpControl> control =
           UpControl.find(state, environment.getOrDefault("TASUKI_SERVER", ""));
       if (control.isEmpty()) {
-        screen.line(messages.text("up.none"));
+        screen.line(Text.of("demo.up.none").in(language));
         return 3;
       }
       UpControl.ScenarioReply reply = control.get().ask(name);
@@ -286,7 +288,7 @@ public final class DemoApplication {
       screen.line(reply.text());
       return reply.done() ? 0 : 1;
     } catch (IOException e) {
-      screen.line(messages.text("up.none"));
+      screen.line(Text.of("demo.up.none").in(language));
       return 3;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -297,7 +299,7 @@ public final class DemoApplication {
   private int listFor(String unknown) {
     boolean asked = unknown.equals("list");
     if (!asked) {
-      screen.line(messages.text("scenario.unknown", unknown));
+      screen.line(Text.of("demo.scenario.unknown", unknown).in(language));
     }
     list(_ -> true);
     return asked ? 0 : 2;
@@ -313,43 +315,49 @@ public final class DemoApplication {
                     () -> {
                       if (!finished) {
                         screen.line("");
-                        screen.line(messages.text("stopped"));
+                        screen.line(Text.of("demo.stopped").in(language));
                       }
                     }));
   }
 
   private SandboxOptions options(Path state) {
     return SandboxOptions.shown(
-        home, state, line -> screen.line(messages.text("progress", line)), screen.language());
+        home,
+        state,
+        line -> screen.line(Text.of("demo.progress", line).in(language)),
+        screen.language());
   }
 
   private void links(Sandbox sandbox) {
     screen.line("");
     new ShownLinks(sandbox)
         .console()
-        .ifPresent(link -> screen.line(messages.text("console", link, DemoPerson.HANAKO)));
+        .ifPresent(
+            link -> screen.line(Text.of("demo.console", link, DemoPerson.HANAKO).in(language)));
     screen.line(
-        messages.text(
-            "links",
-            sandbox.temporalUiUrl(),
-            sandbox.slack().url(),
-            sandbox.starterUrl(),
-            sandbox.configuration(),
-            sandbox.tokenFile(DemoPerson.HANAKO)));
+        Text.of(
+                "demo.links",
+                sandbox.temporalUiUrl(),
+                sandbox.slack().url(),
+                sandbox.starterUrl(),
+                sandbox.configuration(),
+                sandbox.tokenFile(DemoPerson.HANAKO))
+            .in(language));
     sandbox
         .kubectl()
         .ifPresent(
             kubectl ->
                 screen.line(
-                    messages.text(
-                        "kubectl",
-                        kubectl.kubeconfig(),
-                        kubectl.command(environment.getOrDefault("PATH", "")))));
+                    Text.of(
+                            "demo.kubectl",
+                            kubectl.kubeconfig(),
+                            kubectl.command(environment.getOrDefault("PATH", "")))
+                        .in(language)));
     screen.line("");
   }
 
   private void untilInterrupted(Sandbox sandbox) {
-    screen.line(messages.text("keep"));
+    screen.line(Text.of("demo.keep").in(language));
     try {
       while (true) {
         Thread.sleep(Duration.ofSeconds(1));

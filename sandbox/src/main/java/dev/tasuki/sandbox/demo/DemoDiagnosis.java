@@ -16,10 +16,10 @@ import dev.tasuki.sandbox.ShownLinks;
 import dev.tasuki.sandbox.StarterApi;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.values.json.Json;
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
 import java.net.URLEncoder;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Optional;
 
 /** The first part of the demo: shows what the alert's run has found, and has its fix started. */
@@ -29,13 +29,13 @@ final class DemoDiagnosis {
 
   private final Sandbox sandbox;
   private final Screen screen;
-  private final Messages messages;
+  private final Locale language;
   private final DemoPerson responder;
 
   DemoDiagnosis(Sandbox sandbox, Screen screen) {
     this.sandbox = sandbox;
     this.screen = screen;
-    this.messages = screen.messages();
+    this.language = screen.language();
     this.responder = sandbox.person(DemoPerson.HANAKO);
   }
 
@@ -62,8 +62,8 @@ final class DemoDiagnosis {
     }
     String command = Demo.command(sandbox, "fix", found.id());
     screen.line(
-        messages.text(
-            "fix.how", new ShownLinks(sandbox).of(found), sandbox.slack().url(), command));
+        Text.of("demo.fix.how", new ShownLinks(sandbox).of(found), sandbox.slack().url(), command)
+            .in(language));
     while (!keyboard.get().typed("f")) {
       Optional<String> started = fixStartedElsewhere(found);
       if (started.isPresent()) {
@@ -81,7 +81,7 @@ final class DemoDiagnosis {
   }
 
   private String startFix(RunView found) {
-    screen.line(messages.text("fix.starts", responder.name()));
+    screen.line(Text.of("demo.fix.starts", responder.name()).in(language));
     StarterApi.Answer answer =
         sandbox
             .api()

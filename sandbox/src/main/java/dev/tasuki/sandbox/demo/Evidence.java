@@ -74,26 +74,27 @@ record Evidence(String node, String instance, SortedSet<String> pods, boolean di
     List<Check> checks = new ArrayList<>();
     if (diagnosed) {
       String cause = FindingCard.of(view, Locale.ENGLISH).map(FindingCard::object).orElse("");
-      checks.add(new Check("check.finding", cause.equals("Node/" + node), cause));
+      checks.add(new Check("demo.check.finding", cause.equals("Node/" + node), cause));
     }
-    checks.add(new Check("check.done", view.state() == RunState.DONE, view.state().word()));
+    checks.add(new Check("demo.check.done", view.state() == RunState.DONE, view.state().word()));
     checks.add(
         new Check(
-            "check.approved", !approvers(view).isEmpty(), String.join(", ", approvers(view))));
-    checks.add(new Check("check.killed", workerKilled, Boolean.toString(workerKilled)));
-    checks.add(new Check("check.cordon", cordons == 1, Long.toString(cordons)));
-    checks.add(
-        new Check("check.evicted", evicted.equals(List.copyOf(pods)), String.join(", ", evicted)));
+            "demo.check.approved", !approvers(view).isEmpty(), String.join(", ", approvers(view))));
+    checks.add(new Check("demo.check.killed", workerKilled, Boolean.toString(workerKilled)));
+    checks.add(new Check("demo.check.cordon", cordons == 1, Long.toString(cordons)));
     checks.add(
         new Check(
-            "check.terminated",
+            "demo.check.evicted", evicted.equals(List.copyOf(pods)), String.join(", ", evicted)));
+    checks.add(
+        new Check(
+            "demo.check.terminated",
             terminated.equals(List.of(instance)),
             String.join(", ", terminated)));
-    checks.add(new Check("check.once", repeated.isEmpty(), Integer.toString(repeated.size())));
-    checks.add(new Check("check.nodes", healthy(sandbox), nodes(sandbox)));
+    checks.add(new Check("demo.check.once", repeated.isEmpty(), Integer.toString(repeated.size())));
+    checks.add(new Check("demo.check.nodes", healthy(sandbox), nodes(sandbox)));
     List<? extends JsonNode> all = sandbox.kubernetes().pods();
     long ready = all.stream().filter(Evidence::ready).count();
-    checks.add(new Check("check.pods", ready == all.size(), ready + "/" + all.size()));
+    checks.add(new Check("demo.check.pods", ready == all.size(), ready + "/" + all.size()));
     return List.copyOf(checks);
   }
 

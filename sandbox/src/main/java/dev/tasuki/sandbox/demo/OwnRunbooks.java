@@ -10,7 +10,6 @@ import dev.tasuki.runbook.library.RunbookFolders;
 import dev.tasuki.runbook.library.SingleFiles;
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.sandbox.scenario.OpenSandbox;
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.ProblemRenderer;
@@ -22,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -61,7 +61,7 @@ final class OwnRunbooks {
         load();
       } catch (RunbookException e) {
         screen.out().println(e.getMessage());
-        screen.line(screen.messages().text("up.settings.refused"));
+        screen.line(Text.of("demo.up.settings.refused").in(screen.language()));
       }
     }
   }
@@ -101,7 +101,9 @@ final class OwnRunbooks {
     screen.out().print(ProblemRenderer.text(problems, sources, screen.language()));
     boolean sound = problems.stream().noneMatch(problem -> problem.severity() == Severity.ERROR);
     if (!sound || !folders.isEmpty()) {
-      screen.line(screen.messages().text(sound ? "up.loaded" : "up.left-out", files.size()));
+      screen.line(
+          Text.of(sound ? "demo.up.loaded" : "demo.up.left-out", files.size())
+              .in(screen.language()));
     }
   }
 
@@ -110,20 +112,23 @@ final class OwnRunbooks {
   }
 
   private void apply(OwnSettings.Sections wanted) throws IOException {
-    Messages texts = screen.messages();
+    Locale language = screen.language();
     if (inForce.filter(it -> !it.needingARestart().equals(wanted.needingARestart())).isPresent()) {
-      screen.line(texts.text("up.settings.restart"));
+      screen.line(Text.of("demo.up.settings.restart").in(language));
       open.restartApplications();
     }
     inForce = Optional.of(wanted);
-    screen.line(texts.text("up.settings", settings.orElseThrow().file()));
+    screen.line(Text.of("demo.up.settings", settings.orElseThrow().file()).in(language));
     if (!wanted.ignored().isEmpty()) {
       screen.line(
-          texts.text(
-              "up.settings.ignored", TerminalText.line(String.join(", ", wanted.ignored()))));
+          Text.of(
+                  "demo.up.settings.ignored",
+                  TerminalText.line(String.join(", ", wanted.ignored())))
+              .in(language));
     }
     if (!wanted.systems().isEmpty()) {
-      screen.line(texts.text("up.settings.real", String.join(", ", wanted.systems())));
+      screen.line(
+          Text.of("demo.up.settings.real", String.join(", ", wanted.systems())).in(language));
     }
   }
 }

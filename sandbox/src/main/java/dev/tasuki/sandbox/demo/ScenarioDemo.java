@@ -7,7 +7,7 @@ import dev.tasuki.sandbox.scenario.FailureScenario;
 import dev.tasuki.sandbox.scenario.FinishedScenario;
 import dev.tasuki.sandbox.scenario.ScenarioAudience;
 import dev.tasuki.sandbox.scenario.ScenarioSandbox;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -17,7 +17,7 @@ import java.util.Optional;
 final class ScenarioDemo implements ScenarioAudience {
   private final ScenarioSandbox scenarios;
   private final Screen screen;
-  private final Messages messages;
+  private final Locale language;
   private final Optional<Keyboard> keyboard;
   private LiveView view;
   private String shown = "";
@@ -25,20 +25,20 @@ final class ScenarioDemo implements ScenarioAudience {
   ScenarioDemo(ScenarioSandbox scenarios, Screen screen, Optional<Keyboard> keyboard) {
     this.scenarios = scenarios;
     this.screen = screen;
-    this.messages = screen.messages();
+    this.language = screen.language();
     this.keyboard = keyboard;
     this.view = new LiveView(screen);
   }
 
   /** Runs it and tells whether everything held. */
   boolean play(FailureScenario scenario) {
-    screen.line(messages.text("arranges"));
+    screen.line(Text.of("demo.arranges").in(language));
     FinishedScenario played = scenarios.play(scenario, this);
     screen.line("");
     if (!screen.live() && !played.broken().isEmpty()) {
       screen.line(screen.runText().render(played.end(), List.of(), Instant.now()));
     }
-    screen.line(messages.text("summary.changes"));
+    screen.line(Text.of("demo.summary.changes").in(language));
     played
         .changes()
         .forEach(
@@ -51,7 +51,7 @@ final class ScenarioDemo implements ScenarioAudience {
 
   @Override
   public void tell(String key, Object... arguments) {
-    view.say(messages.text(key, arguments));
+    view.say(Text.of(key, arguments).in(language));
   }
 
   @Override
@@ -62,8 +62,11 @@ final class ScenarioDemo implements ScenarioAudience {
       if (attends() && page.view().start().mode() == Mode.EXECUTE) {
         Sandbox sandbox = scenarios.sandbox();
         screen.line(
-            messages.text(
-                "answer.gates", sandbox.slack().url(), Demo.command(sandbox, "approve", shown)));
+            Text.of(
+                    "demo.answer.gates",
+                    sandbox.slack().url(),
+                    Demo.command(sandbox, "approve", shown))
+                .in(language));
       }
     }
     view.show(page);
@@ -71,7 +74,7 @@ final class ScenarioDemo implements ScenarioAudience {
 
   @Override
   public boolean readsEnglish() {
-    return messages.language().equals(Locale.ENGLISH);
+    return language.equals(Locale.ENGLISH);
   }
 
   @Override

@@ -5,8 +5,8 @@ import dev.tasuki.configuration.installation.TerminalSize;
 import dev.tasuki.runs.terminal.WrappedText;
 import dev.tasuki.runs.view.RunText;
 import dev.tasuki.runs.view.StepTreeText;
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.TerminalLanguage;
+import dev.tasuki.values.message.Text;
 import java.io.Console;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -36,10 +36,6 @@ record Screen(PrintStream out, boolean live, boolean color, Locale language, int
         TerminalSize.columns(environment, terminal));
   }
 
-  Messages messages() {
-    return Messages.of(Screen.class, language);
-  }
-
   RunText runText() {
     return new RunText(style());
   }
@@ -53,7 +49,11 @@ record Screen(PrintStream out, boolean live, boolean color, Locale language, int
   }
 
   void check(boolean holds, String key, Object found) {
-    line("  " + messages().text(holds ? "holds" : "broken") + "  " + messages().text(key, found));
+    line(
+        "  "
+            + Text.of(holds ? "demo.holds" : "demo.broken").in(language())
+            + "  "
+            + Text.of(key, found).in(language()));
   }
 
   void line(String text) {

@@ -9,7 +9,7 @@ import dev.tasuki.sandbox.aws.scenario.AwsScenario;
 import dev.tasuki.sandbox.fake.LoopbackHttp;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.scenario.OpenSandbox;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,12 +25,12 @@ final class UpSession {
   private static final Duration GLANCE = Duration.ofSeconds(1);
 
   private final Screen screen;
-  private final Messages messages;
+  private final Locale language;
   private final SandboxOptions options;
 
   UpSession(Screen screen, SandboxOptions options) {
     this.screen = screen;
-    this.messages = screen.messages();
+    this.language = screen.language();
     this.options = options;
   }
 
@@ -48,9 +48,7 @@ final class UpSession {
     try (OpenSandbox open = new OpenSandbox(options, folders)) {
       OwnRunbooks own = new OwnRunbooks(open, folders, settings.map(OwnSettings::new), screen);
       own.load();
-      options
-          .progress()
-          .accept(Messages.of(Sandbox.class, screen.language()).text("progress.applications"));
+      options.progress().accept(Text.of("demo.progress.applications").in(screen.language()));
       open.startApplications();
       aws.ifPresent(open.sandbox().aws()::play);
       try (LoopbackHttp _ = UpControl.serve(open.sandbox(), name -> bringAbout(open, name))) {
@@ -62,7 +60,7 @@ final class UpSession {
   }
 
   private void howToUse(Sandbox sandbox) {
-    screen.line(messages.text("up.exports", DemoPerson.TARO));
+    screen.line(Text.of("demo.up.exports", DemoPerson.TARO).in(language));
     // Never broken, so that they can be pasted.
     screen.out().println("  export TASUKI_SERVER=" + sandbox.starterUrl());
     screen
@@ -76,14 +74,15 @@ final class UpSession {
         sandbox.kubernetes().nodes().stream()
             .map(node -> node.at("/metadata/name").asText())
             .collect(Collectors.joining(", "));
-    screen.line(messages.text("up.next", sandbox.clusterName(), nodes, DemoPerson.HANAKO));
+    screen.line(
+        Text.of("demo.up.next", sandbox.clusterName(), nodes, DemoPerson.HANAKO).in(language));
     screen
         .out()
         .println(
             "  ./tasuki diagnose shop --kubeconfig "
                 + StartCommandLine.quoted(sandbox.kubeconfig().toString()));
     screen.line("");
-    screen.line(messages.text("keep"));
+    screen.line(Text.of("demo.keep").in(language));
   }
 
   /**
@@ -111,7 +110,8 @@ final class UpSession {
     Optional<Cluster> needed = OpenSandbox.needed(name, options.cluster());
     if (needed.isPresent()) {
       String kind = needed.get().name().toLowerCase(Locale.ROOT);
-      return new UpControl.ScenarioReply(false, messages.text("up.cluster", name, kind));
+      return new UpControl.ScenarioReply(
+          false, Text.of("demo.up.cluster", name, kind).in(language));
     }
     try {
       return new UpControl.ScenarioReply(true, whatNext(open.bringAbout(name)));
@@ -122,7 +122,8 @@ final class UpSession {
 
   private String whatNext(OpenSandbox.Failure failure) {
     List<String> lines = new ArrayList<>();
-    lines.add(messages.text(failure.runs().isEmpty() ? "up.no-alert" : "up.alert"));
+    lines.add(
+        Text.of(failure.runs().isEmpty() ? "demo.up.no-alert" : "demo.up.alert").in(language));
     failure.runs().forEach(run -> lines.add("  ./tasuki show " + run + " --watch"));
     List<String> parameters = new ArrayList<>();
     failure
@@ -137,13 +138,14 @@ final class UpSession {
           "  ./tasuki start %s --target %s %s"
               .formatted(failure.runbook(), failure.target(), String.join(" ", parameters)));
     } else if (!parameters.isEmpty()) {
-      lines.add(messages.text("up.parameters", failure.runbook()));
+      lines.add(Text.of("demo.up.parameters", failure.runbook()).in(language));
       parameters.forEach(parameter -> lines.add("  " + parameter));
     }
     return String.join("\n", lines);
   }
 
   private String failed(Exception e) {
-    return messages.text("scenario.failed", String.valueOf(e.getMessage()), options.folder());
+    return Text.of("demo.scenario.failed", String.valueOf(e.getMessage()), options.folder())
+        .in(language);
   }
 }

@@ -118,7 +118,7 @@ final class ScenarioRun {
             run.state().good() && changes().isEmpty(),
             Integer.toString(changes().size()));
         audience.tell(
-            "finding",
+            "demo.finding",
             TerminalText.line(
                 (run.state().good() ? run.result() : run.progress().nowText()).in(language()),
                 LONGEST_FINDING));
@@ -150,7 +150,7 @@ final class ScenarioRun {
     JsonNode written = arranged.alert().orElseThrow();
     RunbookTestAlert alert = ScenarioFiles.alert(written);
     firing = Optional.of(alert);
-    audience.tell("fires", written.path("name").asText(), alert.source());
+    audience.tell("demo.fires", written.path("name").asText(), alert.source());
     List<String> runs = servers.fire(alert);
     return runs.stream()
         .filter(id -> id.startsWith(scenario.proposedBy().orElse(scenario.runbook()) + ":"))
@@ -168,7 +168,7 @@ final class ScenarioRun {
     }
     SortedMap<String, Object> parameters = new TreeMap<>(parametersFrom(diagnosis));
     parameters.putAll(filled(scenario.params()));
-    audience.tell("executes", DemoPerson.JIRO, scenario.runbook());
+    audience.tell("demo.executes", DemoPerson.JIRO, scenario.runbook());
     return follow(
         people.start(scenario.runbook(), diagnosis.target().name(), parameters, "execute"));
   }
@@ -199,7 +199,7 @@ final class ScenarioRun {
         continue;
       }
       if (last.isEmpty()) {
-        audience.tell("run", id, new ShownLinks(sandbox).of(page.get().view()));
+        audience.tell("demo.run", id, new ShownLinks(sandbox).of(page.get().view()));
       }
       audience.show(page.get());
       RunView run = page.get().view();
@@ -236,10 +236,10 @@ final class ScenarioRun {
               .filter(this::stopsAt)
               .findFirst()
               .orElse("-");
-      audience.tell("killed.at", killedAt);
+      audience.tell("demo.killed.at", killedAt);
       sandbox.startWorker();
       moved = Instant.now();
-      audience.tell("restarted");
+      audience.tell("demo.restarted");
     }
     servers.check();
     arranged.control();
@@ -264,7 +264,8 @@ final class ScenarioRun {
       }
       if (held.unknown() && barriers.stream().anyMatch(Barrier::reached) && inDoubt.isEmpty()) {
         inDoubt = held.path();
-        audience.tell("happened", DemoPerson.HANAKO, StepHeading.named(run, inDoubt, language()));
+        audience.tell(
+            "demo.happened", DemoPerson.HANAKO, StepHeading.named(run, inDoubt, language()));
       }
       if (!held.unknown() || !held.path().equals(inDoubt)) {
         return false;
@@ -353,6 +354,6 @@ final class ScenarioRun {
   }
 
   private void check(String what, boolean holds, String found) {
-    checks.add(new FinishedScenario.PlayCheck("check." + what, holds, found));
+    checks.add(new FinishedScenario.PlayCheck("demo.check." + what, holds, found));
   }
 }

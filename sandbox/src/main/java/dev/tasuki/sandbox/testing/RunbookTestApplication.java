@@ -74,7 +74,7 @@ public final class RunbookTestApplication {
     RunbookTestText text = new RunbookTestText(TerminalLanguage.of(environment), color);
     Optional<RunbookTestOptions> options = RunbookTestOptions.of(arguments);
     if (options.isEmpty()) {
-      out.println(text.messages().text("usage"));
+      out.println(Text.of("tested.usage").in(text.language()));
       return 2;
     }
     try (RunbookTestRunners runners = new RunbookTestRunners()) {
@@ -83,7 +83,7 @@ public final class RunbookTestApplication {
               out, text, live && !options.get().json(), options.get(), environment);
       return options.get().watch() ? application.watch(runners) : application.once(runners);
     } catch (RunbookException e) {
-      out.println(e.error().id() + ": " + e.text().in(text.messages().language()));
+      out.println(e.error().id() + ": " + e.text().in(text.language()));
       return e.error() == RunbookError.USAGE_WRONG ? 2 : 1;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -99,14 +99,14 @@ public final class RunbookTestApplication {
         var _ = once(runners);
       } catch (RunbookException e) {
         // A file that is being written may be gone or broken for a moment.
-        out.println(e.error().id() + ": " + e.text().in(text.messages().language()));
+        out.println(e.error().id() + ": " + e.text().in(text.language()));
       }
-      out.println(text.messages().text("watching"));
+      out.println(Text.of("tested.watching").in(text.language()));
       Optional<Path> changed = changes.await();
       if (changed.isEmpty()) {
         return 0;
       }
-      out.println(text.messages().text("changed", changed.get()));
+      out.println(Text.of("tested.changed", changed.get()).in(text.language()));
     }
   }
 
@@ -142,7 +142,7 @@ public final class RunbookTestApplication {
       out.print(RunbookTestJson.of(results));
     } else {
       if (files.isEmpty()) {
-        out.println(text.messages().text("none"));
+        out.println(Text.of("tested.none").in(text.language()));
       }
       shortOf.ifPresent(out::print);
       out.print(text.summary(results, took));
@@ -175,7 +175,8 @@ public final class RunbookTestApplication {
       if (files.stream().allMatch(file -> file.cases(List.of(name)).isEmpty())
           && files.stream().noneMatch(file -> file.test().isEmpty())) {
         throw new RunbookException(
-            RunbookError.USAGE_WRONG, Text.literal(text.messages().text("case.none", name)));
+            RunbookError.USAGE_WRONG,
+            Text.literal(Text.of("tested.case.none", name).in(text.language())));
       }
     }
   }

@@ -3,7 +3,6 @@ package dev.tasuki.sandbox.tools;
 import dev.tasuki.configuration.installation.UserFolder;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.json.Json;
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;
@@ -14,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -25,17 +25,17 @@ final class CacheFolder {
 
   private final Path folder;
   private final Consumer<String> progress;
-  private final Messages messages;
+  private final Locale language;
 
   /**
    * {@code ${XDG_CACHE_HOME:-~/.cache}/tasuki/tools}.
    *
    * @param progress gets a line when it waits for another process
    */
-  CacheFolder(Map<String, String> environment, Consumer<String> progress, Messages messages) {
+  CacheFolder(Map<String, String> environment, Consumer<String> progress, Locale language) {
     this.folder = UserFolder.CACHE.in(environment).resolve("tools");
     this.progress = progress;
-    this.messages = messages;
+    this.language = language;
   }
 
   /** Puts a tool into the folder that it gets, which may hold what a broken one left behind. */
@@ -68,7 +68,7 @@ final class CacheFolder {
           installation.into(ready);
           Path written = Files.writeString(ready.resolve("complete.new"), name);
           Files.move(written, marker(ready), StandardCopyOption.ATOMIC_MOVE);
-          progress.accept(messages.text("there"));
+          progress.accept(Text.of("tools.there").in(language));
         }
       }
       return ready;
@@ -84,7 +84,7 @@ final class CacheFolder {
     if (free != null) {
       return free;
     }
-    progress.accept(messages.text("waiting"));
+    progress.accept(Text.of("tools.waiting").in(language));
     return channel.lock();
   }
 

@@ -1,13 +1,13 @@
 package dev.tasuki.sandbox.tools;
 
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -29,7 +29,7 @@ final class GoBuild {
   private final Path sources;
   private final Map<String, String> environment;
   private final Consumer<String> progress;
-  private final Messages messages;
+  private final Locale language;
   private final CacheFolder cache;
 
   GoBuild(
@@ -37,13 +37,13 @@ final class GoBuild {
       Path home,
       Map<String, String> environment,
       Consumer<String> progress,
-      Messages messages,
+      Locale language,
       CacheFolder cache) {
     this.tool = tool;
     this.sources = home.resolve("tools").resolve(tool.folder());
     this.environment = environment;
     this.progress = progress;
-    this.messages = messages;
+    this.language = language;
     this.cache = cache;
   }
 
@@ -80,10 +80,10 @@ final class GoBuild {
     String wanted = minor(pinned(program));
     String said = versionOf(program, candidate);
     if (minor(said).equals(wanted)) {
-      progress.accept(messages.text("program.found", program.file(), said, candidate));
+      progress.accept(Text.of("tools.program.found", program.file(), said, candidate).in(language));
       return true;
     }
-    progress.accept(messages.text("program.unfit", candidate, said.strip(), wanted));
+    progress.accept(Text.of("tools.program.unfit", candidate, said.strip(), wanted).in(language));
     return false;
   }
 
@@ -133,17 +133,17 @@ final class GoBuild {
 
   private void build(Path ready) throws IOException {
     requireGo();
-    progress.accept(messages.text(tool.folder() + ".building", ready));
+    progress.accept(Text.of("tools." + tool.folder() + ".building", ready).in(language));
     for (String part : tool.parts()) {
       long began = System.nanoTime();
-      progress.accept(messages.text("part.building", part));
+      progress.accept(Text.of("tools.part.building", part).in(language));
       Command.run(
           List.of(sources.resolve("build").toString(), ready.toString(), part),
           environment,
           Text.of("try.build", part, tool.title()),
           _ -> {});
       long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - began);
-      progress.accept(messages.text("part.built", part, seconds));
+      progress.accept(Text.of("tools.part.built", part, seconds).in(language));
     }
   }
 

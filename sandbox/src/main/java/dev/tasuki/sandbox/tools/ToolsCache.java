@@ -2,7 +2,6 @@ package dev.tasuki.sandbox.tools;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -47,7 +46,7 @@ public final class ToolsCache {
   private final Path requirements;
   private final Map<String, String> environment;
   private final Consumer<String> progress;
-  private final Messages messages;
+  private final Locale language;
   private final CacheFolder cache;
 
   /**
@@ -65,8 +64,8 @@ public final class ToolsCache {
     this.requirements = home.resolve("tools").resolve("requirements.txt");
     this.environment = Map.copyOf(environment);
     this.progress = progress;
-    this.messages = Messages.of(ToolsCache.class, language);
-    this.cache = new CacheFolder(this.environment, progress, messages);
+    this.language = language;
+    this.cache = new CacheFolder(this.environment, progress, language);
   }
 
   /**
@@ -80,7 +79,7 @@ public final class ToolsCache {
             .of("python", List.of(requirements), ready -> install(requirements, ready))
             .resolve("bin");
     Optional<Path> onPath = onPath("temporal");
-    onPath.ifPresent(path -> progress.accept(messages.text("temporal.found", path)));
+    onPath.ifPresent(path -> progress.accept(Text.of("tools.temporal.found", path).in(language)));
     Path temporal = onPath.orElse(bin.resolve("temporal"));
     boolean postgresql = environment.getOrDefault(SERVER, "").equals("postgresql");
     return new Tools(postgresql ? onPostgresql(temporal) : temporal, bin.resolve("python"));
@@ -102,7 +101,7 @@ public final class ToolsCache {
             "temporal",
             pins,
             ready -> {
-              progress.accept(messages.text("postgresql.building", ready));
+              progress.accept(Text.of("tools.postgresql.building", ready).in(language));
               Command.run(
                   List.of(build.toString(), ready.toString(), temporal.toString()),
                   environment,
@@ -125,7 +124,7 @@ public final class ToolsCache {
 
   /** The programs of a Go tool by name, from the {@code PATH} or built. */
   public SortedMap<String, Path> programs(GoTool tool) {
-    return new GoBuild(tool, home, environment, progress, messages, cache).programs();
+    return new GoBuild(tool, home, environment, progress, language, cache).programs();
   }
 
   /**
@@ -160,7 +159,7 @@ public final class ToolsCache {
   }
 
   private void unpack(String name, Path ready) throws IOException {
-    progress.accept(messages.text(name + ".fetching", ready));
+    progress.accept(Text.of("tools." + name + ".fetching", ready).in(language));
     Command.run(
         List.of("sh", "-c", UNPACK, "sh", ready.toString(), name),
         Map.of(),
@@ -231,7 +230,7 @@ public final class ToolsCache {
     Path python = onPath("python3").orElseThrow(() -> Missing.because(Text.of("tools.python")));
     // A virtual environment holds its own absolute path, so it is made in place and its marker is
     // what appears atomically.
-    progress.accept(messages.text("fetching", ready));
+    progress.accept(Text.of("tools.fetching", ready).in(language));
     Command.run(
         List.of(python.toString(), "-m", "venv", "--clear", ready.toString()),
         Map.of(),

@@ -12,9 +12,7 @@ import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.parts.CoveredStep;
 import dev.tasuki.runs.view.parts.GivenAnswer;
 import dev.tasuki.slack.run.ApprovalRequestMessage;
-import dev.tasuki.slack.run.RunMessage;
 import dev.tasuki.values.json.Json;
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.time.Instant;
@@ -267,9 +265,7 @@ class CallsForUsersTest {
       assertThat(blocks)
           .contains("can be undone")
           .doesNotContain("kubernetes.drain-node", "input0", "uncordon");
-      ApprovalRequestMessage message =
-          new ApprovalRequestMessage(
-              Messages.of(RunMessage.class, Locale.ENGLISH), fixture.around());
+      ApprovalRequestMessage message = new ApprovalRequestMessage(Locale.ENGLISH, fixture.around());
       assertThat(Json.write(message.details(view, view.open().approvals().getFirst())))
           .contains("kubernetes.drain-node", "input0", "input10", "input9", "uncordon");
     }

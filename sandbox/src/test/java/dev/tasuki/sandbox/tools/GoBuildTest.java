@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -171,7 +170,7 @@ class GoBuildTest {
     String named = new String(ahead.start().getInputStream().readAllBytes(), UTF_8);
 
     assertThat(
-            new CacheFolder(environment, _ -> {}, Messages.of(ToolsCache.class, Locale.ENGLISH))
+            new CacheFolder(environment, _ -> {}, Locale.ENGLISH)
                 .of(
                     "python",
                     List.of(HOME.resolve("tools/requirements.txt")),

@@ -10,7 +10,7 @@ import dev.tasuki.starter.alert.sender.AlertDelivery;
 import dev.tasuki.starter.alert.source.Alert;
 import dev.tasuki.starter.alert.source.AlertSources;
 import dev.tasuki.values.json.Json;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +42,7 @@ record AlertCoverage(AlertSources sources, Locale language) {
 
   Covered of(SamplePost post, AlertSimulation simulation) {
     if (post.body().isEmpty()) {
-      return unreadable(post, text("coverage.promql", post.problem()));
+      return unreadable(post, text("alerting.coverage.promql", post.problem()));
     }
     Alert alert;
     try {
@@ -77,7 +77,7 @@ record AlertCoverage(AlertSources sources, Locale language) {
       for (String label : labels) {
         String how =
             label.equals("cluster") ? "cluster" : post.sender().name().toLowerCase(Locale.ROOT);
-        advice.add(text("coverage.add." + how, failed.runbook(), label));
+        advice.add(text("alerting.coverage.add." + how, failed.runbook(), label));
       }
     }
     String severity = alert.severity().word();
@@ -86,9 +86,9 @@ record AlertCoverage(AlertSources sources, Locale language) {
           kind.equals("unknown")
               ? text(
                   post.sender() == SamplePost.Sender.PROMETHEUS
-                      ? "coverage.no-labels"
-                      : "coverage.no-object")
-              : text("coverage.no-trigger", severity));
+                      ? "alerting.coverage.no-labels"
+                      : "alerting.coverage.no-object")
+              : text("alerting.coverage.no-trigger", severity));
     }
     return new Covered(
         post.rule(),
@@ -122,6 +122,6 @@ record AlertCoverage(AlertSources sources, Locale language) {
   }
 
   String text(String key, Object... values) {
-    return Messages.of(AlertCoverage.class, language).text(key, values);
+    return Text.of(key, values).in(language);
   }
 }

@@ -77,7 +77,7 @@ public final class AlertCoverageApplication {
       String shown = input.replaceFirst("//[^/]*@", "//");
       try {
         if (!read(input, rules, outbound)) {
-          problems.add(coverage.text("coverage.empty", shown));
+          problems.add(coverage.text("alerting.coverage.empty", shown));
         }
       } catch (IOException
           | UncheckedIOException
@@ -85,7 +85,7 @@ public final class AlertCoverageApplication {
           | IllegalArgumentException e) {
         problems.add(
             coverage.text(
-                "coverage.unread",
+                "alerting.coverage.unread",
                 shown,
                 Bounded.line(
                     e.toString().replaceAll("\\b(\\w+\\.){2,}(?=[A-Z])|//[^/\\s]*@", ""), 300)));
@@ -106,7 +106,7 @@ public final class AlertCoverageApplication {
         if ((configured || !arguments[1].isEmpty()) && fitting.size() != 1) {
           problems.add(
               coverage.text(
-                  "coverage.integration",
+                  "alerting.coverage.integration",
                   post.sender().name().toLowerCase(Locale.ROOT),
                   fitting.size(),
                   String.join(", ", configuration.alerts().keySet())));
@@ -168,7 +168,7 @@ public final class AlertCoverageApplication {
           one.rule()
               + (one.severity().isEmpty() ? "" : " (" + one.severity() + ")")
               + ": "
-              + coverage.text("coverage.is." + one.answer()));
+              + coverage.text("alerting.coverage.is." + one.answer()));
       for (var start : one.starts()) {
         // The made-up names show which parameters the alert fills.
         List<String> values =
@@ -187,7 +187,7 @@ public final class AlertCoverageApplication {
       }
       one.advice().forEach(advice -> line("    ", advice));
       if (!one.assumed().isEmpty() && !one.answer().equals("monitoring")) {
-        line("    ", coverage.text("coverage.assumed", String.join(", ", one.assumed())));
+        line("    ", coverage.text("alerting.coverage.assumed", String.join(", ", one.assumed())));
       }
     }
     if (!report.rules().isEmpty()) {
@@ -195,9 +195,13 @@ public final class AlertCoverageApplication {
       for (String answer : AlertCoverage.ANSWERS) {
         out.printf(
             "%5d  %s%n",
-            report.totals().getOrDefault(answer, 0L), coverage.text("coverage.is." + answer));
+            report.totals().getOrDefault(answer, 0L),
+            coverage.text("alerting.coverage.is." + answer));
       }
-      line("", coverage.text(configured ? "coverage.configured" : "coverage.unconfigured"));
+      line(
+          "",
+          coverage.text(
+              configured ? "alerting.coverage.configured" : "alerting.coverage.unconfigured"));
     }
     report.problems().forEach(problem -> line("", problem));
   }

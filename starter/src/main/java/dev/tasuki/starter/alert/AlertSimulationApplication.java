@@ -17,7 +17,6 @@ import dev.tasuki.starter.alert.source.AlertSources;
 import dev.tasuki.starter.library.LibraryRunbooks;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.values.json.Json;
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.TerminalLanguage;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
@@ -101,7 +100,7 @@ public final class AlertSimulationApplication {
       line(
           "",
           text(
-              configured ? "test.configured" : "test.unconfigured",
+              configured ? "alerting.test.configured" : "alerting.test.unconfigured",
               integration.name(),
               integration.source()));
     }
@@ -132,13 +131,13 @@ public final class AlertSimulationApplication {
     }
     out.println();
     if (tried.triggers().isEmpty()) {
-      line("  ", text("test." + tried.status()));
+      line("  ", text("alerting.test." + tried.status()));
     }
     for (TriggerResult one : tried.triggers()) {
       line(
           "  ",
           text(
-              one.starts() ? "test.starts" : "test.nothing",
+              one.starts() ? "alerting.test.starts" : "alerting.test.nothing",
               one.runbook(),
               one.trigger(),
               one.target(),
@@ -151,7 +150,7 @@ public final class AlertSimulationApplication {
   }
 
   private String text(String key, Object... values) {
-    return Messages.of(AlertSimulationApplication.class, language).text(key, values);
+    return Text.of(key, values).in(language);
   }
 
   private void line(String indent, String text) {

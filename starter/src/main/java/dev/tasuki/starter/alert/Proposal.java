@@ -2,7 +2,7 @@ package dev.tasuki.starter.alert;
 
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
@@ -23,7 +23,7 @@ final class Proposal {
   private Proposal() {}
 
   static String text(String command, Locale language) {
-    return Messages.of(Proposal.class, language).text("proposed", command);
+    return Text.of("alerting.proposed", command).in(language);
   }
 
   /** As Slack takes it; what Slack's words cannot hold is written for a shell. */

@@ -24,7 +24,6 @@ import dev.tasuki.starter.run.ConfiguredTargets;
 import dev.tasuki.starter.run.RunIds;
 import dev.tasuki.starter.run.RunStart;
 import dev.tasuki.starter.text.Bounded;
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -250,7 +249,7 @@ final class WantedRuns {
       parts.add(Proposal.text(command, language));
     }
     if (!ignored.isEmpty()) {
-      parts.add(Messages.of(WantedRuns.class, language).text("ignored", Text.join(". ", ignored)));
+      parts.add(Text.of("alerting.ignored", Text.join(". ", ignored)).in(language));
     }
     return Bounded.line(String.join(" ", parts), LONGEST_REASON);
   }

@@ -5,13 +5,11 @@ import dev.tasuki.incidents.model.IncidentRun;
 import dev.tasuki.incidents.text.Wording;
 import dev.tasuki.record.Mode;
 import dev.tasuki.runs.view.LocalTimes;
-import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.asked.ChangeWords;
 import dev.tasuki.runs.view.run.RunCard;
 import dev.tasuki.runs.view.run.RunStatus;
 import dev.tasuki.values.json.Json;
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.DurationText;
 import java.time.Duration;
@@ -38,12 +36,8 @@ public final class PageWords {
   private final Locale language;
   private final ZoneId zone;
   private final Instant now;
-  private final Messages own;
-  private final Messages ofRuns;
 
   public PageWords(Locale language, ZoneId zone, Instant now) {
-    this.own = Messages.of(PageWords.class, language);
-    this.ofRuns = Messages.of(RunState.class, language);
     this.language = language;
     this.zone = zone;
     this.now = now;
@@ -61,14 +55,8 @@ public final class PageWords {
     return now;
   }
 
-  /** A text of the console. */
   public String text(String key, Object... arguments) {
-    return own.text(key, arguments);
-  }
-
-  /** A text that the terminal shows about runs too. */
-  public String ofRuns(String key, Object... arguments) {
-    return ofRuns.text(key, arguments);
+    return Text.of(key, arguments).in(language);
   }
 
   /** A sentence of a finding, which has its times in UTC. */
@@ -98,7 +86,7 @@ public final class PageWords {
   /** The same, where a diagnosis that is done does not read like a repair. */
   public String state(String word, String mode) {
     boolean own = word.equals(IncidentRun.STARTING) || word.equals(IncidentRun.GONE);
-    return own ? text("state." + word) : RunStatus.of(word, mode, language).words();
+    return own ? text("web.state." + word) : RunStatus.of(word, mode, language).words();
   }
 
   /** What is shown of a run, with its times in the reader's zone. */
@@ -108,7 +96,7 @@ public final class PageWords {
 
   public String mode(String word) {
     return Stream.of(Mode.values()).anyMatch(mode -> mode.word().equals(word))
-        ? text("mode." + word)
+        ? text("web.mode." + word)
         : word;
   }
 
@@ -119,11 +107,11 @@ public final class PageWords {
   /** Day and minute; with the year unless it is this one. */
   public String time(Instant at) {
     boolean thisYear = at.atZone(zone).getYear() == now.atZone(zone).getYear();
-    return format(text(thisYear ? "format.time" : "format.time.year"), at);
+    return format(text(thisYear ? "web.format.time" : "web.format.time.year"), at);
   }
 
   public String day(Instant at) {
-    return format(text("format.day"), at);
+    return format(text("web.format.day"), at);
   }
 
   public String clock(Instant at) {
@@ -141,15 +129,15 @@ public final class PageWords {
 
   public String ago(Instant at) {
     Duration age = Duration.between(at, now).truncatedTo(ChronoUnit.MINUTES);
-    return age.isPositive() ? text("ago", span(age)) : text("ago.now");
+    return age.isPositive() ? text("web.ago", span(age)) : text("web.ago.now");
   }
 
   /** Formats a duration using its two largest units. */
   public String span(Duration span) {
     if (span.toSeconds() < 1) {
-      return text("span.instant");
+      return text("web.span.instant");
     }
-    return new Wording(language, zone).text("plain", span);
+    return new Wording(language, zone).text("incidents.plain", span);
   }
 
   /** With durations as users type them. */

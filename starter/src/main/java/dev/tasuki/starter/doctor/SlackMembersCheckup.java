@@ -18,7 +18,7 @@ import dev.tasuki.slack.app.SlackApp;
 import dev.tasuki.starter.slack.SlackCalls;
 import dev.tasuki.starter.slack.SlackWorkspace;
 import dev.tasuki.starter.slack.SocketConnection;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;
 import java.net.URI;
@@ -47,7 +47,6 @@ final class SlackMembersCheckup implements Checkup {
   private final Secrets secrets;
   private final Outbound outbound;
   private final Locale language;
-  private final Messages messages;
 
   SlackMembersCheckup(
       SlackConfiguration settings,
@@ -60,7 +59,6 @@ final class SlackMembersCheckup implements Checkup {
     this.settings = settings;
     this.people = people;
     this.secrets = secrets;
-    this.messages = Messages.of(SlackMembersCheckup.class, language);
   }
 
   @Override
@@ -78,8 +76,10 @@ final class SlackMembersCheckup implements Checkup {
       found.add(
           settings.signingSecrets().isEmpty()
               ? Diagnosis.broken(
-                  SECRETS, messages.text("secrets.none"), messages.text("secrets.none.fix"))
-              : Diagnosis.good(SECRETS, messages.text("secrets.good")));
+                  SECRETS,
+                  Text.of("checkup.slack.secrets.none").in(language),
+                  Text.of("checkup.slack.secrets.none.fix").in(language))
+              : Diagnosis.good(SECRETS, Text.of("checkup.slack.secrets.good").in(language)));
     }
     try (SlackCalls calls =
         new SlackCalls(settings.api(), () -> secrets.find(settings.botToken()), outbound, CALL)) {
@@ -91,10 +91,15 @@ final class SlackMembersCheckup implements Checkup {
         found.add(
             Diagnosis.degraded(
                 TEAM,
-                messages.text("team.other", String.valueOf(workspace.getTeamId()), settings.team()),
-                messages.text("team.other.fix")));
+                Text.of(
+                        "checkup.slack.team.other",
+                        String.valueOf(workspace.getTeamId()),
+                        settings.team())
+                    .in(language),
+                Text.of("checkup.slack.team.other.fix").in(language)));
       } else {
-        found.add(Diagnosis.good(TEAM, messages.text("team.good", settings.team())));
+        found.add(
+            Diagnosis.good(TEAM, Text.of("checkup.slack.team.good", settings.team()).in(language)));
         found.add(scopes(workspace));
         if (settings.appToken().isPresent()) {
           found.add(socket(methods, secrets.find(settings.appToken().get())));
@@ -105,9 +110,10 @@ final class SlackMembersCheckup implements Checkup {
         found.addAll(people(methods));
       }
     } catch (SlackApiException e) {
-      found.add(unasked(messages.text("status", e.getResponse().code())));
+      found.add(unasked(Text.of("checkup.slack.status", e.getResponse().code()).in(language)));
     } catch (IOException e) {
-      found.add(unasked(messages.text("away", settings.api(), CauseText.of(e))));
+      found.add(
+          unasked(Text.of("checkup.slack.away", settings.api(), CauseText.of(e)).in(language)));
     }
     return found;
   }
@@ -124,7 +130,9 @@ final class SlackMembersCheckup implements Checkup {
             .toList();
     if (scopes.isEmpty()) {
       return Diagnosis.unknown(
-          TOKEN, messages.text("scopes.unknown"), messages.text("scopes.unknown.fix"));
+          TOKEN,
+          Text.of("checkup.slack.scopes.unknown").in(language),
+          Text.of("checkup.slack.scopes.unknown.fix").in(language));
     }
     SortedSet<String> wanted = SlackApp.scopes(SlackApp.usesGroups(people));
     List<String> lacking = wanted.stream().filter(scope -> !scopes.contains(scope)).toList();
@@ -132,12 +140,14 @@ final class SlackMembersCheckup implements Checkup {
     return lacking.isEmpty()
         ? Diagnosis.good(
             TOKEN,
-            messages.text(
-                spare.isEmpty() ? "scopes.good" : "scopes.spare", String.join(", ", spare)))
+            Text.of(
+                    spare.isEmpty() ? "checkup.slack.scopes.good" : "checkup.slack.scopes.spare",
+                    String.join(", ", spare))
+                .in(language))
         : Diagnosis.degraded(
             TOKEN,
-            messages.text("scopes.lacking", String.join(", ", lacking)),
-            messages.text("scopes.fix"));
+            Text.of("checkup.slack.scopes.lacking", String.join(", ", lacking)).in(language),
+            Text.of("checkup.slack.scopes.fix").in(language));
   }
 
   /** The connection is closed as soon as Slack greets it: it would get the clicks of users. */
@@ -147,19 +157,24 @@ final class SlackMembersCheckup implements Checkup {
     if (!answer.isOk()) {
       return Diagnosis.degraded(
           APP_TOKEN,
-          messages.text("socket.refused", String.valueOf(answer.getError())),
-          messages.text("socket.fix"));
+          Text.of("checkup.slack.socket.refused", String.valueOf(answer.getError())).in(language),
+          Text.of("checkup.slack.socket.fix").in(language));
     }
     URI url = URI.create(answer.getUrl());
     String way = outbound.way(url).in(language);
     HttpClient http = outbound.http(SocketConnection.PATIENCE);
     try (SocketConnection _ = SocketConnection.open(http, url, (_, _) -> {})) {
-      return Diagnosis.good(APP_TOKEN, messages.text("socket.good", url.getHost(), way));
+      return Diagnosis.good(
+          APP_TOKEN, Text.of("checkup.slack.socket.good", url.getHost(), way).in(language));
     } catch (IOException e) {
       return Diagnosis.degraded(
           APP_TOKEN,
-          messages.text("socket.closed", url.getHost(), SocketConnection.cause(e).in(language)),
-          messages.text("socket.closed.fix", url.getHost()));
+          Text.of(
+                  "checkup.slack.socket.closed",
+                  url.getHost(),
+                  SocketConnection.cause(e).in(language))
+              .in(language),
+          Text.of("checkup.slack.socket.closed.fix", url.getHost()).in(language));
     } finally {
       http.shutdownNow();
     }
@@ -184,8 +199,9 @@ final class SlackMembersCheckup implements Checkup {
             group ->
                 Diagnosis.degraded(
                     "people.groups." + group.name(),
-                    messages.text("group.unknown", group.slackGroup().orElseThrow()),
-                    messages.text("group.fix")))
+                    Text.of("checkup.slack.group.unknown", group.slackGroup().orElseThrow())
+                        .in(language),
+                    Text.of("checkup.slack.group.fix").in(language)))
         .toList();
   }
 
@@ -195,7 +211,9 @@ final class SlackMembersCheckup implements Checkup {
     if (known.isEmpty()) {
       return List.of(
           Diagnosis.degraded(
-              MEMBERS, messages.text("people.none"), messages.text("people.none.fix")));
+              MEMBERS,
+              Text.of("checkup.slack.people.none").in(language),
+              Text.of("checkup.slack.people.none.fix").in(language)));
     }
     List<Diagnosis> strangers = new ArrayList<>();
     for (Member member : known) {
@@ -204,7 +222,9 @@ final class SlackMembersCheckup implements Checkup {
       if (MISSING_SCOPE.equals(answer.getError())) {
         return List.of(
             Diagnosis.unknown(
-                MEMBERS, messages.text("people.unasked"), messages.text("scopes.fix")));
+                MEMBERS,
+                Text.of("checkup.slack.people.unasked").in(language),
+                Text.of("checkup.slack.scopes.fix").in(language)));
       }
       if (!answer.isOk()
           || answer.getUser().isDeleted()
@@ -213,17 +233,20 @@ final class SlackMembersCheckup implements Checkup {
         strangers.add(
             Diagnosis.degraded(
                 MEMBERS + "." + member.name(),
-                messages.text("people.stranger", id),
-                messages.text("people.stranger.fix", member.name())));
+                Text.of("checkup.slack.people.stranger", id).in(language),
+                Text.of("checkup.slack.people.stranger.fix", member.name()).in(language)));
       }
     }
     return strangers.isEmpty()
-        ? List.of(Diagnosis.good(MEMBERS, messages.text("people.good", known.size())))
+        ? List.of(
+            Diagnosis.good(
+                MEMBERS, Text.of("checkup.slack.people.good", known.size()).in(language)))
         : strangers;
   }
 
   private Diagnosis refused(SlackApiTextResponse answer) {
-    return unasked(messages.text("refused", String.valueOf(answer.getError())));
+    return unasked(
+        Text.of("checkup.slack.refused", String.valueOf(answer.getError())).in(language));
   }
 
   private static Diagnosis unasked(String why) {

@@ -93,12 +93,12 @@ public final class DrillControl implements DrillWorkflow.Steps {
       case Inject.Alert alert ->
           step.incident().isEmpty()
               ? open(drill, alert)
-              : say(drill, step, key, words.text("drill.says.alert", alert.title()));
+              : say(drill, step, key, words.text("incidents.drill.says.alert", alert.title()));
       case Inject.Sign sign -> say(drill, step, key, sign.text());
       case Inject.Absence away ->
-          say(drill, step, key, words.text("drill.says.absent", away.person()));
+          say(drill, step, key, words.text("incidents.drill.says.absent", away.person()));
       case Inject.Press press ->
-          say(drill, step, key, words.text("drill.says.press", press.question()));
+          say(drill, step, key, words.text("incidents.drill.says.press", press.question()));
     };
   }
 
@@ -110,7 +110,7 @@ public final class DrillControl implements DrillWorkflow.Steps {
             alert.service(),
             List.of(drill.scenario().target()),
             alert.severity(),
-            words.text("drill.says.word", drill.scenario().abortWord()),
+            words.text("incidents.drill.says.word", drill.scenario().abortWord()),
             alert.security(),
             "",
             true,
@@ -203,7 +203,9 @@ public final class DrillControl implements DrillWorkflow.Steps {
                     drill,
                     step,
                     "over",
-                    words.text("drill.says.over", DrillText.ending(told, words), total).strip());
+                    words
+                        .text("incidents.drill.says.over", DrillText.ending(told, words), total)
+                        .strip());
           }
           if (view.phase().active()) {
             var _ =

@@ -137,11 +137,11 @@ public final class IncidentDiagnoses implements DiagnosesWorkflow.Steps {
         Candidates.of(wanted, id -> runbooks.find(id).map(StartableRunbook::definition))) {
       Optional<String> why =
           !one.lacking().isEmpty()
-              ? Optional.of(words.text("diagnoses.lacking", one.lacking()))
+              ? Optional.of(words.text("incidents.diagnoses.lacking", one.lacking()))
               : room > 0
                   ? refusal(one, asking, incident)
-                  : Optional.of(words.text("diagnoses.many"));
-      why.ifPresent(it -> left.add(words.text("noted", one.runbook(), it)));
+                  : Optional.of(words.text("incidents.diagnoses.many"));
+      why.ifPresent(it -> left.add(words.text("incidents.noted", one.runbook(), it)));
       room -= why.isEmpty() ? 1 : 0;
     }
     return left;
@@ -156,7 +156,7 @@ public final class IncidentDiagnoses implements DiagnosesWorkflow.Steps {
       if (e.error().category().passing()) {
         throw e;
       }
-      return Optional.of(Bounded.line(words.text("plain", e.text()), REASON));
+      return Optional.of(Bounded.line(words.text("incidents.plain", e.text()), REASON));
     }
   }
 
@@ -200,7 +200,8 @@ public final class IncidentDiagnoses implements DiagnosesWorkflow.Steps {
 
   private void note(WantedDiagnoses wanted, List<String> left) {
     if (!left.isEmpty()) {
-      String text = Bounded.line(words.text("diagnoses.left", String.join("; ", left)), FACT);
+      String text =
+          Bounded.line(words.text("incidents.diagnoses.left", String.join("; ", left)), FACT);
       var _ =
           incidents.order(
               signer.sign(

@@ -22,7 +22,6 @@ import dev.tasuki.starter.run.RunStart;
 import dev.tasuki.starter.run.Runs;
 import dev.tasuki.starter.run.TemporalRuns;
 import dev.tasuki.starter.text.Bounded;
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
 import io.temporal.client.WorkflowClient;
 import jakarta.inject.Singleton;
@@ -78,7 +77,7 @@ public final class ReadinessChecks implements ReadinessWorkflow.Steps {
     this.memories = memories;
     this.signer = signer;
     this.clock = clock;
-    this.text = new ReadinessText(Messages.of(ReadinessChecks.class, configuration.language()));
+    this.text = new ReadinessText(configuration.language());
   }
 
   private boolean isLatest(Instant night) {

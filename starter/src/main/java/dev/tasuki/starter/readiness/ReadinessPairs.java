@@ -23,12 +23,13 @@ import dev.tasuki.starter.run.RunIds;
 import dev.tasuki.starter.run.RunStart;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.values.json.Json;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.ErrorText;
 import jakarta.inject.Singleton;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -41,13 +42,13 @@ final class ReadinessPairs {
   private final TasukiConfiguration configuration;
   private final Runbooks runbooks;
   private final ConfiguredTargets targets;
-  private final Messages texts;
+  private final Locale language;
 
   ReadinessPairs(TasukiConfiguration configuration, Runbooks runbooks, ConfiguredTargets targets) {
     this.configuration = configuration;
     this.runbooks = runbooks;
     this.targets = targets;
-    this.texts = Messages.of(ReadinessPairs.class, configuration.language());
+    this.language = configuration.language();
   }
 
   record Pair(String runbook, Target target) {
@@ -137,14 +138,12 @@ final class ReadinessPairs {
         .filter(gate -> !gate.target().contains("${"))
         .filter(gate -> gate.nobody().isPresent())
         .map(gate -> gate.nobodyText())
-        .forEach(
-            why ->
-                found.add(ErrorText.of(RunbookError.CONFIGURATION_INVALID, why, texts.language())));
+        .forEach(why -> found.add(ErrorText.of(RunbookError.CONFIGURATION_INVALID, why, language)));
     // A group may stand anywhere: in a gate, a form, or the input of an action.
     String named = Json.write(List.of(runbook, gates, target));
     configuration.people().groups().values().stream()
         .filter(group -> group.members().isEmpty() && named.contains(Json.write(group.name())))
-        .forEach(group -> found.add(texts.text("group.empty", group.name())));
+        .forEach(group -> found.add(Text.of("readiness.group.empty", group.name()).in(language)));
     try {
       targets.checkSystems(runbook, target, Mode.EXECUTE);
     } catch (RunbookException e) {
@@ -154,7 +153,7 @@ final class ReadinessPairs {
   }
 
   String words(RunbookException e) {
-    return ErrorText.of(e, texts.language());
+    return ErrorText.of(e, language);
   }
 
   /**
@@ -181,7 +180,7 @@ final class ReadinessPairs {
             given,
             new Person(ReadinessSettings.REQUESTER, List.of()),
             settings.mode(),
-            texts.text("reason"),
+            Text.of("readiness.reason").in(language),
             Optional.empty(),
             pair.cause(night),
             "",

@@ -8,23 +8,23 @@ import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.run.RunCard;
 import dev.tasuki.runs.view.run.StepTitles;
 import dev.tasuki.starter.text.Bounded;
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.DryRun;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Findings and the morning message, in words. */
-record ReadinessText(Messages texts) {
+record ReadinessText(Locale language) {
   private static final int MOST_LINES = 20;
 
   List<String> ofRights(Optional<RightsRequest.Lacking> said) {
     return said.map(RightsRequest.Lacking::sentences)
-        .orElseGet(() -> List.of(texts.text("rights.unanswered")));
+        .orElseGet(() -> List.of(Text.of("readiness.rights.unanswered").in(language)));
   }
 
   /** What went wrong in a run that has got as far as it can. */
@@ -35,7 +35,7 @@ record ReadinessText(Messages texts) {
               view, view.open().held().getFirst().path(), view.open().held().getFirst().whyText()));
     }
     if (view.state().ended() && !view.state().good()) {
-      RunCard card = RunCard.of(view, texts.language());
+      RunCard card = RunCard.of(view, language);
       return Optional.of(card.problems().isEmpty() ? card.now() : card.wrong());
     }
     // A dry run goes on after this, and a real one would not.
@@ -46,27 +46,29 @@ record ReadinessText(Messages texts) {
   }
 
   private String atStep(RunView view, String path, Text what) {
-    return StepTitles.of(view).in(Text.join(": ", path, what)).in(texts.language());
+    return StepTitles.of(view).in(Text.join(": ", path, what)).in(language);
   }
 
   String late(RunView view) {
-    return texts.text("run.late", NowText.of(view, texts.language()));
+    return Text.of("readiness.run.late", NowText.of(view, language)).in(language);
   }
 
   /** One line for each reason, with all that it hinders. */
   String morning(ReadinessReport report) {
     List<String> lines = new ArrayList<>();
     lines.add(
-        texts.text(
-            report.failing() == 0 ? "morning.good" : "morning.bad",
-            report.checked(),
-            report.tried(),
-            report.failing()));
+        Text.of(
+                report.failing() == 0 ? "readiness.morning.good" : "readiness.morning.bad",
+                report.checked(),
+                report.tried(),
+                report.failing())
+            .in(language));
     if (report.checked() < report.planned()) {
-      lines.add(texts.text("morning.unchecked", report.planned() - report.checked()));
+      lines.add(
+          Text.of("readiness.morning.unchecked", report.planned() - report.checked()).in(language));
     }
     if (report.findings().size() == ReadinessReport.MOST_FINDINGS) {
-      lines.add(texts.text("morning.first", ReadinessReport.MOST_FINDINGS));
+      lines.add(Text.of("readiness.morning.first", ReadinessReport.MOST_FINDINGS).in(language));
     }
     Map<String, String> reasons =
         report.findings().stream()
@@ -87,7 +89,7 @@ record ReadinessText(Messages texts) {
                         + ": "
                         + Bounded.line(one.getKey(), 300)));
     if (reasons.size() > MOST_LINES) {
-      lines.add(texts.text("morning.more", reasons.size() - MOST_LINES));
+      lines.add(Text.of("readiness.morning.more", reasons.size() - MOST_LINES).in(language));
     }
     return String.join("\n", lines);
   }

@@ -85,7 +85,7 @@ public final class SummaryWording {
               .limit(LINES)
               .toList();
       return restsOn(summary, lines)
-          ? new Section(words.text("summary.worded", asked.name()), lines)
+          ? new Section(words.text("incidents.summary.worded", asked.name()), lines)
           : without(words, "unfounded", "");
     } catch (RunbookException e) {
       return without(words, "failed", e.error().id());
@@ -109,7 +109,7 @@ public final class SummaryWording {
             "model", asked.name(),
             "messages",
                 List.of(
-                    Map.of("role", "system", "content", words.text("summary.prompt")),
+                    Map.of("role", "system", "content", words.text("incidents.summary.prompt")),
                     Map.of("role", "user", "content", summary.plain())));
     HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create(asked.api() + "/chat/completions"))
@@ -140,6 +140,7 @@ public final class SummaryWording {
 
   private static Section without(Wording words, String why, String detail) {
     return words.section(
-        "summary.unworded", Stream.of(words.text("summary.unworded." + why, detail)));
+        "incidents.summary.unworded",
+        Stream.of(words.text("incidents.summary.unworded." + why, detail)));
   }
 }

@@ -19,11 +19,11 @@ import dev.tasuki.starter.library.StartableRunbook;
 import dev.tasuki.starter.ring.RingSteps.Child;
 import dev.tasuki.starter.ring.RingSteps.Wave;
 import dev.tasuki.starter.text.Bounded;
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -68,8 +68,8 @@ public final class RingRunbook implements StartableRunbook {
     RunbookDefinition runbook = each.definition();
     String kind = runbook.target() == TargetKind.CLUSTER ? "cluster" : "account";
     List<Wave> waves = new ArrayList<>();
-    Messages texts = Messages.of(RingRunbook.class, configuration.language());
-    RingUnits units = new RingUnits(ring, configuration, organization, texts);
+    Locale language = configuration.language();
+    RingUnits units = new RingUnits(ring, configuration, organization, language);
     for (Ring.Wave wave : units.waves()) {
       List<Child> fitting =
           wave.targets().stream()
@@ -92,12 +92,12 @@ public final class RingRunbook implements StartableRunbook {
     }
     Optional<RingWatch> watch =
         mode == Mode.EXECUTE && ring.watch()
-            ? Optional.of(new RingWatch(ring, configuration.systems(), texts))
+            ? Optional.of(new RingWatch(ring, configuration.systems(), language))
             : Optional.empty();
     RunbookDefinition definition =
         new RunbookDefinition(
             runbook.id(),
-            texts.text("ring.title", runbook.title()),
+            Text.of("ring.title", runbook.title()).in(language),
             runbook.category(),
             runbook.owner(),
             runbook.summary(),
@@ -110,7 +110,7 @@ public final class RingRunbook implements StartableRunbook {
             List.of(
                 new Phase(
                     PhaseName.STEPS,
-                    new RingSteps(runbook.id(), mode == Mode.DIAGNOSE, watch, units, texts)
+                    new RingSteps(runbook.id(), mode == Mode.DIAGNOSE, watch, units, language)
                         .of(waves))));
     PinnedRunbook inner = each.pin();
     SortedMap<String, RunbookDefinition> runbooks = new TreeMap<>(inner.runbooks());

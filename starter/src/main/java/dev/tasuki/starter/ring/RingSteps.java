@@ -12,10 +12,11 @@ import dev.tasuki.runbook.definition.OnTimeout;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.definition.Until;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -32,7 +33,7 @@ final class RingSteps {
   private final boolean diagnoses;
   private final Optional<RingWatch> watch;
   private final RingUnits units;
-  private final Messages texts;
+  private final Locale language;
 
   /** Ids of the steps that run a child, in order, each with its target. */
   private final List<Placed> children = new ArrayList<>();
@@ -63,12 +64,12 @@ final class RingSteps {
       boolean diagnoses,
       Optional<RingWatch> watch,
       RingUnits units,
-      Messages texts) {
+      Locale language) {
     this.units = units;
     this.runbook = runbook;
     this.diagnoses = diagnoses;
     this.watch = watch;
-    this.texts = texts;
+    this.language = language;
   }
 
   List<Step> of(List<Wave> waves) {
@@ -80,10 +81,10 @@ final class RingSteps {
       if (!diagnoses && number < waves.size() && wave.soak().isPresent()) {
         after.add(
             new Step.Wait(
-                head("soak" + number, texts.text("ring.soak", number), Optional.empty()),
+                head("soak" + number, Text.of("ring.soak", number).in(language), Optional.empty()),
                 new Template(wave.soak().get().toSeconds() + "s")));
       }
-      steps.addAll(together("after" + number, texts.text("ring.watch", number), after));
+      steps.addAll(together("after" + number, Text.of("ring.watch", number).in(language), after));
     }
     if (diagnoses) {
       String unread = joined(" || ", one -> "state.%s!='done'".formatted(one.id()));
@@ -108,7 +109,8 @@ final class RingSteps {
     for (int batch = 0; batch < batches.size(); batch++) {
       int first = children.size();
       List<Step> runs = batches.get(batch).stream().map(this::run).toList();
-      steps.addAll(together(id + "Part" + (batch + 1), texts.text("ring.together"), runs));
+      steps.addAll(
+          together(id + "Part" + (batch + 1), Text.of("ring.together").in(language), runs));
       if (!diagnoses) {
         children.subList(first, children.size()).forEach(one -> steps.add(handedOver(one)));
       }
@@ -122,10 +124,10 @@ final class RingSteps {
             .orElse(targets.getFirst());
     boolean unseen = watch.filter(it -> !targets.stream().allMatch(it::sees)).isPresent();
     String ask =
-        texts.text(unseen ? "ring.ask-unseen" : "ring.ask", number, all, runbook, names)
+        Text.of(unseen ? "ring.ask-unseen" : "ring.ask", number, all, runbook, names).in(language)
             + constant(wave.note());
     return new Step.Group(
-        head(id, texts.text("ring.wave", number, all), Optional.empty()),
+        head(id, Text.of("ring.wave", number, all).in(language), Optional.empty()),
         steps,
         diagnoses ? Cover.NONE : gated(ask, judged),
         Optional.empty(),
@@ -188,10 +190,10 @@ final class RingSteps {
     return new Step.Group(
         head(
             child.id() + "HandedOver",
-            texts.text("ring.handed-over", name),
+            Text.of("ring.handed-over", name).in(language),
             Optional.of("steps.%s.outcome=='handed-over'".formatted(child.id()))),
         List.of(),
-        gated(texts.text("ring.go-on", runbook, name), child.target()),
+        gated(Text.of("ring.go-on", runbook, name).in(language), child.target()),
         Optional.empty(),
         OnTimeout.HOLD);
   }
@@ -199,7 +201,7 @@ final class RingSteps {
   private Step finish(String id, FinishOutcome outcome, Optional<String> when) {
     String form = diagnoses ? "%s: ${state.%s}" : "%s: ${steps.%s.outcome}";
     return new Step.Finish(
-        head(id, texts.text("ring." + id), when),
+        head(id, Text.of("ring." + id).in(language), when),
         outcome,
         new Template(joined(", ", one -> form.formatted(one.target().name(), one.id()))),
         Optional.empty(),

@@ -18,10 +18,10 @@ import dev.tasuki.runbook.pinned.ActionFacts;
 import dev.tasuki.runbook.pinned.PinnedActions;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.values.json.Json;
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -37,14 +37,14 @@ final class RingUnits {
   private static final int NAMED = 5;
   private final Ring ring;
   private final TasukiConfiguration configuration;
-  private final Messages texts;
+  private final Locale language;
   private final List<UnitsRequest.Member> members;
   private final PinnedActions actions = new PinnedActions(StandardCatalogue.get());
 
-  RingUnits(Ring ring, TasukiConfiguration configuration, OrganizationUnits aws, Messages texts) {
+  RingUnits(Ring ring, TasukiConfiguration configuration, OrganizationUnits aws, Locale language) {
     this.ring = ring;
     this.configuration = configuration;
-    this.texts = texts;
+    this.language = language;
     List<String> units =
         ring.waves().stream()
             .flatMap(wave -> wave.selection().units().stream())
@@ -97,18 +97,20 @@ final class RingUnits {
                     configuration.accounts().values().stream()
                         .noneMatch(account -> account.id().equals(id)))
             .toList();
-    String note = " " + texts.text("ring.units", Bounded.line(String.join(", ", units), 80));
+    String note =
+        " " + Text.of("ring.units", Bounded.line(String.join(", ", units), 80)).in(language);
     if (unknown.isEmpty()) {
       return note;
     }
     return note
         + " "
-        + texts.text(
-            "ring.unconfigured",
-            unknown.size(),
-            unknown.stream()
-                .limit(NAMED)
-                .collect(Collectors.joining(", ", "", unknown.size() > NAMED ? ", …" : "")));
+        + Text.of(
+                "ring.unconfigured",
+                unknown.size(),
+                unknown.stream()
+                    .limit(NAMED)
+                    .collect(Collectors.joining(", ", "", unknown.size() > NAMED ? ", …" : "")))
+            .in(language);
   }
 
   /**
@@ -137,12 +139,13 @@ final class RingUnits {
                       new Template("5m"),
                       Optional.of(new Expression("!result.stays")),
                       OnTimeout.HOLD,
-                      Optional.of(new Template(texts.text("ring.moved", target.account()))),
+                      Optional.of(
+                          new Template(Text.of("ring.moved", target.account()).in(language))),
                       Optional.empty(),
                       Optional.empty());
               return RingSteps.read(
                   id,
-                  texts.text("ring.stays", target.account()),
+                  Text.of("ring.stays", target.account()).in(language),
                   ring.organization().orElseThrow(),
                   "aws.call",
                   with,

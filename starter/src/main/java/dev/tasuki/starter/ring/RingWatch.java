@@ -12,9 +12,10 @@ import dev.tasuki.runbook.definition.Until;
 import dev.tasuki.runbook.pinned.ActionFacts;
 import dev.tasuki.runbook.pinned.PinnedActions;
 import dev.tasuki.values.json.Json;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -47,15 +48,15 @@ final class RingWatch {
 
   private final Ring ring;
   private final NamedSystems systems;
-  private final Messages texts;
+  private final Locale language;
   private final PinnedActions actions = new PinnedActions(StandardCatalogue.get());
 
   private record Read(String action, Map<String, Object> with, String firing) {}
 
-  RingWatch(Ring ring, NamedSystems systems, Messages texts) {
+  RingWatch(Ring ring, NamedSystems systems, Locale language) {
     this.ring = ring;
     this.systems = systems;
-    this.texts = texts;
+    this.language = language;
   }
 
   boolean sees(Target target) {
@@ -67,7 +68,7 @@ final class RingWatch {
     Read read = read(target, true);
     return step(
         id,
-        texts.text("ring.before", target.name()),
+        Text.of("ring.before", target.name()).in(language),
         target,
         read,
         "distinct(%s)".formatted(read.firing()),
@@ -90,11 +91,17 @@ final class RingWatch {
             OnTimeout.HOLD,
             Optional.of(
                 new Template(
-                    texts.text("ring.worse", target.name(), "${result.firing.join(', ')}"))),
+                    Text.of("ring.worse", target.name(), "${result.firing.join(', ')}")
+                        .in(language))),
             Optional.empty(),
             Optional.empty());
     return step(
-        id, texts.text("ring.after", target.name()), target, read, others, Optional.of(calm));
+        id,
+        Text.of("ring.after", target.name()).in(language),
+        target,
+        read,
+        others,
+        Optional.of(calm));
   }
 
   /** Of the actions in the steps that were made. */

@@ -5,7 +5,7 @@ import dev.tasuki.runs.signed.AlertOrigin;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.starter.text.MarkdownText;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.run.TaskQueues;
 import dev.tasuki.workflows.run.memo.RunMemo;
 import io.temporal.api.enums.v1.WorkflowIdConflictPolicy;
@@ -37,32 +37,32 @@ final class RunOptions {
         .setWorkflowIdConflictPolicy(WorkflowIdConflictPolicy.WORKFLOW_ID_CONFLICT_POLICY_FAIL)
         .setWorkflowIdReusePolicy(WorkflowIdReusePolicy.WORKFLOW_ID_REUSE_POLICY_REJECT_DUPLICATE)
         .setStaticSummary(Bounded.line(runbook.title() + " · " + start.target().name(), SUMMARY))
-        .setStaticDetails(details(runbook, start, Messages.of(RunOptions.class, language)))
+        .setStaticDetails(details(runbook, start, language))
         .setTypedSearchAttributes(attributes)
         .setMemo(RunMemo.of(runbook, start))
         .build();
   }
 
-  private static String details(RunbookDefinition runbook, StartRecord start, Messages messages) {
+  private static String details(RunbookDefinition runbook, StartRecord start, Locale language) {
     StringBuilder details = new StringBuilder();
     runbook.summary().ifPresent(text -> paragraph(details, MarkdownText.of(text, 2_000)));
-    paragraph(details, label("target", messages) + MarkdownText.of(start.target().name(), 200));
+    paragraph(details, label("target", language) + MarkdownText.of(start.target().name(), 200));
     paragraph(
-        details, label("requester", messages) + MarkdownText.of(start.requester().name(), 200));
-    paragraph(details, label("mode", messages) + start.mode().word());
+        details, label("requester", language) + MarkdownText.of(start.requester().name(), 200));
+    paragraph(details, label("mode", language) + start.mode().word());
     if (!start.reason().isEmpty()) {
-      paragraph(details, label("reason", messages) + MarkdownText.of(start.reason(), 1_000));
+      paragraph(details, label("reason", language) + MarkdownText.of(start.reason(), 1_000));
     }
     start
         .bundle()
         .ifPresent(
-            bundle -> paragraph(details, label("bundle", messages) + MarkdownText.of(bundle, 200)));
-    start.alert().ifPresent(alert -> alert(details, alert, messages));
+            bundle -> paragraph(details, label("bundle", language) + MarkdownText.of(bundle, 200)));
+    start.alert().ifPresent(alert -> alert(details, alert, language));
     return details.toString().strip();
   }
 
-  private static void alert(StringBuilder details, AlertOrigin alert, Messages messages) {
-    String text = label("alert", messages) + MarkdownText.of(alert.name(), 200);
+  private static void alert(StringBuilder details, AlertOrigin alert, Locale language) {
+    String text = label("alert", language) + MarkdownText.of(alert.name(), 200);
     if (!alert.summary().isEmpty()) {
       text += ": " + MarkdownText.of(alert.summary(), 500);
     }
@@ -70,8 +70,8 @@ final class RunOptions {
     paragraph(details, link.isPresent() ? text + " " + link.get() : text);
   }
 
-  private static String label(String key, Messages messages) {
-    return "**" + messages.text("details." + key) + "** ";
+  private static String label(String key, Locale language) {
+    return "**" + Text.of("temporal-ui.details." + key).in(language) + "** ";
   }
 
   private static void paragraph(StringBuilder details, String text) {

@@ -10,8 +10,8 @@ import dev.tasuki.runbook.trigger.ScheduleTimes;
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.starter.library.LibraryRunbooks;
 import dev.tasuki.starter.library.Runbooks;
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.TerminalLanguage;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.ErrorText;
 import dev.tasuki.workflows.namespace.connection.TemporalConnection;
 import io.temporal.serviceclient.WorkflowServiceStubs;
@@ -49,18 +49,18 @@ public final class SchedulePlanApplication {
     // The command line has read the same file, and found it right.
     TasukiConfiguration configuration =
         ConfigurationReader.read(Path.of(arguments[0]), environment).configuration().orElseThrow();
-    Messages texts = Messages.of(SchedulePlanApplication.class, TerminalLanguage.of(environment));
+    Locale language = TerminalLanguage.of(environment);
     PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
     try (LibraryRunbooks runbooks = LibraryRunbooks.load(configuration, Duration.ofDays(1))) {
-      System.exit(plan(configuration, runbooks, texts, out::println) ? 0 : 1);
+      System.exit(plan(configuration, runbooks, language, out::println) ? 0 : 1);
     } catch (RunbookException e) {
-      out.println(words(e, texts));
+      out.println(words(e, language));
       System.exit(e.error() == RunbookError.TEMPORAL_UNREACHABLE ? UNREACHABLE : 1);
     }
   }
 
   private static boolean plan(
-      TasukiConfiguration configuration, Runbooks runbooks, Messages texts, Consumer<String> out) {
+      TasukiConfiguration configuration, Runbooks runbooks, Locale language, Consumer<String> out) {
     Instant now = Instant.now();
     SortedMap<String, WantedSchedule> wanted =
         new WantedSchedules(configuration, runbooks, Clock.systemUTC()).all();
@@ -69,21 +69,25 @@ public final class SchedulePlanApplication {
         new TemporalSchedules(stubs, configuration).plan(wanted, runbooks.leftOut().isEmpty(), now);
     for (TemporalSchedules.Adjustment one : plan) {
       out.accept(
-          texts.text(
-              "plan." + one.operation().name().toLowerCase(Locale.ROOT),
-              name(one.id()),
-              String.join(", ", one.keys())));
+          Text.of(
+                  "schedules.plan." + one.operation().name().toLowerCase(Locale.ROOT),
+                  name(one.id()),
+                  String.join(", ", one.keys()))
+              .in(language));
       Optional.ofNullable(wanted.get(one.id()))
           .ifPresent(
               schedule ->
                   out.accept(
                       "    "
-                          + texts.text(
-                              schedule.when().paused() ? "plan.paused" : "plan.times",
-                              schedule.start(),
-                              schedule.when().cron(),
-                              schedule.when().zone(),
-                              next(schedule.times(), now))));
+                          + Text.of(
+                                  schedule.when().paused()
+                                      ? "schedules.plan.paused"
+                                      : "schedules.plan.times",
+                                  schedule.start(),
+                                  schedule.when().cron(),
+                                  schedule.when().zone(),
+                                  next(schedule.times(), now))
+                              .in(language)));
     }
     List<String> wrong =
         Stream.concat(
@@ -93,17 +97,21 @@ public final class SchedulePlanApplication {
                             one.refusal().stream()
                                 .map(
                                     why ->
-                                        texts.text(
-                                            "plan.refused", name(one.id()), words(why, texts)))),
+                                        Text.of(
+                                                "schedules.plan.refused",
+                                                name(one.id()),
+                                                words(why, language))
+                                            .in(language))),
                 runbooks.leftOut().stream().map(file -> "! " + TerminalText.line(file.line())))
             .toList();
     wrong.forEach(out);
     out.accept(
-        texts.text(
-            "plan.end",
-            plan.stream()
-                .filter(one -> one.operation() != TemporalSchedules.Operation.KEEP)
-                .count()));
+        Text.of(
+                "schedules.plan.end",
+                plan.stream()
+                    .filter(one -> one.operation() != TemporalSchedules.Operation.KEEP)
+                    .count())
+            .in(language));
     return wrong.isEmpty();
   }
 
@@ -119,7 +127,7 @@ public final class SchedulePlanApplication {
         .collect(Collectors.joining(", "));
   }
 
-  private static String words(RunbookException e, Messages texts) {
-    return e.error().id() + ": " + ErrorText.of(e, texts.language());
+  private static String words(RunbookException e, Locale language) {
+    return e.error().id() + ": " + ErrorText.of(e, language);
   }
 }

@@ -10,8 +10,9 @@ import dev.tasuki.starter.slack.dialog.SlackReply.Refused;
 import dev.tasuki.starter.slack.dialog.SlackReply.Said;
 import dev.tasuki.starter.slack.dialog.SlackRequest;
 import dev.tasuki.values.json.Json;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -27,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * opened only within them: work that takes longer shows that it goes on, and its reply follows.
  */
 record ReplyDelivery(
-    SlackRequest request, Supplier<Messages> texts, SlackCalls calls, Executor threads) {
+    SlackRequest request, Supplier<Locale> language, SlackCalls calls, Executor threads) {
   private static final Logger LOG = LoggerFactory.getLogger(ReplyDelivery.class);
   private static final Duration BEFORE_OPENING = Duration.ofMillis(1_200);
   private static final Duration BEFORE_ANSWERING = Duration.ofSeconds(2);
@@ -63,7 +64,7 @@ record ReplyDelivery(
       // Delay the update until Slack has this response, which would otherwise overwrite it.
       CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, threads)
           .execute(() -> replace(request.window(), work.join()));
-      return update(Modal.withBanner(request, texts.get().text("working")));
+      return update(Modal.withBanner(request, Text.of("dialog.working").in(language.get())));
     }
     if (work.join() instanceof Mistakes(var byField)) {
       return Json.write(Map.of("response_action", "errors", "errors", byField));
@@ -76,7 +77,7 @@ record ReplyDelivery(
     if (window.isEmpty()
         && Dialogs.mayNeedWindow(request)
         && within(work, BEFORE_OPENING).isEmpty()) {
-      window = open(asModal(Said.of(texts.get().text("working"))));
+      window = open(asModal(Said.of(Text.of("dialog.working").in(language.get()))));
     }
     SlackReply reply = work.join();
     Optional<Said> message =
@@ -88,7 +89,10 @@ record ReplyDelivery(
     if (message.isPresent() && request.window().isEmpty()) {
       boolean told = calls.tell(request, message.get());
       if (!window.isEmpty()) {
-        var _ = replace(window, told ? Said.of(texts.get().text("answered-in-channel")) : reply);
+        var _ =
+            replace(
+                window,
+                told ? Said.of(Text.of("dialog.answered-in-channel").in(language.get())) : reply);
       }
       return;
     }
@@ -99,7 +103,7 @@ record ReplyDelivery(
     if (message.isPresent()) {
       calls.tell(request, message.get());
     } else if (!shown) {
-      calls.tell(request, Said.of(texts.get().text("unopened")));
+      calls.tell(request, Said.of(Text.of("dialog.unopened").in(language.get())));
     }
   }
 
@@ -130,7 +134,7 @@ record ReplyDelivery(
   private Modal asModal(SlackReply reply) {
     return switch (reply) {
       case Modal modal -> modal;
-      case Said said -> Modal.of(request, texts.get(), "home", "", "", said.blocks());
+      case Said said -> Modal.of(request, language.get(), "dialog.home", "", "", said.blocks());
       case Refused(var why) ->
           request.window().isEmpty()
               ? asModal(Said.of(why))

@@ -20,11 +20,12 @@ import dev.tasuki.starter.slack.dialog.SlackReply;
 import dev.tasuki.starter.slack.dialog.SlackRequest;
 import dev.tasuki.starter.status.StatusService;
 import dev.tasuki.values.json.Json;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -123,7 +124,8 @@ public final class SlackEndpoint implements AutoCloseable {
       return new Answer(200, Optional.empty(), "");
     }
     signature
-        .orElseThrow(() -> new Declined(RunbookError.UNAUTHENTICATED, "socket-only").inEnglish())
+        .orElseThrow(
+            () -> new Declined(RunbookError.UNAUTHENTICATED, "dialog.socket-only").inEnglish())
         .verify(
             body, first(byName, SlackSignature.TIMESTAMP), first(byName, SlackSignature.SIGNATURE));
     JsonNode payload;
@@ -151,15 +153,14 @@ public final class SlackEndpoint implements AutoCloseable {
     if (request.kind() == SlackRequest.Kind.OTHER) {
       return "";
     }
-    AtomicReference<Messages> texts =
-        new AtomicReference<>(Messages.of(Dialogs.class, settings.configuration().language()));
-    Supplier<Messages> language = () -> Objects.requireNonNull(texts.get());
+    AtomicReference<Locale> chosen = new AtomicReference<>(settings.configuration().language());
+    Supplier<Locale> language = () -> Objects.requireNonNull(chosen.get());
     CompletableFuture<SlackReply> work;
     try {
       PersonRequest visit = admitted(request, () -> people.configured(request));
-      texts.set(visit.texts());
+      chosen.set(visit.language());
       if (!places.tryAcquire()) {
-        throw new Declined(RunbookError.TARGET_THROTTLED, "busy");
+        throw new Declined(RunbookError.TARGET_THROTTLED, "dialog.busy");
       }
       work =
           CompletableFuture.supplyAsync(
@@ -168,7 +169,7 @@ public final class SlackEndpoint implements AutoCloseable {
                           () -> {
                             PersonRequest confirmed =
                                 admitted(request, () -> people.confirmed(visit));
-                            texts.set(confirmed.texts());
+                            chosen.set(confirmed.language());
                             return carryOut(confirmed);
                           },
                           language),
@@ -195,24 +196,27 @@ public final class SlackEndpoint implements AutoCloseable {
       return dialogs.answer(people.withUserGroups(visit));
     } catch (SlackCalls.Failed e) {
       LOG.warn("Slack did not list its user groups: {}", e.word());
-      SlackReply reply = guarded(() -> dialogs.answer(visit), visit::texts);
+      SlackReply reply = guarded(() -> dialogs.answer(visit), visit::language);
       return reply instanceof SlackReply.Refused(var why)
           ? new SlackReply.Refused(
-              why + "\n" + visit.texts().text("who.groups", SlackText.line(e.word(), 100)))
+              why
+                  + "\n"
+                  + Text.of("dialog.who.groups", SlackText.line(e.word(), 100))
+                      .in(visit.language()))
           : reply;
     }
   }
 
-  private static SlackReply guarded(Supplier<SlackReply> work, Supplier<Messages> texts) {
+  private static SlackReply guarded(Supplier<SlackReply> work, Supplier<Locale> language) {
     try {
       return work.get();
     } catch (Declined e) {
-      return new SlackReply.Refused(e.markup(texts.get()));
+      return new SlackReply.Refused(e.markup(language.get()));
     } catch (RunbookException e) {
-      return new SlackReply.Refused(Declined.markup(e, texts.get()));
+      return new SlackReply.Refused(Declined.markup(e, language.get()));
     } catch (RuntimeException e) {
       LOG.error("a request from Slack failed by a mistake of ours", e);
-      return new SlackReply.Refused(texts.get().text("mistake"));
+      return new SlackReply.Refused(Text.of("dialog.mistake").in(language.get()));
     }
   }
 

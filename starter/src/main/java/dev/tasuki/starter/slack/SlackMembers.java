@@ -11,10 +11,8 @@ import dev.tasuki.configuration.policy.Group;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.starter.slack.dialog.Declined;
-import dev.tasuki.starter.slack.dialog.Dialogs;
 import dev.tasuki.starter.slack.dialog.PersonRequest;
 import dev.tasuki.starter.slack.dialog.SlackRequest;
-import dev.tasuki.values.message.Messages;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,8 +71,8 @@ final class SlackMembers {
         settings
             .people()
             .apply(request.user())
-            .orElseThrow(() -> refused("who.unknown", request.user()));
-    return new PersonRequest(request, person, person, texts(person, Optional.empty()));
+            .orElseThrow(() -> refused("dialog.who.unknown", request.user()));
+    return new PersonRequest(request, person, person, language(person, Optional.empty()));
   }
 
   /** The same once Slack has said that it is a full member, and in which language. */
@@ -84,7 +82,7 @@ final class SlackMembers {
       // Shortcuts on messages come without the id of the app.
       if (!request.app().isEmpty()
           && app.get().filter(ours -> !ours.equals(request.app())).isPresent()) {
-        throw refused("who.app", request.app());
+        throw refused("dialog.who.app", request.app());
       }
       Optional<User> user =
           users
@@ -106,9 +104,9 @@ final class SlackMembers {
           request,
           visit.person(),
           visit.listed(),
-          texts(visit.person(), user.map(User::getLocale)));
+          language(visit.person(), user.map(User::getLocale)));
     } catch (SlackCalls.Failed e) {
-      throw new Declined(RunbookError.TARGET_TRANSIENT, "who.unconfirmed", e.word());
+      throw new Declined(RunbookError.TARGET_TRANSIENT, "dialog.who.unconfirmed", e.word());
     }
   }
 
@@ -122,7 +120,7 @@ final class SlackMembers {
       }
     }
     return new PersonRequest(
-        visit.request(), new Person(visit.listed().name(), all), visit.listed(), visit.texts());
+        visit.request(), new Person(visit.listed().name(), all), visit.listed(), visit.language());
   }
 
   private boolean has(String id, String user) {
@@ -141,10 +139,10 @@ final class SlackMembers {
 
   private void checkMember(User user) {
     if (user.isDeleted()) {
-      throw refused("who.deactivated", user.getId());
+      throw refused("dialog.who.deactivated", user.getId());
     }
     if (user.isRestricted() || user.isUltraRestricted() || user.isStranger() || user.isBot()) {
-      throw refused("who.guest", user.getId());
+      throw refused("dialog.who.guest", user.getId());
     }
     if (!workspace().has(user)) {
       checkTeam(String.valueOf(user.getTeamId()));
@@ -157,18 +155,16 @@ final class SlackMembers {
 
   private void checkTeam(String team) {
     if (!team.equals(settings.slack().team())) {
-      throw refused("who.team", team, settings.slack().team());
+      throw refused("dialog.who.team", team, settings.slack().team());
     }
   }
 
-  private Messages texts(Person person, Optional<String> locale) {
+  private Locale language(Person person, Optional<String> locale) {
     TasukiConfiguration configuration = settings.configuration();
-    return Messages.of(
-        Dialogs.class,
-        Optional.ofNullable(configuration.people().members().get(person.name()))
-            .flatMap(member -> member.contact().language())
-            .or(() -> locale.map(Locale::forLanguageTag))
-            .orElse(configuration.language()));
+    return Optional.ofNullable(configuration.people().members().get(person.name()))
+        .flatMap(member -> member.contact().language())
+        .or(() -> locale.map(tag -> tag.matches("ja(-.*)?") ? Locale.JAPANESE : Locale.ENGLISH))
+        .orElse(configuration.language());
   }
 
   /** An app that was installed without {@code users:read} goes on by the configured ids alone. */

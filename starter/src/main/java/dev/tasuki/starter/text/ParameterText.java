@@ -5,7 +5,7 @@ import dev.tasuki.runbook.definition.ParameterType;
 import dev.tasuki.runs.view.parts.AskedField;
 import dev.tasuki.runs.view.parts.OpenForm;
 import dev.tasuki.values.json.Json;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.DurationText;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -123,19 +123,29 @@ public final class ParameterText {
    * @param picked whether the value is picked from a menu or a calendar, and not typed
    */
   public static String hint(Parameter parameter, boolean picked, Locale language) {
-    Messages messages = Messages.of(ParameterText.class, language);
     List<String> parts =
         new ArrayList<>(parameter.description().filter(text -> !text.isBlank()).stream().toList());
-    String howToType = "hint." + parameter.type().word();
-    if (!picked && messages.has(howToType)) {
-      parts.add(messages.text(howToType));
+    String howToType = "dialog.parameter.hint." + parameter.type().word();
+    if (!picked && Text.exists(howToType)) {
+      parts.add(Text.of(howToType).in(language));
     }
     if (!picked && !parameter.choices().isEmpty()) {
       parts.add(String.join(", ", texts(parameter, parameter.choices())));
     }
-    parameter.min().ifPresent(min -> parts.add(messages.text("hint.min", text(parameter, min))));
-    parameter.max().ifPresent(max -> parts.add(messages.text("hint.max", text(parameter, max))));
-    parameter.pattern().ifPresent(pattern -> parts.add(messages.text("hint.pattern", pattern)));
+    parameter
+        .min()
+        .ifPresent(
+            min ->
+                parts.add(Text.of("dialog.parameter.hint.min", text(parameter, min)).in(language)));
+    parameter
+        .max()
+        .ifPresent(
+            max ->
+                parts.add(Text.of("dialog.parameter.hint.max", text(parameter, max)).in(language)));
+    parameter
+        .pattern()
+        .ifPresent(
+            pattern -> parts.add(Text.of("dialog.parameter.hint.pattern", pattern).in(language)));
     return String.join(" · ", parts);
   }
 }

@@ -32,7 +32,6 @@ import dev.tasuki.starter.console.Visit;
 import dev.tasuki.starter.console.form.FormValues;
 import dev.tasuki.testing.SampleRequest;
 import dev.tasuki.values.json.Json;
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.views.RunExcerpt;
 import dev.tasuki.workflows.interpreter.views.RunMarkdown;
@@ -196,9 +195,7 @@ final class AskedCardLayoutsTest {
   @Test
   void theRequestInTheChannelIsShortAndHasAllButTheDetailsAboveItsButtons() {
     RunView run = waitingFor("questions", REQUEST);
-    List<Block> blocks =
-        new ApprovalRequestMessage(Messages.of(WaitMessage.class, Locale.ENGLISH), SLACK)
-            .brief(run, REQUEST);
+    List<Block> blocks = new ApprovalRequestMessage(Locale.ENGLISH, SLACK).brief(run, REQUEST);
     String above =
         Json.write(blocks.stream().takeWhile(it -> !(it instanceof Block.Actions)).toList());
 
@@ -234,15 +231,13 @@ final class AskedCardLayoutsTest {
   }
 
   private static List<Block> slack(RunView run, Locale language) {
-    Messages messages = Messages.of(WaitMessage.class, language);
     if (!run.open().approvals().isEmpty()) {
-      return new ApprovalRequestMessage(messages, SLACK)
+      return new ApprovalRequestMessage(language, SLACK)
           .details(run, REQUEST).stream()
               .filter(block -> !(block instanceof Block.Actions))
               .toList();
     }
-    return new WaitMessage(messages, language, SLACK)
-        .details(run, Wait.of(run, Optional.empty()).getFirst());
+    return new WaitMessage(language, SLACK).details(run, Wait.of(run, Optional.empty()).getFirst());
   }
 
   private static String console(RunView run, Locale language) {

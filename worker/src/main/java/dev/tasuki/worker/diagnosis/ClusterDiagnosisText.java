@@ -7,7 +7,7 @@ import dev.tasuki.catalogue.kubernetes.diagnosis.Unread;
 import dev.tasuki.diagnosis.metrics.Signal;
 import dev.tasuki.diagnosis.snapshot.Read;
 import dev.tasuki.runs.terminal.TerminalText;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Locale;
 
@@ -16,52 +16,57 @@ final class ClusterDiagnosisText {
   private static final int LISTED = 6;
   private static final int LONGEST = 600;
 
-  private final Messages texts;
+  private final Locale language;
   private final StringBuilder text = new StringBuilder();
 
-  ClusterDiagnosisText(Messages texts) {
-    this.texts = texts;
+  ClusterDiagnosisText(Locale language) {
+    this.language = language;
   }
 
   String write(ClusterDiagnosis found, String source) {
-    line(0, texts.text("all.head", source));
+    line(0, Text.of("diagnose.all.head", source).in(language));
     if (!found.nodesNotReady().isEmpty()) {
-      paragraph(texts.text("all.nodes", few(found.nodesNotReady())));
+      paragraph(Text.of("diagnose.all.nodes", few(found.nodesNotReady())).in(language));
     }
     found.namespaces().stream()
         .filter(ClusterDiagnosis.OfNamespace::isBroken)
         .forEach(this::broken);
     for (ClusterSurvey.NamespaceState one : found.skipped()) {
       if (!one.lackingPods().isEmpty()) {
-        paragraph(texts.text("all.lacking", one.name(), few(one.lackingPods())));
+        paragraph(Text.of("diagnose.all.lacking", one.name(), few(one.lackingPods())).in(language));
       }
     }
-    paragraph(texts.text(found.isBroken() ? "all.next" : "nothing"));
+    paragraph(Text.of(found.isBroken() ? "diagnose.all.next" : "diagnose.nothing").in(language));
     List<String> withLeads =
         found.namespaces().stream()
             .filter(one -> !one.isBroken() && !one.diagnosis().leads().isEmpty())
             .map(ClusterDiagnosis.OfNamespace::namespace)
             .toList();
     if (!withLeads.isEmpty()) {
-      line(0, texts.text("all.leads", few(withLeads)));
+      line(0, Text.of("diagnose.all.leads", few(withLeads)).in(language));
     }
     line(
         0,
-        texts.text(
-            "all.checked",
-            found.namespaces().size(),
-            found.namespaces().size() + found.skipped().size()));
-    line(0, texts.text("unchecked"));
+        Text.of(
+                "diagnose.all.checked",
+                found.namespaces().size(),
+                found.namespaces().size() + found.skipped().size())
+            .in(language));
+    line(0, Text.of("diagnose.unchecked").in(language));
     if (!found.skipped().isEmpty()) {
       line(
           1,
           "- "
-              + texts.text(
-                  "all.skipped",
-                  few(found.skipped().stream().map(ClusterSurvey.NamespaceState::name).toList())));
+              + Text.of(
+                      "diagnose.all.skipped",
+                      few(
+                          found.skipped().stream()
+                              .map(ClusterSurvey.NamespaceState::name)
+                              .toList()))
+                  .in(language));
     }
     if (!found.unread().isEmpty()) {
-      line(1, "- " + texts.text("unread.failed", few(found.unread())));
+      line(1, "- " + Text.of("diagnose.unread.failed", few(found.unread())).in(language));
     }
     List<Unread> unchecked =
         found.namespaces().stream()
@@ -71,8 +76,12 @@ final class ClusterDiagnosisText {
     for (Unread.Why why : Unread.Why.values()) {
       List<Unread> these = unchecked.stream().filter(one -> one.why() == why).toList();
       if (!these.isEmpty()) {
-        String key = "unread." + why.name().toLowerCase(Locale.ROOT);
-        line(1, "- " + texts.text(key, few(these.stream().map(Unread::what).distinct().toList())));
+        String key = "diagnose.unread." + why.name().toLowerCase(Locale.ROOT);
+        line(
+            1,
+            "- "
+                + Text.of(key, few(these.stream().map(Unread::what).distinct().toList()))
+                    .in(language));
         these.stream()
             .map(Unread::message)
             .filter(message -> !message.isEmpty())
@@ -82,9 +91,9 @@ final class ClusterDiagnosisText {
     }
     if (found.namespaces().stream()
         .allMatch(one -> one.diagnosis().missingSignals().contains(Signal.CPU.word()))) {
-      line(1, "- " + texts.text("metrics.none"));
+      line(1, "- " + Text.of("diagnose.metrics.none").in(language));
     }
-    line(1, "- " + texts.text("unchecked.always"));
+    line(1, "- " + Text.of("diagnose.unchecked.always").in(language));
     return text.toString();
   }
 
@@ -93,20 +102,22 @@ final class ClusterDiagnosisText {
     paragraph(one.namespace() + (found.harmed() ? ": " + said(found.harm()) : ":"));
     found.causes().forEach(cause -> line(1, "- " + said(cause.summary())));
     if (found.moreCauses() > 0) {
-      line(1, texts.text("more", found.moreCauses()));
+      line(1, Text.of("diagnose.more", found.moreCauses()).in(language));
     }
     if (found.causes().isEmpty()) {
-      line(1, texts.text("nothing.harmed"));
+      line(1, Text.of("diagnose.nothing.harmed").in(language));
     }
   }
 
   private String few(List<String> names) {
     String first = String.join(", ", names.subList(0, Math.min(LISTED, names.size())));
-    return names.size() > LISTED ? first + " " + texts.text("more", names.size() - LISTED) : first;
+    return names.size() > LISTED
+        ? first + " " + Text.of("diagnose.more", names.size() - LISTED).in(language)
+        : first;
   }
 
   private String said(Bilingual wording) {
-    return texts.language().equals(Locale.JAPANESE) ? wording.ja() : wording.en();
+    return language.equals(Locale.JAPANESE) ? wording.ja() : wording.en();
   }
 
   private void paragraph(String line) {

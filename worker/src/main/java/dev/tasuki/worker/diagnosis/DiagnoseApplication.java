@@ -22,8 +22,8 @@ import dev.tasuki.diagnosis.snapshot.Snapshot;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.values.json.Json;
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.TerminalLanguage;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.values.time.LoadAwareDeadline;
 import dev.tasuki.values.time.ProgressLines;
@@ -37,6 +37,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneId;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -60,7 +61,7 @@ public final class DiagnoseApplication {
       String namespace, String of, Instant at, @JsonUnwrapped Diagnose.Output diagnosis) {}
 
   private final Map<String, String> environment;
-  private final Messages texts;
+  private final Locale language;
   private final PrintWriter out;
   private final PrintWriter err;
   private final Duration forTimeouts;
@@ -74,7 +75,7 @@ public final class DiagnoseApplication {
       Map<String, String> environment, PrintWriter out, PrintWriter err, Duration forTimeouts) {
     this.forTimeouts = forTimeouts;
     this.environment = environment;
-    this.texts = Messages.of(DiagnoseApplication.class, TerminalLanguage.of(environment));
+    this.language = TerminalLanguage.of(environment);
     this.out = out;
     this.err = err;
   }
@@ -100,13 +101,15 @@ public final class DiagnoseApplication {
     } catch (DiagnoseFailure e) {
       return complain(String.valueOf(e.getMessage()), e.code());
     } catch (RunbookException e) {
-      return complain(e.text().in(texts.language()), NOT_READ);
+      return complain(e.text().in(language), NOT_READ);
     } catch (RuntimeException | OutOfMemoryError e) {
       // The message is left out, because it may quote the cluster's objects.
       if (environment.containsKey("TASUKI_DEBUG")) {
         e.printStackTrace(err);
       }
-      return complain(texts.text("failed", e.getClass().getSimpleName()), InternalErrors.EXIT_CODE);
+      return complain(
+          Text.of("diagnose.failed", e.getClass().getSimpleName()).in(language),
+          InternalErrors.EXIT_CODE);
     }
   }
 
@@ -118,13 +121,16 @@ public final class DiagnoseApplication {
   private int diagnose(DiagnoseRequest request) {
     Masks.useOwnPatterns(request.masks());
     Optional<SnapshotFile> file =
-        request.snapshot().map(name -> new SnapshotFile(Path.of(name), texts));
+        request.snapshot().map(name -> new SnapshotFile(Path.of(name), language));
     if (request.all()) {
       return diagnoseAll(request);
     }
     if (request.namespace().isEmpty()) {
       SnapshotFile stored = file.orElseThrow();
-      return answer(stored.read(), texts.text("source.file", stored.file()), request.json());
+      return answer(
+          stored.read(),
+          Text.of("diagnose.source.file", stored.file()).in(language),
+          request.json());
     }
     UserKubeconfig kubeconfig =
         new UserKubeconfig(request.kubeconfig().map(Path::of), request.context(), environment);
@@ -135,9 +141,12 @@ public final class DiagnoseApplication {
             request);
     if (file.isPresent()) {
       file.get().write(snapshot);
-      err.println(texts.text("snapshot.written", file.get().file()));
+      err.println(Text.of("diagnose.snapshot.written", file.get().file()).in(language));
     }
-    return answer(snapshot, texts.text("source.context", kubeconfig.context()), request.json());
+    return answer(
+        snapshot,
+        Text.of("diagnose.source.context", kubeconfig.context()).in(language),
+        request.json());
   }
 
   private int diagnoseAll(DiagnoseRequest request) {
@@ -159,8 +168,9 @@ public final class DiagnoseApplication {
     out.print(
         request.json()
             ? Json.write(found) + "\n"
-            : new ClusterDiagnosisText(texts)
-                .write(found, texts.text("source.context", kubeconfig.context())));
+            : new ClusterDiagnosisText(language)
+                .write(
+                    found, Text.of("diagnose.source.context", kubeconfig.context()).in(language)));
     out.flush();
     if (found.isBroken()) {
       return CAUSE_FOUND;
@@ -193,7 +203,7 @@ public final class DiagnoseApplication {
               client,
               InstantSource.system(),
               MetricSources.named(
-                  request.prometheus(), request.labels(), client, environment, texts.language()));
+                  request.prometheus(), request.labels(), client, environment, language));
       try (ProgressLines _ =
           new ProgressLines(
               seconds -> {
@@ -201,8 +211,12 @@ public final class DiagnoseApplication {
                 if (!request.json()) {
                   err.println(
                       "tasuki: "
-                          + texts.text(
-                              "progress", kubeconfig.server(), seconds, gatherer.answered()));
+                          + Text.of(
+                                  "diagnose.progress",
+                                  kubeconfig.server(),
+                                  seconds,
+                                  gatherer.answered())
+                              .in(language));
                 }
               })) {
         requireAnswer(client, namespace);
@@ -237,27 +251,30 @@ public final class DiagnoseApplication {
   private String refusal(UserKubeconfig kubeconfig, String namespace, KubernetesClientException e) {
     String context = kubeconfig.context();
     if (e.getCode() <= 0) {
-      String why = CauseText.of(e).in(texts.language());
-      return texts.text(
-              CauseText.isTimeout(e) ? "timed-out" : "unreachable",
-              kubeconfig.server(),
-              context,
-              why)
+      String why = CauseText.of(e).in(language);
+      return Text.of(
+                  CauseText.isTimeout(e) ? "diagnose.timed-out" : "diagnose.unreachable",
+                  kubeconfig.server(),
+                  context,
+                  why)
+              .in(language)
           + Outbound.of(environment)
               .proxyFor(URI.create(kubeconfig.server()))
-              .map(proxy -> " " + texts.text("unreachable.proxy", proxy))
+              .map(proxy -> " " + Text.of("diagnose.unreachable.proxy", proxy).in(language))
               .orElse("");
     }
     return switch (e.getCode()) {
-      case 401 -> texts.text("unauthorized", kubeconfig.server(), context);
+      case 401 -> Text.of("diagnose.unauthorized", kubeconfig.server(), context).in(language);
       case 403 ->
-          texts.text(
-              namespace.isEmpty() ? "all.denied" : "denied",
-              context,
-              namespace,
-              KubernetesFailures.text(e));
+          Text.of(
+                  namespace.isEmpty() ? "diagnose.all.denied" : "diagnose.denied",
+                  context,
+                  namespace,
+                  KubernetesFailures.text(e))
+              .in(language);
       default ->
-          texts.text("answered", kubeconfig.server(), e.getCode(), KubernetesFailures.text(e));
+          Text.of("diagnose.answered", kubeconfig.server(), e.getCode(), KubernetesFailures.text(e))
+              .in(language);
     };
   }
 
@@ -265,19 +282,21 @@ public final class DiagnoseApplication {
     Diagnose.Input asked = snapshot.asked();
     Cluster cluster = new Cluster(snapshot);
     if (cluster.lacks("Namespace", "", asked.namespace())) {
-      throw new DiagnoseFailure(WRONG_INPUT, texts.text("no-namespace", asked.namespace(), source));
+      throw new DiagnoseFailure(
+          WRONG_INPUT, Text.of("diagnose.no-namespace", asked.namespace(), source).in(language));
     }
     Diagnose.Output found = Diagnoser.of(snapshot);
     String[] named = asked.of().split("/", 2);
     boolean gone = named.length == 2 && cluster.lacks(named[0], asked.namespace(), named[1]);
     if (gone && found.causes().isEmpty() && found.workload().isEmpty()) {
       throw new DiagnoseFailure(
-          WRONG_INPUT, texts.text("no-object", asked.of(), asked.namespace(), source));
+          WRONG_INPUT,
+          Text.of("diagnose.no-object", asked.of(), asked.namespace(), source).in(language));
     }
     out.print(
         json
             ? Json.write(new Answer(asked.namespace(), asked.of(), snapshot.at(), found)) + "\n"
-            : new DiagnosisText(texts, ZoneId.systemDefault(), snapshot)
+            : new DiagnosisText(language, ZoneId.systemDefault(), snapshot)
                 .write(found, source, gone));
     out.flush();
     if (!found.causes().isEmpty() || found.harmed()) {

@@ -10,7 +10,7 @@ import dev.tasuki.diagnosis.metrics.Series;
 import dev.tasuki.diagnosis.snapshot.Read;
 import dev.tasuki.diagnosis.snapshot.Snapshot;
 import dev.tasuki.runs.terminal.TerminalText;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
@@ -23,13 +23,13 @@ final class DiagnosisText {
   private static final int LISTED = 6;
   private static final int LONGEST = 1_700;
 
-  private final Messages texts;
+  private final Locale language;
   private final DateTimeFormatter time;
   private final Snapshot snapshot;
   private final StringBuilder text = new StringBuilder();
 
-  DiagnosisText(Messages texts, ZoneId zone, Snapshot snapshot) {
-    this.texts = texts;
+  DiagnosisText(Locale language, ZoneId zone, Snapshot snapshot) {
+    this.language = language;
     this.time = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss xxx", Locale.ROOT).withZone(zone);
     this.snapshot = snapshot;
   }
@@ -43,13 +43,16 @@ final class DiagnosisText {
   String write(Diagnose.Output found, String source, boolean gone) {
     Diagnose.Input asked = snapshot.asked();
     String target = asked.namespace() + (asked.of().isEmpty() ? "" : "/" + asked.of());
-    line(0, texts.text("head", target, source, time.format(snapshot.at())));
+    line(0, Text.of("diagnose.head", target, source, time.format(snapshot.at())).in(language));
     line(0, said(found.harm()));
     if (gone) {
-      line(0, texts.text("gone", asked.of(), asked.namespace()));
+      line(0, Text.of("diagnose.gone", asked.of(), asked.namespace()).in(language));
     }
     if (!found.workload().isEmpty()) {
-      line(0, texts.text("available", found.workload(), found.available(), found.desired()));
+      line(
+          0,
+          Text.of("diagnose.available", found.workload(), found.available(), found.desired())
+              .in(language));
     }
     // The output has always listed a workload that lacks pods, even if no rule knows why.
     List<Cause> causes =
@@ -66,43 +69,50 @@ final class DiagnosisText {
       text.append('\n');
       line(
           0,
-          texts.text(
-              "more-causes", found.moreCauses(), few(found.moreObjects(), found.moreCauses())));
+          Text.of(
+                  "diagnose.more-causes",
+                  found.moreCauses(),
+                  few(found.moreObjects(), found.moreCauses()))
+              .in(language));
     }
     if (causes.isEmpty()) {
       text.append('\n');
-      line(0, texts.text(whyNoCause(found.harmed() || !found.causes().isEmpty())));
+      line(0, Text.of(whyNoCause(found.harmed() || !found.causes().isEmpty())).in(language));
     }
     if (!leads.isEmpty()) {
       text.append('\n');
-      list(0, "leads", leads);
+      list(0, "diagnose.leads", leads);
     }
     text.append('\n');
-    list(0, "changes", found.changes().stream().map(this::change).toList());
-    line(0, texts.text("checked", snapshot.objects().size(), snapshot.logs().size()));
+    list(0, "diagnose.changes", found.changes().stream().map(this::change).toList());
+    line(
+        0,
+        Text.of("diagnose.checked", snapshot.objects().size(), snapshot.logs().size())
+            .in(language));
     if (!snapshot.series().isEmpty()) {
       line(
           1,
-          texts.text(
-              "series",
-              snapshot.series().size(),
-              few(snapshot.series().stream().map(Series::source).distinct().toList())));
+          Text.of(
+                  "diagnose.series",
+                  snapshot.series().size(),
+                  few(snapshot.series().stream().map(Series::source).distinct().toList()))
+              .in(language));
     }
     if (!found.checked().isEmpty()) {
-      line(1, texts.text("path", few(found.checked())));
+      line(1, Text.of("diagnose.path", few(found.checked())).in(language));
     }
-    line(0, texts.text("unchecked"));
+    line(0, Text.of("diagnose.unchecked").in(language));
     unread();
     missingSignals(found.missingSignals());
-    line(1, "- " + texts.text("unchecked.always"));
+    line(1, "- " + Text.of("diagnose.unchecked.always").in(language));
     return text.toString();
   }
 
   private String whyNoCause(boolean fails) {
     if (!snapshot.unread().isEmpty()) {
-      return "nothing.incomplete";
+      return "diagnose.nothing.incomplete";
     }
-    return fails ? "nothing.harmed" : "nothing";
+    return fails ? "diagnose.nothing.harmed" : "diagnose.nothing";
   }
 
   private String asLead(Cause cause) {
@@ -114,31 +124,33 @@ final class DiagnosisText {
 
   private void cause(int rank, Cause cause) {
     text.append('\n');
-    line(0, texts.text("cause", rank, said(cause.summary())));
+    line(0, Text.of("diagnose.cause", rank, said(cause.summary())).in(language));
     if (!cause.namespace().isEmpty() && !cause.namespace().equals(snapshot.asked().namespace())) {
-      line(1, texts.text("cause.namespace", cause.namespace()));
+      line(1, Text.of("diagnose.cause.namespace", cause.namespace()).in(language));
     }
     if (!cause.related()) {
-      line(1, texts.text("cause.unrelated"));
+      line(1, Text.of("diagnose.cause.unrelated").in(language));
     }
-    list(1, "evidence", said(cause.evidence()));
+    list(1, "diagnose.evidence", said(cause.evidence()));
     list(
         1,
-        "symptoms",
+        "diagnose.symptoms",
         said(cause.symptoms().stream().filter(one -> !cause.evidence().contains(one)).toList()));
-    list(1, "ruled-out", said(cause.ruledOut()));
+    list(1, "diagnose.ruled-out", said(cause.ruledOut()));
     line(1, labelled(said(cause.fix().text())));
   }
 
   /** Most Japanese fixes bring their label with them, since they also stand within paragraphs. */
   private String labelled(String fix) {
-    return fix.startsWith(texts.text("fix", "")) ? fix : texts.text("fix", fix);
+    return fix.startsWith(Text.of("diagnose.fix", "").in(language))
+        ? fix
+        : Text.of("diagnose.fix", fix).in(language);
   }
 
   private String change(Change change) {
     String what =
         change.field().isEmpty()
-            ? texts.text("change.created")
+            ? Text.of("diagnose.change.created").in(language)
             : change.before().equals(change.after())
                 ? fields(change)
                 : "%s: %s -> %s"
@@ -152,11 +164,13 @@ final class DiagnosisText {
   }
 
   private String fields(Change change) {
-    return change.isOfUnknownFields() ? texts.text("change.written") : change.field();
+    return change.isOfUnknownFields()
+        ? Text.of("diagnose.change.written").in(language)
+        : change.field();
   }
 
   private String value(String value) {
-    return value.isEmpty() ? texts.text("change.no-value") : value;
+    return value.isEmpty() ? Text.of("diagnose.change.no-value").in(language) : value;
   }
 
   private void missingSignals(List<String> signals) {
@@ -164,12 +178,13 @@ final class DiagnosisText {
       line(
           1,
           "- "
-              + texts.text(
-                  snapshot.unchecked().stream().anyMatch(Read.Metrics::isOf)
-                      ? "metrics.unread"
-                      : "metrics.none"));
+              + Text.of(
+                      snapshot.unchecked().stream().anyMatch(Read.Metrics::isOf)
+                          ? "diagnose.metrics.unread"
+                          : "diagnose.metrics.none")
+                  .in(language));
     } else if (!signals.isEmpty()) {
-      line(1, "- " + texts.text("metrics.missing", String.join(", ", signals)));
+      line(1, "- " + Text.of("diagnose.metrics.missing", String.join(", ", signals)).in(language));
     }
   }
 
@@ -180,8 +195,8 @@ final class DiagnosisText {
               .filter(one -> one.why() == why)
               .toList();
       if (!these.isEmpty()) {
-        String key = "unread." + why.name().toLowerCase(Locale.ROOT);
-        line(1, "- " + texts.text(key, few(these.stream().map(Unread::what).toList())));
+        String key = "diagnose.unread." + why.name().toLowerCase(Locale.ROOT);
+        line(1, "- " + Text.of(key, few(these.stream().map(Unread::what).toList())).in(language));
         // The reasons about metrics say what to do, so another failed read must not hide them.
         Stream.concat(Stream.of(these.getFirst()), these.stream().filter(Read.Metrics::isOf))
             .map(Unread::message)
@@ -199,7 +214,7 @@ final class DiagnosisText {
 
   private String few(List<String> keys, long all) {
     String first = keys.stream().limit(LISTED).map(this::near).collect(Collectors.joining(", "));
-    return all > LISTED ? first + " " + texts.text("more", all - LISTED) : first;
+    return all > LISTED ? first + " " + Text.of("diagnose.more", all - LISTED).in(language) : first;
   }
 
   /** Without the namespace that was asked about. */
@@ -210,10 +225,10 @@ final class DiagnosisText {
 
   private void list(int depth, String heading, List<String> items) {
     if (!items.isEmpty()) {
-      line(depth, texts.text(heading));
+      line(depth, Text.of(heading).in(language));
       items.stream().limit(LISTED).forEach(item -> line(depth + 1, "- " + item));
       if (items.size() > LISTED) {
-        line(depth + 1, texts.text("more", items.size() - LISTED));
+        line(depth + 1, Text.of("diagnose.more", items.size() - LISTED).in(language));
       }
     }
   }
@@ -223,7 +238,7 @@ final class DiagnosisText {
   }
 
   private String said(Bilingual wording) {
-    return texts.language().equals(Locale.JAPANESE) ? wording.ja() : wording.en();
+    return language.equals(Locale.JAPANESE) ? wording.ja() : wording.en();
   }
 
   private void line(int depth, String line) {

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.diagnosis.snapshot.Snapshot;
 import dev.tasuki.values.json.Json;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -21,7 +22,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** A snapshot as indented JSON, which users can read and edit before they share it. */
-record SnapshotFile(Path file, Messages texts) {
+record SnapshotFile(Path file, Locale language) {
   private static final String FORMAT = "tasuki-snapshot";
 
   /** Version 1 has the lines of logs in place of their events. */
@@ -37,7 +38,7 @@ record SnapshotFile(Path file, Messages texts) {
     try {
       if (Files.exists(file)
           && !(Files.isRegularFile(file) && (Files.size(file) == 0 || marked()))) {
-        throw refused("snapshot.in-the-way", file);
+        throw refused("diagnose.snapshot.in-the-way", file);
       }
       Path draft = Files.createTempFile(file.toAbsolutePath().getParent(), ".snapshot", ".tmp");
       try {
@@ -49,25 +50,25 @@ record SnapshotFile(Path file, Messages texts) {
         Files.deleteIfExists(draft);
       }
     } catch (IOException e) {
-      throw refused("snapshot.unwritable", file, cause(e));
+      throw refused("diagnose.snapshot.unwritable", file, cause(e));
     }
   }
 
   Snapshot read() {
     try {
       if (Files.size(file) > MOST_MEGABYTES * 1024L * 1024) {
-        throw refused("snapshot.too-large", file, MOST_MEGABYTES);
+        throw refused("diagnose.snapshot.too-large", file, MOST_MEGABYTES);
       }
       JsonNode content = parse();
       if (!content.path("format").asText().equals(FORMAT)) {
-        throw refused("snapshot.foreign", file);
+        throw refused("diagnose.snapshot.foreign", file);
       }
       if (content.path("version").asInt() < 1 || content.path("version").asInt() > VERSION) {
-        throw refused("snapshot.version", file, content.path("version").asInt(), VERSION);
+        throw refused("diagnose.snapshot.version", file, content.path("version").asInt(), VERSION);
       }
       return snapshot(content.path("snapshot"));
     } catch (IOException e) {
-      throw refused("snapshot.unreadable", file, cause(e));
+      throw refused("diagnose.snapshot.unreadable", file, cause(e));
     }
   }
 
@@ -79,12 +80,12 @@ record SnapshotFile(Path file, Messages texts) {
           .readTree(in);
     } catch (JsonProcessingException quotesTheFile) {
       if (!marked()) {
-        throw refused("snapshot.foreign", file);
+        throw refused("diagnose.snapshot.foreign", file);
       }
       JsonLocation place = quotesTheFile.getLocation();
       throw place == null
-          ? refused("snapshot.damaged", file)
-          : refused("snapshot.syntax", file, place.getLineNr(), place.getColumnNr());
+          ? refused("diagnose.snapshot.damaged", file)
+          : refused("diagnose.snapshot.syntax", file, place.getLineNr(), place.getColumnNr());
     }
   }
 
@@ -107,12 +108,12 @@ record SnapshotFile(Path file, Messages texts) {
             .flatMap(Function.identity())
             .findFirst();
     if (wrong.isPresent()) {
-      throw refused("snapshot.part", file, "/snapshot" + wrong.get());
+      throw refused("diagnose.snapshot.part", file, "/snapshot" + wrong.get());
     }
     try {
       return Json.convert(json, Snapshot.class);
     } catch (IllegalArgumentException quotesTheFile) {
-      throw refused("snapshot.damaged", file);
+      throw refused("diagnose.snapshot.damaged", file);
     }
   }
 
@@ -123,10 +124,10 @@ record SnapshotFile(Path file, Messages texts) {
   }
 
   private String cause(IOException e) {
-    return CauseText.ofFile(e).in(texts.language());
+    return CauseText.ofFile(e).in(language);
   }
 
   private DiagnoseFailure refused(String key, Object... arguments) {
-    return new DiagnoseFailure(DiagnoseFailure.WRONG_INPUT, texts.text(key, arguments));
+    return new DiagnoseFailure(DiagnoseFailure.WRONG_INPUT, Text.of(key, arguments).in(language));
   }
 }

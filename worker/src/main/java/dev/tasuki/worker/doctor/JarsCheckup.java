@@ -5,7 +5,7 @@ import dev.tasuki.protocol.doctor.Checkup;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.runbook.iam.MissingJars;
 import dev.tasuki.runbook.library.Library;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,12 +18,12 @@ import java.util.function.Supplier;
 final class JarsCheckup implements Checkup {
   private final SdkJars jars;
   private final Supplier<Library> library;
-  private final Messages messages;
+  private final Locale language;
 
   JarsCheckup(SdkJars jars, Supplier<Library> library, Locale language) {
     this.jars = jars;
     this.library = library;
-    this.messages = Messages.of(JarsCheckup.class, language);
+    this.language = language;
   }
 
   @Override
@@ -49,15 +49,21 @@ final class JarsCheckup implements Checkup {
                     .neededBy(runbook)
                     .forEach(jar -> neededBy.computeIfAbsent(jar, _ -> new ArrayList<>()).add(id)));
     if (neededBy.isEmpty()) {
-      return List.of(Diagnosis.good(part(), messages.text("jars.unneeded", deleted.size())));
+      return List.of(
+          Diagnosis.good(
+              part(), Text.of("checkup.worker.jars.unneeded", deleted.size()).in(language)));
     }
     return neededBy.entrySet().stream()
         .map(
             jar ->
                 Diagnosis.degraded(
                     part(),
-                    messages.text("jars.missing", jar.getKey(), String.join(", ", jar.getValue())),
-                    messages.text("jars.fix")))
+                    Text.of(
+                            "checkup.worker.jars.missing",
+                            jar.getKey(),
+                            String.join(", ", jar.getValue()))
+                        .in(language),
+                    Text.of("checkup.worker.jars.fix").in(language)))
         .toList();
   }
 }

@@ -39,7 +39,7 @@ import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.iam.LeastRights;
 import dev.tasuki.runbook.library.Library;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.namespace.Namespace;
 import dev.tasuki.workflows.namespace.TemporalCheckup;
 import dev.tasuki.workflows.namespace.connection.TemporalConnection;
@@ -64,7 +64,6 @@ final class WorkerParts implements AutoCloseable {
   private final Locale language;
   private final Secrets secrets;
   private final Outbound outbound;
-  private final Messages messages;
   private final WorkflowServiceStubs temporal;
   private final ConfiguredAccounts accounts;
   private final PresignedTokens tokens;
@@ -77,7 +76,6 @@ final class WorkerParts implements AutoCloseable {
     this.language = language;
     this.secrets = secrets;
 
-    this.messages = Messages.of(WorkerParts.class, language);
     this.temporal = TemporalConnection.open(configuration, secrets);
     this.outbound = Outbound.of(configuration.outbound(), secrets);
     this.accounts = new ConfiguredAccounts(configuration.accounts(), secrets::find, outbound);
@@ -120,7 +118,8 @@ final class WorkerParts implements AutoCloseable {
                     ways.shown(
                         new SlackChannelCheckup(api, channels(), language),
                         configuration.slack().orElseThrow().api()))
-            .orElseGet(() -> new LeftOut("slack", messages.text("slack.none"))));
+            .orElseGet(
+                () -> new LeftOut("slack", Text.of("checkup.worker.slack.none").in(language))));
     CompletableFuture<Library> library = CompletableFuture.supplyAsync(this::library);
     SdkJars.installed()
         .filter(jars -> !jars.missing().isEmpty())
@@ -227,7 +226,7 @@ final class WorkerParts implements AutoCloseable {
     String name = pool.orElse(Pools.DEFAULT);
     return configuration.worker().pools().contains(name)
         ? checkup
-        : new LeftOut(part, messages.text("pool.other", name));
+        : new LeftOut(part, Text.of("checkup.worker.pool.other", name).in(language));
   }
 
   /** What each runbook needs. A worker's host may have none but the shipped ones. */

@@ -9,7 +9,6 @@ import dev.tasuki.activities.diagnosis.ClusterSurvey;
 import dev.tasuki.configuration.installation.DiagnoseRequest;
 import dev.tasuki.diagnosis.snapshot.Snapshot;
 import dev.tasuki.values.json.Json;
-import dev.tasuki.values.message.Messages;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -265,8 +264,7 @@ final class DiagnoseApplicationTest {
     Path file = folder.resolve(recording + ".json");
     try (InputStream in =
         new GZIPInputStream(Files.newInputStream(RECORDED.resolve(recording + ".json.gz")))) {
-      new SnapshotFile(file, Messages.of(SnapshotFile.class, Locale.ENGLISH))
-          .write(Json.mapper().readValue(in, Snapshot.class));
+      new SnapshotFile(file, Locale.ENGLISH).write(Json.mapper().readValue(in, Snapshot.class));
     }
     return file;
   }
@@ -366,9 +364,7 @@ final class DiagnoseApplicationTest {
             () -> asked.incrementAndGet() > 2);
 
     assertThat(found.isBroken()).isTrue();
-    assertThat(
-            new ClusterDiagnosisText(Messages.of(SnapshotFile.class, Locale.ENGLISH))
-                .write(found, "test"))
+    assertThat(new ClusterDiagnosisText(Locale.ENGLISH).write(found, "test"))
         .containsSubsequence(
             "not Ready: n2",
             "shop-redis-maxmemory: POST /cart/*/items",

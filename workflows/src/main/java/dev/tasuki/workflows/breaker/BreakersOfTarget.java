@@ -18,7 +18,6 @@ import dev.tasuki.runs.signature.Verifier;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.BreakerRecord;
 import dev.tasuki.runs.signed.Signed;
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.breaker.BreakerState.Closed;
 import io.temporal.activity.ActivityOptions;
@@ -59,14 +58,14 @@ public final class BreakersOfTarget implements BreakerWorkflow {
           .build();
 
   private final Verifier verifier;
-  private final Messages messages;
+  private final Locale language;
   private final Deque<Breaker> untold;
   private final List<Closed> closed;
   private StormBoard board;
 
-  private BreakersOfTarget(BreakerState state, Verifier verifier, Messages messages) {
+  private BreakersOfTarget(BreakerState state, Verifier verifier, Locale language) {
     this.verifier = verifier;
-    this.messages = messages;
+    this.language = language;
     board = state.board();
     untold = new ArrayDeque<>(state.untold());
     closed = new ArrayList<>(state.closed());
@@ -74,10 +73,9 @@ public final class BreakersOfTarget implements BreakerWorkflow {
 
   /** Makes a worker keep breakers. */
   public static void register(Worker worker, Verifier verifier, Locale language) {
-    Messages messages = Messages.of(BreakersOfTarget.class, language);
     worker.registerWorkflowImplementationFactory(
         BreakerWorkflow.class,
-        arguments -> new BreakersOfTarget(arguments.get(0, BreakerState.class), verifier, messages),
+        arguments -> new BreakersOfTarget(arguments.get(0, BreakerState.class), verifier, language),
         WorkflowImplementationOptions.getDefaultInstance());
   }
 
@@ -138,10 +136,17 @@ public final class BreakersOfTarget implements BreakerWorkflow {
 
   private void show() {
     List<String> lines = new ArrayList<>();
-    board.breakers().forEach(b -> lines.add("- " + b.inWords().in(messages.language())));
-    board.starts().forEach(start -> lines.add(messages.text("started", start.run(), start.at())));
+    board.breakers().forEach(b -> lines.add("- " + b.inWords().in(language)));
+    board
+        .starts()
+        .forEach(
+            start ->
+                lines.add(
+                    Text.of("temporal-ui.breaker.started", start.run(), start.at()).in(language)));
     Workflow.setCurrentDetails(
-        lines.isEmpty() ? messages.text("nothing") : String.join("\n", lines));
+        lines.isEmpty()
+            ? Text.of("temporal-ui.breaker.nothing").in(language)
+            : String.join("\n", lines));
   }
 
   @Override

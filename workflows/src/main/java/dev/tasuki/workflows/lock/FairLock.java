@@ -4,7 +4,7 @@ import static dev.tasuki.workflows.handler.InWorkflow.now;
 
 import dev.tasuki.protocol.lock.LockRequest;
 import dev.tasuki.protocol.lock.LockUpdate;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import io.temporal.failure.ApplicationFailure;
 import io.temporal.worker.Worker;
 import io.temporal.worker.WorkflowImplementationOptions;
@@ -39,7 +39,7 @@ public final class FairLock implements LockWorkflow {
   private static final String MEMO = "tasuki-lock-memo";
 
   private final String key;
-  private final Messages messages;
+  private final Locale language;
   private final Deque<LockRequest> inbox = new ArrayDeque<>();
   private final List<LockClaim> gone = new ArrayList<>();
   private final List<LockClaim> sharers;
@@ -53,8 +53,8 @@ public final class FairLock implements LockWorkflow {
   private boolean due;
   private int telling;
 
-  private FairLock(LockState state, Messages messages) {
-    this.messages = messages;
+  private FairLock(LockState state, Locale language) {
+    this.language = language;
     this.key = state.key();
     this.holder = state.holder();
     this.sharers = new ArrayList<>(state.sharers());
@@ -68,10 +68,9 @@ public final class FairLock implements LockWorkflow {
 
   /** Makes a worker keep locks. */
   public static void register(Worker worker, Locale language) {
-    Messages messages = Messages.of(FairLock.class, language);
     worker.registerWorkflowImplementationFactory(
         LockWorkflow.class,
-        arguments -> new FairLock(arguments.get(0, LockState.class), messages),
+        arguments -> new FairLock(arguments.get(0, LockState.class), language),
         WorkflowImplementationOptions.getDefaultInstance());
   }
 
@@ -280,14 +279,18 @@ public final class FairLock implements LockWorkflow {
 
   private void show() {
     List<String> lines = new ArrayList<>();
-    holder.ifPresent(h -> lines.add(messages.text("holder", h.shownId())));
-    sharers.forEach(s -> lines.add(messages.text("sharer", s.shownId())));
-    queue.stream().limit(SHOWN).forEach(q -> lines.add(messages.text("waits", q.shownId())));
+    holder.ifPresent(h -> lines.add(Text.of("temporal-ui.lock.holder", h.shownId()).in(language)));
+    sharers.forEach(s -> lines.add(Text.of("temporal-ui.lock.sharer", s.shownId()).in(language)));
+    queue.stream()
+        .limit(SHOWN)
+        .forEach(q -> lines.add(Text.of("temporal-ui.lock.waits", q.shownId()).in(language)));
     if (queue.size() > SHOWN) {
-      lines.add(messages.text("more", queue.size() - SHOWN));
+      lines.add(Text.of("temporal-ui.lock.more", queue.size() - SHOWN).in(language));
     }
-    settled.ifPresent(until -> lines.add("\n" + messages.text("settles", until)));
-    Workflow.setCurrentDetails(lines.isEmpty() ? messages.text("free") : String.join("\n", lines));
+    settled.ifPresent(
+        until -> lines.add("\n" + Text.of("temporal-ui.lock.settles", until).in(language)));
+    Workflow.setCurrentDetails(
+        lines.isEmpty() ? Text.of("temporal-ui.lock.free").in(language) : String.join("\n", lines));
   }
 
   /**

@@ -3,7 +3,7 @@ package dev.tasuki.workflows.namespace;
 import dev.tasuki.protocol.doctor.Checkup;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.runs.view.RunAttribute;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import io.grpc.StatusRuntimeException;
 import java.util.List;
 import java.util.Locale;
@@ -12,11 +12,11 @@ import java.util.stream.Collectors;
 /** Whether a namespace has the search attributes of runs. */
 public final class AttributesCheckup implements Checkup {
   private final Namespace namespace;
-  private final Messages messages;
+  private final Locale language;
 
   public AttributesCheckup(Namespace namespace, Locale language) {
     this.namespace = namespace;
-    this.messages = Messages.of(AttributesCheckup.class, language);
+    this.language = language;
   }
 
   @Override
@@ -34,16 +34,16 @@ public final class AttributesCheckup implements Checkup {
       return List.of(
           Diagnosis.unknown(
               part(),
-              messages.text("attributes.unknown", name, e.getStatus().getCode()),
-              messages.text("attributes.unknown.fix")));
+              Text.of("checkup.attributes.unknown", name, e.getStatus().getCode()).in(language),
+              Text.of("checkup.attributes.unknown.fix").in(language)));
     }
     return List.of(
         lacking.isEmpty()
-            ? Diagnosis.good(part(), messages.text("attributes.good", name))
+            ? Diagnosis.good(part(), Text.of("checkup.attributes.good", name).in(language))
             : Diagnosis.degraded(
                 part(),
-                messages.text("attributes.missing", name, names(lacking)),
-                messages.text("attributes.missing.fix")));
+                Text.of("checkup.attributes.missing", name, names(lacking)).in(language),
+                Text.of("checkup.attributes.missing.fix").in(language)));
   }
 
   static String names(List<RunAttribute> attributes) {

@@ -3,7 +3,7 @@ package dev.tasuki.workflows.namespace;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.protocol.doctor.OperatorLines;
 import dev.tasuki.runs.view.RunAttribute;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.temporal.api.enums.v1.IndexedValueType;
@@ -18,7 +18,6 @@ public final class NamespaceSetup {
   private final Namespace namespace;
   private final OperatorLines lines;
   private final Locale language;
-  private final Messages messages;
   private final Consumer<String> tell;
 
   /**
@@ -30,7 +29,6 @@ public final class NamespaceSetup {
     this.namespace = namespace;
     this.lines = new OperatorLines(namespace.place());
     this.language = language;
-    this.messages = TemporalCheckup.messages(language);
     this.tell = tell;
   }
 
@@ -42,17 +40,17 @@ public final class NamespaceSetup {
       there = namespace.attributes();
     } catch (StatusRuntimeException e) {
       Diagnosis refused = TemporalCheckup.refused(namespace.place(), e.getStatus(), language);
-      tell.accept(messages.text("setup.refused", refused.text()));
+      tell.accept(Text.of("checkup.setup.refused", refused.text()).in(language));
       refused.fix().map(fix -> "  " + fix).ifPresent(tell);
       return false;
     }
     String name = namespace.place().namespace();
     List<RunAttribute> lacking = there.missing();
     if (lacking.isEmpty()) {
-      tell.accept(messages.text("setup.there", name));
+      tell.accept(Text.of("checkup.setup.there", name).in(language));
       return true;
     }
-    tell.accept(messages.text("setup.adds", name, AttributesCheckup.names(lacking)));
+    tell.accept(Text.of("checkup.setup.adds", name, AttributesCheckup.names(lacking)).in(language));
     boolean all = true;
     for (RunAttribute attribute : lacking) {
       all &= added(attribute, there);
@@ -63,14 +61,14 @@ public final class NamespaceSetup {
   private boolean added(RunAttribute attribute, NamespaceAttributes there) {
     if (there.types().containsKey(attribute.word())) {
       tell.accept(
-          messages.text("setup.other", attribute.word(), attribute.type())
+          Text.of("checkup.setup.other", attribute.word(), attribute.type()).in(language)
               + "\n"
               + lines.remove(attribute.word()));
       return false;
     }
     try {
       namespace.add(attribute);
-      tell.accept(messages.text("setup.added", attribute.word(), attribute.type()));
+      tell.accept(Text.of("checkup.setup.added", attribute.word(), attribute.type()).in(language));
       return true;
     } catch (StatusRuntimeException e) {
       return refused(attribute, there, e.getStatus());
@@ -79,28 +77,34 @@ public final class NamespaceSetup {
 
   private boolean refused(RunAttribute attribute, NamespaceAttributes there, Status status) {
     if (NamespaceAttributes.isClosed(status)) {
-      String key = lines.onCloud() ? "setup.cloud" : "setup.denied";
+      String key = lines.onCloud() ? "checkup.setup.cloud" : "checkup.setup.denied";
       tell.accept(
-          messages.text(key, attribute.word(), attribute.type()) + "\n" + lines.add(attribute));
+          Text.of(key, attribute.word(), attribute.type()).in(language)
+              + "\n"
+              + lines.add(attribute));
       return false;
     }
     switch (status.getCode()) {
       case ALREADY_EXISTS -> {
         // Somebody else runs this too.
-        tell.accept(messages.text("setup.added", attribute.word(), attribute.type()));
+        tell.accept(
+            Text.of("checkup.setup.added", attribute.word(), attribute.type()).in(language));
         return true;
       }
       case INVALID_ARGUMENT, RESOURCE_EXHAUSTED, FAILED_PRECONDITION ->
           tell.accept(
-              messages.text(
-                  "setup.full",
-                  attribute.word(),
-                  String.valueOf(status.getDescription()),
-                  attribute.type(),
-                  names(there, NamespaceAttributes.typeOf(attribute)),
-                  lines.remove("NAME")));
+              Text.of(
+                      "checkup.setup.full",
+                      attribute.word(),
+                      String.valueOf(status.getDescription()),
+                      attribute.type(),
+                      names(there, NamespaceAttributes.typeOf(attribute)),
+                      lines.remove("NAME"))
+                  .in(language));
       default ->
-          tell.accept(messages.text("setup.failed", attribute.word(), status.getCode().toString()));
+          tell.accept(
+              Text.of("checkup.setup.failed", attribute.word(), status.getCode().toString())
+                  .in(language));
     }
     return false;
   }

@@ -5,7 +5,7 @@ import dev.tasuki.protocol.doctor.Checkup;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.protocol.doctor.Diagnosis.Condition;
 import dev.tasuki.protocol.doctor.OperatorLines;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.DurationText;
 import dev.tasuki.workflows.namespace.connection.ConnectionFailures;
 import io.grpc.Status;
@@ -31,12 +31,12 @@ public final class TemporalCheckup implements Checkup {
 
   private final Namespace namespace;
   private final AttributesCheckup attributes;
-  private final Messages messages;
+  private final Locale language;
 
   public TemporalCheckup(Namespace namespace, Locale language) {
     this.namespace = namespace;
     this.attributes = new AttributesCheckup(namespace, language);
-    this.messages = messages(language);
+    this.language = language;
   }
 
   @Override
@@ -55,7 +55,7 @@ public final class TemporalCheckup implements Checkup {
     try {
       found.add(kept(namespace.retention()));
     } catch (StatusRuntimeException e) {
-      return List.of(refused(namespace.place(), e.getStatus(), messages));
+      return List.of(refused(namespace.place(), e.getStatus(), language));
     }
     found.addAll(attributes.look());
     return found;
@@ -63,34 +63,31 @@ public final class TemporalCheckup implements Checkup {
 
   /** Why a worker or starter cannot work: what Temporal answered, or that it did not. */
   public static Diagnosis refused(TemporalSettings place, Status status, Locale language) {
-    return refused(place, status, messages(language));
-  }
-
-  private static Diagnosis refused(TemporalSettings place, Status status, Messages messages) {
     Optional<ConnectionFailures.Explanation> known = ConnectionFailures.of(status);
     if (known.isPresent()) {
       return Diagnosis.broken(
           NamespaceAttributes.isClosed(status) ? NAMESPACE : ADDRESS,
-          known.get().problem().in(messages.language()),
-          known.get().fix().in(messages.language()));
+          known.get().problem().in(language),
+          known.get().fix().in(language));
     }
     return switch (status.getCode()) {
       case NOT_FOUND ->
           Diagnosis.broken(
               NAMESPACE,
-              messages.text("namespace.none", place.address(), place.namespace()),
-              messages.text("namespace.none.fix", new OperatorLines(place).create()));
+              Text.of("checkup.namespace.none", place.address(), place.namespace()).in(language),
+              Text.of("checkup.namespace.none.fix", new OperatorLines(place).create())
+                  .in(language));
       case DEADLINE_EXCEEDED ->
           Diagnosis.broken(
                   ADDRESS,
-                  messages.text("temporal.timed-out", place.address()),
-                  messages.text("temporal.timed-out.fix"))
+                  Text.of("checkup.temporal.timed-out", place.address()).in(language),
+                  Text.of("checkup.temporal.timed-out.fix").in(language))
               .afterTimeout();
       default ->
           Diagnosis.broken(
               ADDRESS,
-              messages.text("temporal.away", place.address(), status.getCode()),
-              messages.text(awayFix(place, status)));
+              Text.of("checkup.temporal.away", place.address(), status.getCode()).in(language),
+              Text.of(awayFix(place, status)).in(language));
     };
   }
 
@@ -99,7 +96,9 @@ public final class TemporalCheckup implements Checkup {
     boolean closed =
         !(status.getCause() instanceof ConnectException)
             && !(status.getCause() instanceof UnknownHostException);
-    return closed && place.access().tls().isEmpty() ? "temporal.closed.fix" : "temporal.away.fix";
+    return closed && place.access().tls().isEmpty()
+        ? "checkup.temporal.closed.fix"
+        : "checkup.temporal.away.fix";
   }
 
   private Diagnosis kept(Duration retention) {
@@ -107,15 +106,16 @@ public final class TemporalCheckup implements Checkup {
     return retention.isZero() || retention.compareTo(LEAST) >= 0
         ? Diagnosis.good(
             ADDRESS,
-            messages.text(
-                "temporal.good", place.address(), place.namespace(), DurationText.write(retention)))
+            Text.of(
+                    "checkup.temporal.good",
+                    place.address(),
+                    place.namespace(),
+                    DurationText.write(retention))
+                .in(language))
         : Diagnosis.degraded(
             NAMESPACE,
-            messages.text("namespace.forgets", place.namespace(), DurationText.write(retention)),
+            Text.of("checkup.namespace.forgets", place.namespace(), DurationText.write(retention))
+                .in(language),
             new OperatorLines(place).keepLonger());
-  }
-
-  static Messages messages(Locale language) {
-    return Messages.of(TemporalCheckup.class, language);
   }
 }

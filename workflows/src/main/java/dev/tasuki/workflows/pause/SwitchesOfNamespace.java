@@ -15,7 +15,6 @@ import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.SwitchRecord;
 import dev.tasuki.runs.signed.SwitchScope;
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.handler.InWorkflow;
 import dev.tasuki.workflows.pause.SwitchesState.Told;
@@ -38,7 +37,7 @@ public final class SwitchesOfNamespace implements SwitchesWorkflow {
   private static final int AT_ONCE = 50;
 
   private final Verifier verifier;
-  private final Messages messages;
+  private final Locale language;
   private final boolean lost;
   private Switchboard board;
   private final List<RunReference> waiting;
@@ -50,9 +49,9 @@ public final class SwitchesOfNamespace implements SwitchesWorkflow {
 
   private boolean tell;
 
-  private SwitchesOfNamespace(SwitchesState state, Verifier verifier, Messages messages) {
+  private SwitchesOfNamespace(SwitchesState state, Verifier verifier, Locale language) {
     this.verifier = verifier;
-    this.messages = messages;
+    this.language = language;
     lost = state.lost();
     board =
         state
@@ -65,11 +64,10 @@ public final class SwitchesOfNamespace implements SwitchesWorkflow {
 
   /** Makes a worker keep the switches. */
   public static void register(Worker worker, Verifier verifier, Locale language) {
-    Messages messages = Messages.of(SwitchesOfNamespace.class, language);
     worker.registerWorkflowImplementationFactory(
         SwitchesWorkflow.class,
         arguments ->
-            new SwitchesOfNamespace(arguments.get(0, SwitchesState.class), verifier, messages),
+            new SwitchesOfNamespace(arguments.get(0, SwitchesState.class), verifier, language),
         WorkflowImplementationOptions.getDefaultInstance());
   }
 
@@ -118,14 +116,22 @@ public final class SwitchesOfNamespace implements SwitchesWorkflow {
     List<String> lines = new ArrayList<>();
     board.paused().stream()
         .filter(pause -> !RestrictedIds.areIn(pause.name()))
-        .forEach(pause -> lines.add("- " + pause.inWords().in(messages.language())));
+        .forEach(pause -> lines.add("- " + pause.inWords().in(language)));
     board.freezes().stream()
         .map(Signed::body)
         .forEach(
             one ->
-                lines.add(messages.text("freeze", one.name(), one.person().name(), one.reason())));
+                lines.add(
+                    Text.of(
+                            "temporal-ui.pause.freeze",
+                            one.name(),
+                            one.person().name(),
+                            one.reason())
+                        .in(language)));
     Workflow.setCurrentDetails(
-        lines.isEmpty() ? messages.text("nothing") : String.join("\n", lines));
+        lines.isEmpty()
+            ? Text.of("temporal-ui.pause.nothing").in(language)
+            : String.join("\n", lines));
   }
 
   @Override

@@ -15,7 +15,6 @@ import dev.tasuki.runs.signed.BrokenGate;
 import dev.tasuki.runs.signed.ReviewRecord;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.view.ReviewView;
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.incident.IncidentWorkflow;
 import io.temporal.activity.ActivityOptions;
@@ -46,7 +45,7 @@ public final class ReviewOfRun implements ReviewWorkflow {
 
   private final Verifier verifier;
   private final Function<BrokenGate, List<String>> reviewers;
-  private final Messages messages;
+  private final Locale language;
   private final String run;
   private final List<BrokenGate> gates = new ArrayList<>();
   private Optional<ReviewRecord> reviewed = Optional.empty();
@@ -56,11 +55,11 @@ public final class ReviewOfRun implements ReviewWorkflow {
       String run,
       Verifier verifier,
       Function<BrokenGate, List<String>> reviewers,
-      Messages messages) {
+      Locale language) {
     this.reviewers = reviewers;
     this.run = run;
     this.verifier = verifier;
-    this.messages = messages;
+    this.language = language;
   }
 
   /**
@@ -74,10 +73,9 @@ public final class ReviewOfRun implements ReviewWorkflow {
       Verifier verifier,
       Function<BrokenGate, List<String>> reviewers,
       Locale language) {
-    Messages messages = Messages.of(ReviewOfRun.class, language);
     worker.registerWorkflowImplementationFactory(
         ReviewWorkflow.class,
-        arguments -> new ReviewOfRun(arguments.get(0, String.class), verifier, reviewers, messages),
+        arguments -> new ReviewOfRun(arguments.get(0, String.class), verifier, reviewers, language),
         WorkflowImplementationOptions.getDefaultInstance());
   }
 
@@ -126,8 +124,9 @@ public final class ReviewOfRun implements ReviewWorkflow {
                       restrictedTo().map(List::of).orElse(groups),
                       Text.literal(
                           gates.stream().anyMatch(gate -> gate.within().isPresent())
-                              ? messages.text("page.contained", run)
-                              : messages.text("page.break-glass", run, days))));
+                              ? Text.of("temporal-ui.review.page.contained", run).in(language)
+                              : Text.of("temporal-ui.review.page.break-glass", run, days)
+                                  .in(language))));
       if (!paged.complete()) {
         Workflow.getLogger(ReviewOfRun.class)
             .warn(
@@ -155,13 +154,19 @@ public final class ReviewOfRun implements ReviewWorkflow {
   private void show() {
     StringBuilder text = new StringBuilder();
     for (BrokenGate gate : gates) {
-      String how = gate.within().isPresent() ? "contained" : "break-glass";
-      text.append(messages.text(how, gate.gate(), gate.person(), gate.at())).append('\n');
+      String how =
+          gate.within().isPresent()
+              ? "temporal-ui.review.contained"
+              : "temporal-ui.review.break-glass";
+      text.append(Text.of(how, gate.gate(), gate.person(), gate.at()).in(language)).append('\n');
     }
     String end =
         reviewed
-            .map(review -> messages.text("reviewed", review.person().name(), review.at()))
-            .orElse(messages.text("waits", run));
+            .map(
+                review ->
+                    Text.of("temporal-ui.review.reviewed", review.person().name(), review.at())
+                        .in(language))
+            .orElse(Text.of("temporal-ui.review.waits", run).in(language));
     Workflow.setCurrentDetails(text + "\n" + end);
   }
 

@@ -10,7 +10,6 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.doctor.Checkup;
 import dev.tasuki.protocol.doctor.Diagnosis;
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.values.problem.ErrorText;
@@ -39,7 +38,7 @@ public final class ClusterCheckup implements Checkup {
   private final ClusterSettings cluster;
   private final KubernetesClients clients;
   private final Optional<Supplier<SortedMap<String, ClusterRoles>>> roles;
-  private final Messages messages;
+  private final Locale language;
 
   /**
    * Creates the full check of a cluster.
@@ -62,7 +61,7 @@ public final class ClusterCheckup implements Checkup {
     this.cluster = cluster;
     this.clients = clients;
     this.roles = roles;
-    this.messages = Messages.of(ClusterCheckup.class, language);
+    this.language = language;
   }
 
   /**
@@ -90,20 +89,22 @@ public final class ClusterCheckup implements Checkup {
         throw e;
       }
       // A part of its own, so that a metric can tell it from a cluster that does not answer.
-      String why = ErrorText.of(e, messages.language());
+      String why = ErrorText.of(e, language);
       return List.of(new Diagnosis(part() + ".kubeconfig", unseen(), why, Optional.empty()));
     }
     String address = reads.getMasterUrl().toString();
     try {
       if (roles.isEmpty()) {
         String user = user(new SelfReview(reads));
-        return List.of(Diagnosis.good(part(), messages.text("reads", user)));
+        return List.of(Diagnosis.good(part(), Text.of("checkup.cluster.reads", user).in(language)));
       }
       List<Diagnosis> found = new ArrayList<>(as(Identity.READ, roles.get()));
       if (cluster.change().isPresent()) {
         found.addAll(as(Identity.CHANGE, roles.get()));
       } else {
-        found.add(Diagnosis.leftOut(part() + ".change", messages.text("change.none")));
+        found.add(
+            Diagnosis.leftOut(
+                part() + ".change", Text.of("checkup.cluster.change.none").in(language)));
       }
       return found;
     } catch (KubernetesClientException e) {
@@ -130,10 +131,11 @@ public final class ClusterCheckup implements Checkup {
         rights.removeAll(self.held(rights));
         if (!rights.isEmpty()) {
           found.add(
-              messages.text(
-                  "rights.lacking",
-                  user(self),
-                  rights.stream().map(Right::toString).collect(Collectors.joining(", "))));
+              Text.of(
+                      "checkup.cluster.rights.lacking",
+                      user(self),
+                      rights.stream().map(Right::toString).collect(Collectors.joining(", ")))
+                  .in(language));
         }
       } catch (KubernetesClientException e) {
         Diagnosis failed = unreached(client.getMasterUrl().toString(), e);
@@ -147,7 +149,7 @@ public final class ClusterCheckup implements Checkup {
   }
 
   private String user(SelfReview self) {
-    return self.user().orElseGet(() -> messages.text("user.unknown"));
+    return self.user().orElseGet(() -> Text.of("checkup.cluster.user.unknown").in(language));
   }
 
   private List<Diagnosis> as(Identity identity, Supplier<SortedMap<String, ClusterRoles>> wanted) {
@@ -156,15 +158,19 @@ public final class ClusterCheckup implements Checkup {
     SelfReview self = new SelfReview(client);
     String user = user(self);
     List<Diagnosis> found = new ArrayList<>();
-    String does = messages.text(identity == Identity.READ ? "reads" : "changes", user);
+    String does =
+        Text.of(
+                identity == Identity.READ ? "checkup.cluster.reads" : "checkup.cluster.changes",
+                user)
+            .in(language);
     found.add(enough(part, does, NeededRights.of(wanted.get(), identity), self));
     List<String> tooMuch = Escalation.held(client);
     if (!tooMuch.isEmpty()) {
       found.add(
           Diagnosis.degraded(
               part,
-              messages.text("strong", user, String.join(", ", tooMuch)),
-              messages.text("strong.fix")));
+              Text.of("checkup.cluster.strong", user, String.join(", ", tooMuch)).in(language),
+              Text.of("checkup.cluster.strong.fix").in(language)));
     }
     return found;
   }
@@ -174,23 +180,28 @@ public final class ClusterCheckup implements Checkup {
     Map<String, Right> lacking = needed.lacking(held::contains);
     int all = needed.byRunbook().size();
     if (lacking.isEmpty()) {
-      return Diagnosis.good(part, does + messages.text("rights.all"));
+      return Diagnosis.good(part, does + Text.of("checkup.cluster.rights.all").in(language));
     }
     String examples =
         lacking.entrySet().stream()
             .limit(NAMED)
-            .map(one -> messages.text("rights.example", one.getKey(), one.getValue()))
+            .map(
+                one ->
+                    Text.of("checkup.cluster.rights.example", one.getKey(), one.getValue())
+                        .in(language))
             .collect(Collectors.joining(", "));
     return Diagnosis.degraded(
         part,
-        does + messages.text("rights.some", lacking.size(), all, examples),
-        messages.text("rights.fix"));
+        does + Text.of("checkup.cluster.rights.some", lacking.size(), all, examples).in(language),
+        Text.of("checkup.cluster.rights.fix").in(language));
   }
 
   private Diagnosis unreached(String address, KubernetesClientException e) {
     if (CauseText.isTimeout(e)) {
       return Diagnosis.degraded(
-              part(), messages.text("timed-out", address), messages.text("timed-out.fix"))
+              part(),
+              Text.of("checkup.cluster.timed-out", address).in(language),
+              Text.of("checkup.cluster.timed-out.fix").in(language))
           .afterTimeout();
     }
     String why =
@@ -199,10 +210,10 @@ public final class ClusterCheckup implements Checkup {
             .or(() -> new NetworkFailures().read(e))
             .map(TargetFailure::text)
             .orElseGet(() -> CauseText.of(e))
-            .in(messages.language());
+            .in(language);
     return Diagnosis.degraded(
         part(),
-        messages.text("unreached", address, why),
-        messages.text("unreached.fix", cluster.name()));
+        Text.of("checkup.cluster.unreached", address, why).in(language),
+        Text.of("checkup.cluster.unreached.fix", cluster.name()).in(language));
   }
 }

@@ -48,7 +48,7 @@ record AwsCliCommand(Draft draft, ShellSettings settings) {
     CliLine line = split(words);
     DraftStep step = call(line).step();
     if (line.own().containsKey("query")) {
-      step.decide(draft.text("todo.filter", "--query " + line.own().get("query")));
+      step.decide(draft.text("draft.todo.filter", "--query " + line.own().get("query")));
     }
     return List.of(step);
   }
@@ -56,12 +56,12 @@ record AwsCliCommand(Draft draft, ShellSettings settings) {
   Captured capture(List<String> words, String variable, String field) {
     CliLine line = split(words);
     if (!line.own().containsKey("query") || !"text".equals(line.own().get("output"))) {
-      throw new NotUnderstoodException("why.capture", variable);
+      throw new NotUnderstoodException("draft.why.capture", variable);
     }
     CliCall made = call(line);
     ImportedAwsCall.Selected kept = made.call().select("." + line.own().get("query"));
     if (!kept.type().matches("string|int")) {
-      throw new NotUnderstoodException("why.capture", variable);
+      throw new NotUnderstoodException("draft.why.capture", variable);
     }
     DraftStep step =
         made.call().keeping(made.step(), map(field, new DraftStep.Condition(kept.expression())));
@@ -77,7 +77,7 @@ record AwsCliCommand(Draft draft, ShellSettings settings) {
       String word = words.get(at++);
       if (!word.startsWith("--")) {
         if (word.matches("-[A-Za-z].*")) {
-          throw new NotUnderstoodException("why.option", word);
+          throw new NotUnderstoodException("draft.why.option", word);
         }
         values.add(word);
         continue;
@@ -86,7 +86,7 @@ record AwsCliCommand(Draft draft, ShellSettings settings) {
       boolean twice = line.own().containsKey(parts[0]) || line.options().containsKey(parts[0]);
       boolean own = OWN_WITH_VALUE.matcher(parts[0]).matches();
       if (twice || (own && parts.length == 1 && at == words.size())) {
-        throw new NotUnderstoodException("why.option", word);
+        throw new NotUnderstoodException("draft.why.option", word);
       }
       values = line.command();
       if (own) {
@@ -102,11 +102,11 @@ record AwsCliCommand(Draft draft, ShellSettings settings) {
   private CliCall call(CliLine line) {
     List<String> command = line.command();
     if (command.size() < 2) {
-      throw new NotUnderstoodException("why.command", "aws " + String.join(" ", command));
+      throw new NotUnderstoodException("draft.why.command", "aws " + String.join(" ", command));
     }
     String service = SERVICES.getOrDefault(command.getFirst(), command.getFirst());
     if (service.isEmpty()) {
-      throw new NotUnderstoodException("why.operation", command.getFirst(), command.get(1));
+      throw new NotUnderstoodException("draft.why.operation", command.getFirst(), command.get(1));
     }
     boolean waits = command.get(1).equals("wait") && command.size() > 2;
     Map<String, Object> more = new LinkedHashMap<>();
@@ -115,13 +115,13 @@ record AwsCliCommand(Draft draft, ShellSettings settings) {
             ? waiter(service, command.get(2), more)
             : ImportedAwsCall.of(draft, service, command.get(1));
     if (command.size() > (waits ? 3 : 2)) {
-      throw new NotUnderstoodException("why.option", command.getLast());
+      throw new NotUnderstoodException("draft.why.option", command.getLast());
     }
     Map<Object, Object> given = new LinkedHashMap<>();
     String json = line.own().get("cli-input-json");
     if (json != null) {
       if (!(JsonArgument.read(json) instanceof Map<?, ?> fields) || !line.options().isEmpty()) {
-        throw new NotUnderstoodException("why.option", "--cli-input-json");
+        throw new NotUnderstoodException("draft.why.option", "--cli-input-json");
       }
       given.putAll(fields);
     }
@@ -153,7 +153,7 @@ record AwsCliCommand(Draft draft, ShellSettings settings) {
         }
       }
     }
-    throw new NotUnderstoodException("why.operation", serviceName, name);
+    throw new NotUnderstoodException("draft.why.operation", serviceName, name);
   }
 
   private static void option(
@@ -167,9 +167,9 @@ record AwsCliCommand(Draft draft, ShellSettings settings) {
         named
             .or(() -> ImportedAwsCall.member(input, opposite).filter(_ -> values.isEmpty()))
             .filter(one -> !one.name().equals("dryRun") && !given.containsKey(one.apiName()))
-            .orElseThrow(() -> new NotUnderstoodException("why.option", "--" + name));
+            .orElseThrow(() -> new NotUnderstoodException("draft.why.option", "--" + name));
     if (member.secret()) {
-      throw new NotUnderstoodException("why.secret");
+      throw new NotUnderstoodException("draft.why.secret");
     }
     AwsShape shape = call.service().shape(member.shape());
     // Attributes of EC2 are switches or plain values in the CLI.
@@ -192,14 +192,15 @@ record AwsCliCommand(Draft draft, ShellSettings settings) {
     } else if (values.size() == 1 && inner.type() != AwsShape.Type.BOOLEAN) {
       value = value(inner, values.getFirst());
     } else {
-      throw new NotUnderstoodException("why.option", "--" + name + " " + String.join(" ", values));
+      throw new NotUnderstoodException(
+          "draft.why.option", "--" + name + " " + String.join(" ", values));
     }
     given.put(member.apiName(), attribute ? Map.of("Value", value) : value);
   }
 
   private static Object value(AwsShape shape, String text) {
     if (text.matches("(?s)(.*@=)?fileb?://.*")) {
-      throw new NotUnderstoodException("why.file", text);
+      throw new NotUnderstoodException("draft.why.file", text);
     }
     if (shape.type() != AwsShape.Type.STRUCTURE && shape.type() != AwsShape.Type.MAP) {
       return text;

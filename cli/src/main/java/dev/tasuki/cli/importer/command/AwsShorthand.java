@@ -104,6 +104,6 @@ final class AwsShorthand {
   }
 
   private NotUnderstoodException refusal() {
-    return new NotUnderstoodException("why.value", text);
+    return new NotUnderstoodException("draft.why.value", text);
   }
 }

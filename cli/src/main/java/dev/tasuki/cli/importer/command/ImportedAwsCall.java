@@ -34,12 +34,13 @@ public record ImportedAwsCall(Draft draft, AwsService service, AwsOperation oper
   public static ImportedAwsCall of(Draft draft, String serviceName, String name) {
     AwsService service =
         AwsServices.find(serviceName)
-            .orElseThrow(() -> new NotUnderstoodException("why.operation", serviceName, name));
+            .orElseThrow(
+                () -> new NotUnderstoodException("draft.why.operation", serviceName, name));
     return service.operationNames().stream()
         .filter(one -> letters(one).equals(letters(name)))
         .findFirst()
         .map(one -> new ImportedAwsCall(draft, service, service.operation(one)))
-        .orElseThrow(() -> new NotUnderstoodException("why.operation", serviceName, name));
+        .orElseThrow(() -> new NotUnderstoodException("draft.why.operation", serviceName, name));
   }
 
   /** What all spellings of a name have in common. */
@@ -107,26 +108,26 @@ public record ImportedAwsCall(Draft draft, AwsService service, AwsOperation oper
           DraftText.isConstant(scalar(value))
               ? scalar(value)
               : converted("timestamp", scalar(value));
-      case BLOB, DOCUMENT -> throw new NotUnderstoodException("why.value", value.toString());
+      case BLOB, DOCUMENT -> throw new NotUnderstoodException("draft.why.value", value.toString());
     };
   }
 
   private static String converted(String function, String text) {
     return DraftText.whole(text)
         .map(expression -> DraftText.of(function + "(" + expression + ")"))
-        .orElseThrow(() -> new NotUnderstoodException("why.value", text));
+        .orElseThrow(() -> new NotUnderstoodException("draft.why.value", text));
   }
 
   private static String scalar(Object value) {
     if (value instanceof Map || value instanceof List) {
-      throw new NotUnderstoodException("why.value", value.toString());
+      throw new NotUnderstoodException("draft.why.value", value.toString());
     }
     return value.toString();
   }
 
   private Map<String, Object> entries(AwsShape shape, Object value) {
     if (!(value instanceof Map<?, ?> given)) {
-      throw new NotUnderstoodException("why.value", value.toString());
+      throw new NotUnderstoodException("draft.why.value", value.toString());
     }
     Map<String, Object> fitted = new LinkedHashMap<>();
     boolean record = shape.type() == AwsShape.Type.STRUCTURE;
@@ -136,10 +137,10 @@ public record ImportedAwsCall(Draft draft, AwsService service, AwsOperation oper
           record
               ? member(shape, key)
                   .filter(known -> !known.name().equals("dryRun"))
-                  .orElseThrow(() -> new NotUnderstoodException("why.option", key))
+                  .orElseThrow(() -> new NotUnderstoodException("draft.why.option", key))
               : shape.element();
       if (member.secret()) {
-        throw new NotUnderstoodException("why.secret");
+        throw new NotUnderstoodException("draft.why.secret");
       }
       fitted.put(record ? member.name() : key, fit(service.shape(member.shape()), one.getValue()));
     }
@@ -178,7 +179,9 @@ public record ImportedAwsCall(Draft draft, AwsService service, AwsOperation oper
       }
       shape =
           service.shape(
-              member.orElseThrow(() -> new NotUnderstoodException("why.value", path)).shape());
+              member
+                  .orElseThrow(() -> new NotUnderstoodException("draft.why.value", path))
+                  .shape());
     }
     return new Selected(
         expression.toString(),

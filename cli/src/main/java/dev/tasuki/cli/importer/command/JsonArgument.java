@@ -22,7 +22,7 @@ final class JsonArgument {
     try {
       return tree(STRICT.readTree(text), text);
     } catch (JsonProcessingException _) {
-      throw new NotUnderstoodException("why.value", text);
+      throw new NotUnderstoodException("draft.why.value", text);
     }
   }
 
@@ -45,6 +45,6 @@ final class JsonArgument {
       return node.numberValue();
     }
     // A runbook would leave a null out, where the command takes a field away.
-    throw new NotUnderstoodException("why.value", node.isNull() ? "null" : text);
+    throw new NotUnderstoodException("draft.why.value", node.isNull() ? "null" : text);
   }
 }

@@ -66,8 +66,8 @@ final class KubectlArguments {
     if (unknown.isPresent()) {
       boolean known = words.isEmpty() || KubectlCommand.knows(words.getFirst());
       throw known
-          ? new NotUnderstoodException("why.option", unknown.get())
-          : new NotUnderstoodException("why.command", "kubectl " + words.getFirst());
+          ? new NotUnderstoodException("draft.why.option", unknown.get())
+          : new NotUnderstoodException("draft.why.command", "kubectl " + words.getFirst());
     }
   }
 
@@ -81,13 +81,14 @@ final class KubectlArguments {
   }
 
   String required(String name) {
-    return option(name).orElseThrow(() -> new NotUnderstoodException("why.missing", "--" + name));
+    return option(name)
+        .orElseThrow(() -> new NotUnderstoodException("draft.why.missing", "--" + name));
   }
 
   boolean isOn(String name) {
     String value = option(name).orElse("false");
     if (!value.matches("true|false")) {
-      throw new NotUnderstoodException("why.option", "--" + name + "=" + value);
+      throw new NotUnderstoodException("draft.why.option", "--" + name + "=" + value);
     }
     return value.equals("true");
   }
@@ -96,7 +97,7 @@ final class KubectlArguments {
   Optional<String> duration(String name) {
     Optional<String> value = option(name);
     if (value.isPresent() && !value.get().matches("([0-9]{1,6}[hms]){1,3}")) {
-      throw new NotUnderstoodException("why.option", "--" + name + "=" + value.get());
+      throw new NotUnderstoodException("draft.why.option", "--" + name + "=" + value.get());
     }
     return value;
   }
@@ -107,7 +108,7 @@ final class KubectlArguments {
 
   String word() {
     if (words.isEmpty()) {
-      throw new NotUnderstoodException("why.missing", "NAME");
+      throw new NotUnderstoodException("draft.why.missing", "NAME");
     }
     return words.removeFirst();
   }
@@ -120,10 +121,11 @@ final class KubectlArguments {
 
   void requireAllTaken() {
     if (!options.isEmpty()) {
-      throw new NotUnderstoodException("why.option", "--" + options.keySet().iterator().next());
+      throw new NotUnderstoodException(
+          "draft.why.option", "--" + options.keySet().iterator().next());
     }
     if (!words.isEmpty()) {
-      throw new NotUnderstoodException("why.option", words.getFirst());
+      throw new NotUnderstoodException("draft.why.option", words.getFirst());
     }
   }
 }

@@ -59,7 +59,7 @@ final class KubectlChanges {
 
   private void requireOwn(String action, Map<String, Object> with) {
     if (!own.contains(List.<Object>of(action, with))) {
-      throw new NotUnderstoodException("why.foreign", action);
+      throw new NotUnderstoodException("draft.why.foreign", action);
     }
   }
 
@@ -83,7 +83,7 @@ final class KubectlChanges {
         drain,
         new DraftStep()
             .set("assert", new DraftStep.Condition("size(steps." + drain.id() + ".blocked) == 0"))
-            .set("message", draft.text("assert.drained", node))
+            .set("message", draft.text("draft.assert.drained", node))
             .set("on-failure", "hold"),
         reads
             .step("drained", "kubernetes.get", map("kind", "Node", "name", node))
@@ -93,7 +93,7 @@ final class KubectlChanges {
   private static Optional<String> gracePeriod(KubectlArguments arguments) {
     Optional<String> seconds = arguments.option("grace-period").filter(one -> !one.equals("-1"));
     if (seconds.isPresent() && !seconds.get().matches("[0-9]{1,6}")) {
-      throw new NotUnderstoodException("why.option", "--grace-period=" + seconds.get());
+      throw new NotUnderstoodException("draft.why.option", "--grace-period=" + seconds.get());
     }
     return seconds.map(one -> one + "s");
   }
@@ -103,7 +103,7 @@ final class KubectlChanges {
     String written = arguments.word();
     Matcher taint = TAINT.matcher(written);
     if (!node.kind().kind().equals("Node") || !taint.matches()) {
-      throw new NotUnderstoodException("why.option", written);
+      throw new NotUnderstoodException("draft.why.option", written);
     }
     String value = taint.group(2) == null ? "" : taint.group(2);
     Map<String, Object> with =
@@ -129,7 +129,8 @@ final class KubectlChanges {
   List<DraftStep> rollout(KubectlArguments arguments) {
     String op = arguments.word();
     if (!op.matches("status|restart|undo|pause|resume")) {
-      throw new NotUnderstoodException("why.command", "kubectl " + String.join(" ", "rollout", op));
+      throw new NotUnderstoodException(
+          "draft.why.command", "kubectl " + String.join(" ", "rollout", op));
     }
     KubectlObject object = KubectlObject.take(arguments, settings).named();
     if (op.equals("status")) {
@@ -151,7 +152,8 @@ final class KubectlChanges {
   List<DraftStep> setResources(KubectlArguments arguments) {
     String what = arguments.word();
     if (!what.equals("resources")) {
-      throw new NotUnderstoodException("why.command", "kubectl " + String.join(" ", "set", what));
+      throw new NotUnderstoodException(
+          "draft.why.command", "kubectl " + String.join(" ", "set", what));
     }
     KubectlObject object = KubectlObject.take(arguments, settings).named();
     String container =
@@ -167,7 +169,7 @@ final class KubectlChanges {
         Matcher resource = RESOURCE.matcher(one);
         // To kubectl, 0 takes the value away.
         if (!resource.matches() || resource.group(2).equals("0")) {
-          throw new NotUnderstoodException("why.option", one);
+          throw new NotUnderstoodException("draft.why.option", one);
         }
         with.put(resource.group(1) + side.getValue(), resource.group(2));
       }
@@ -181,11 +183,11 @@ final class KubectlChanges {
     KubectlObject object = KubectlObject.take(arguments, settings).named();
     String type = arguments.option("type").orElse("strategic");
     if (!type.matches("merge|strategic")) {
-      throw new NotUnderstoodException("why.option", "--type=" + type);
+      throw new NotUnderstoodException("draft.why.option", "--type=" + type);
     }
     Object patch = JsonArgument.read(arguments.required("patch"));
     if (type.equals("strategic") && needsStrategy(patch)) {
-      throw new NotUnderstoodException("why.strategic");
+      throw new NotUnderstoodException("draft.why.strategic");
     }
     DraftStep change =
         reads.step(
@@ -216,14 +218,14 @@ final class KubectlChanges {
     for (String pair : written) {
       int sign = pair.indexOf('=');
       if (sign < 1) {
-        throw new NotUnderstoodException("why.option", pair);
+        throw new NotUnderstoodException("draft.why.option", pair);
       }
       pairs.put(pair.substring(0, sign), pair.substring(sign + 1));
     }
     Map<String, Object> with = object.toChange("patch", map("metadata", map(which, pairs)));
     DraftStep change = reads.step(which, "kubernetes.patch", with);
     return List.of(
-        arguments.isOn("overwrite") ? change : change.decide(draft.text("todo.overwrite")));
+        arguments.isOn("overwrite") ? change : change.decide(draft.text("draft.todo.overwrite")));
   }
 
   List<DraftStep> delete(KubectlArguments arguments) {
@@ -231,13 +233,13 @@ final class KubectlChanges {
     DraftStep before =
         reads
             .step(object.kind().kind() + "Before", "kubernetes.get", object.toRead())
-            .set("evidence", draft.text("evidence.deleted", object.kind().kind()));
+            .set("evidence", draft.text("draft.evidence.deleted", object.kind().kind()));
     String uid = "steps." + before.id() + (object.isFlat() ? ".uid" : ".metadata.uid");
     Optional<String> grace = gracePeriod(arguments);
     DraftStep change;
     if (arguments.isOn("force")) {
       if (!object.kind().kind().equals("Pod") || !grace.orElse("0s").equals("0s")) {
-        throw new NotUnderstoodException("why.option", "--force");
+        throw new NotUnderstoodException("draft.why.option", "--force");
       }
       change =
           reads.step(

@@ -47,7 +47,7 @@ final class KubectlCommand {
           case "label" -> changes.metadata(arguments, "labels");
           case "annotate" -> changes.metadata(arguments, "annotations");
           case "delete" -> changes.delete(arguments);
-          default -> throw new NotUnderstoodException("why.command", "kubectl " + verb);
+          default -> throw new NotUnderstoodException("draft.why.command", "kubectl " + verb);
         };
     arguments.requireAllTaken();
     changes.remember(steps);

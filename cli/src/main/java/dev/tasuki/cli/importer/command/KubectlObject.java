@@ -70,7 +70,7 @@ record KubectlObject(ReviewedKind kind, String namespace, String name) {
   }
 
   static ReviewedKind kind(String written) {
-    return find(written).orElseThrow(() -> new NotUnderstoodException("why.kind", written));
+    return find(written).orElseThrow(() -> new NotUnderstoodException("draft.why.kind", written));
   }
 
   static Optional<ReviewedKind> find(String written) {
@@ -89,7 +89,7 @@ record KubectlObject(ReviewedKind kind, String namespace, String name) {
 
   KubectlObject named() {
     if (name.isEmpty()) {
-      throw new NotUnderstoodException("why.unnamed", kind.kind());
+      throw new NotUnderstoodException("draft.why.unnamed", kind.kind());
     }
     return this;
   }

@@ -21,7 +21,7 @@ record KubectlReads(Draft draft, ShellSettings settings) {
     Optional<String> raw = arguments.option("raw");
     if (raw.isPresent()) {
       if (!raw.get().matches("/(readyz|livez)(\\?verbose)?")) {
-        throw new NotUnderstoodException("why.option", "--raw=" + raw.get());
+        throw new NotUnderstoodException("draft.why.option", "--raw=" + raw.get());
       }
       String endpoint = raw.get().replaceAll("/|\\?.*", "");
       return List.of(step("health", "kubernetes.health", map("endpoint", endpoint)));
@@ -31,14 +31,14 @@ record KubectlReads(Draft draft, ShellSettings settings) {
     List.of("show-labels", "no-headers", "sort-by", "label-columns").forEach(arguments::option);
     String output = (arguments.text("output") + " " + arguments.text("template")).strip();
     if (!output.matches("|wide|yaml|json|name")) {
-      read.decide(draft.text("todo.filter", "-o " + output));
+      read.decide(draft.text("draft.todo.filter", "-o " + output));
     }
     return List.of(read);
   }
 
   private DraftStep read(KubectlObject object, KubectlArguments arguments) {
     if (object.kind().kind().equals("Secret")) {
-      throw new NotUnderstoodException("why.secret");
+      throw new NotUnderstoodException("draft.why.secret");
     }
     if (!object.name().isEmpty()) {
       return step(object.kind().kind(), "kubernetes.get", object.toRead());
@@ -73,7 +73,7 @@ record KubectlReads(Draft draft, ShellSettings settings) {
     if (types.equalsIgnoreCase("warning")) {
       with.put("warnings", true);
     } else if (!types.isEmpty()) {
-      throw new NotUnderstoodException("why.option", "--types=" + types);
+      throw new NotUnderstoodException("draft.why.option", "--types=" + types);
     }
     return List.of(step("events", "kubernetes.events", with));
   }
@@ -82,7 +82,7 @@ record KubectlReads(Draft draft, ShellSettings settings) {
     String selector = arguments.text("selector");
     String pod = selector.isEmpty() ? arguments.word().replaceFirst("^(po|pods?)/", "") : "";
     if (pod.contains("/")) {
-      throw new NotUnderstoodException("why.option", pod);
+      throw new NotUnderstoodException("draft.why.option", pod);
     }
     String container =
         arguments.option("container").orElseGet(() -> arguments.hasWord() ? arguments.word() : "");
@@ -106,13 +106,13 @@ record KubectlReads(Draft draft, ShellSettings settings) {
       with.put("previous", true);
     }
     DraftStep step = step("logs", "kubernetes.logs", with);
-    return List.of(tail.isPresent() ? step : step.comment(draft.text("note.logs")));
+    return List.of(tail.isPresent() ? step : step.comment(draft.text("draft.note.logs")));
   }
 
   List<DraftStep> top(KubectlArguments arguments) {
     KubectlObject object = KubectlObject.take(arguments, settings);
     if (!object.name().isEmpty()) {
-      throw new NotUnderstoodException("why.option", object.name());
+      throw new NotUnderstoodException("draft.why.option", object.name());
     }
     Map<String, Object> with =
         map(
@@ -138,7 +138,7 @@ record KubectlReads(Draft draft, ShellSettings settings) {
     if (awaited.equals("delete")) {
       more.addAll(List.of("gone", true));
     } else if (!parts.matches()) {
-      throw new NotUnderstoodException("why.option", "--for=" + awaited);
+      throw new NotUnderstoodException("draft.why.option", "--for=" + awaited);
     } else if (parts.group(1) == null) {
       more.addAll(List.of("field", parts.group(3), "value", parts.group(4)));
     } else {

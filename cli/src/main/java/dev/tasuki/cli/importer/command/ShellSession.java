@@ -100,7 +100,7 @@ public final class ShellSession {
       if (draft.overfull()) {
         break;
       }
-      String place = draft.text("place.line", String.valueOf(firstLine + statement.line()));
+      String place = draft.text("draft.place.line", String.valueOf(firstLine + statement.line()));
       String own = comment.isEmpty() ? title : comment;
       switch (statement.kind()) {
         case COMMENT, OUTPUT -> {
@@ -129,7 +129,7 @@ public final class ShellSession {
                 .filter(DraftStep::changes)
                 .findFirst()
                 .orElse(steps.getLast())
-                .decide(draft.text("todo.mended"));
+                .decide(draft.text("draft.todo.mended"));
           }
           if (alone) {
             endPart();
@@ -140,7 +140,7 @@ public final class ShellSession {
     }
     endPart();
     if (root && !parts.isEmpty()) {
-      parts.getFirst().steps().getFirst().decide(draft.text("todo.prompt"));
+      parts.getFirst().steps().getFirst().decide(draft.text("draft.todo.prompt"));
     }
     BlockSteps read = new BlockSteps(List.copyOf(parts), List.copyOf(comments));
     parts.clear();
@@ -184,7 +184,7 @@ public final class ShellSession {
     boolean literal = Pattern.compile("<<-?\\s*['\"\\\\]").matcher(text).find();
     String filled = literal ? text : new ShellWords(text, variables, false).filled();
     DraftOrigin origin = new DraftOrigin(draft.nextOrigin(), place, title, text, filled);
-    add(draft.byHand(withSettings(origin), draft.text("why.script"), true, Map.of()));
+    add(draft.byHand(withSettings(origin), draft.text("draft.why.script"), true, Map.of()));
     settings.afterTask(origin, variables);
   }
 
@@ -277,7 +277,7 @@ public final class ShellSession {
       if (words.commands.size() > 1) {
         List<String> filters =
             words.commands.stream().skip(1).map(one -> String.join(" ", one)).toList();
-        actions.getFirst().decide(draft.text("todo.filter", String.join(" | ", filters)));
+        actions.getFirst().decide(draft.text("draft.todo.filter", String.join(" | ", filters)));
       }
       return draft.actions(origin, actions);
     } catch (NotUnderstoodException why) {
@@ -293,15 +293,15 @@ public final class ShellSession {
   /** The words of kubectl or aws, if all else in the line only shortens what that prints. */
   private static List<String> understood(ShellWords words) {
     if (words.shellOnly.isPresent()) {
-      throw new NotUnderstoodException("why.shell", words.shellOnly.get());
+      throw new NotUnderstoodException("draft.why.shell", words.shellOnly.get());
     }
     List<String> first = words.commands.isEmpty() ? List.of("") : words.commands.getFirst();
     if (!first.getFirst().matches("kubectl|aws")) {
-      throw new NotUnderstoodException("why.command", first.getFirst());
+      throw new NotUnderstoodException("draft.why.command", first.getFirst());
     }
     for (List<String> next : words.commands.subList(1, words.commands.size())) {
       if (!FILTER.matcher(next.getFirst()).matches()) {
-        throw new NotUnderstoodException("why.shell", "| " + next.getFirst());
+        throw new NotUnderstoodException("draft.why.shell", "| " + next.getFirst());
       }
     }
     return first;
@@ -319,14 +319,14 @@ public final class ShellSession {
       draft.requireAccepted(origin);
       List<String> first = understood(words);
       if (words.commands.size() > 1 || !first.getFirst().equals("aws")) {
-        throw new NotUnderstoodException("why.capture", name);
+        throw new NotUnderstoodException("draft.why.capture", name);
       }
       AwsCliCommand.Captured captured = aws.capture(first, name, field);
       add(draft.actions(origin, captured.steps()));
       variables.assign(name, captured.value());
     } catch (NotUnderstoodException why) {
       boolean gated = !ReadingCommands.onlyRead(words);
-      Map<String, Object> fields = map(field, draft.text("field.value", name));
+      Map<String, Object> fields = map(field, draft.text("draft.field.value", name));
       List<DraftStep> tasks = draft.byHand(withSettings(origin), draft.reason(why), gated, fields);
       add(tasks);
       variables.assign(name, Draft.field(tasks.getLast(), field));

@@ -109,7 +109,7 @@ final class ShellSettings {
                 .declare(
                     "=namespace",
                     "currentNamespace",
-                    map("type", "name", "description", draft.text("parameter.namespace"))));
+                    map("type", "name", "description", draft.text("draft.parameter.namespace"))));
   }
 
   /**
@@ -124,6 +124,6 @@ final class ShellSettings {
         .declare(
             type + "=" + name,
             type + "-" + shown.substring(shown.lastIndexOf('/') + 1),
-            map("type", type, "description", draft.text("parameter." + type, shown)));
+            map("type", type, "description", draft.text("draft.parameter." + type, shown)));
   }
 }

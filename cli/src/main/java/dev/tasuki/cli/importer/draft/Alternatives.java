@@ -142,9 +142,9 @@ public final class Alternatives {
         draft
             .ask(
                 "section",
-                draft.text("ask.section", only.label()),
+                draft.text("draft.ask.section", only.label()),
                 map("needed", map("type", "bool")))
-            .decide(draft.text("todo.section", only.label()));
+            .decide(draft.text("draft.todo.section", only.label()));
     return List.of(
         ask,
         new DraftStep()
@@ -155,7 +155,7 @@ public final class Alternatives {
 
   private List<DraftStep> choice(List<Option> options) {
     List<String> answers = new ArrayList<>();
-    StringBuilder text = new StringBuilder(draft.text("ask.choice", NONE));
+    StringBuilder text = new StringBuilder(draft.text("draft.ask.choice", NONE));
     for (Option option : options) {
       answers.add(String.valueOf(answers.size() + 1));
       text.append('\n').append(answers.getLast()).append(": ").append(option.label());
@@ -165,7 +165,7 @@ public final class Alternatives {
         draft
             .ask(
                 "choice", text.toString(), map("option", map("type", "string", "choices", answers)))
-            .decide(draft.text("todo.choice"));
+            .decide(draft.text("draft.todo.choice"));
     List<Object> cases = new ArrayList<>();
     for (Option option : options) {
       String chosen =

@@ -5,7 +5,7 @@ import static dev.tasuki.cli.importer.draft.DraftStep.map;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -26,7 +26,7 @@ public final class Draft {
       Pattern.compile(
           "(?i)[\\w.-]{0,40}(xxx|your[-_]|example|\\bmy-|1234567890|111122223333|\\.\\.\\.|…|○○|〇〇)[\\w.-]{0,40}");
 
-  private final Messages texts;
+  private final Locale language;
   private final String owner;
   private final DraftParameters parameters = new DraftParameters();
   private final Set<String> ids = new HashSet<>();
@@ -35,22 +35,17 @@ public final class Draft {
   final CheckerObjections objections;
 
   public Draft(Locale language, String owner, CheckerObjections objections) {
-    this.texts = texts(language);
+    this.language = language;
     this.owner = owner;
     this.objections = objections;
   }
 
-  /** All texts of the import. */
-  public static Messages texts(Locale language) {
-    return Messages.of(Draft.class, language);
-  }
-
   public String text(String key, Object... words) {
-    return texts.text(key, words);
+    return Text.of(key, words).in(language);
   }
 
   public String reason(NotUnderstoodException why) {
-    return why.in(texts);
+    return why.in(language);
   }
 
   public String owner() {
@@ -58,7 +53,7 @@ public final class Draft {
   }
 
   Locale language() {
-    return texts.language();
+    return language;
   }
 
   public DraftParameters parameters() {
@@ -90,7 +85,7 @@ public final class Draft {
   public void requireAccepted(DraftOrigin origin) {
     String refusal = objections.refused.get(origin.number());
     if (refusal != null) {
-      throw new NotUnderstoodException("why.checker", refusal.replaceFirst("[.。]$", ""));
+      throw new NotUnderstoodException("draft.why.checker", refusal.replaceFirst("[.。]$", ""));
     }
   }
 
@@ -100,7 +95,7 @@ public final class Draft {
    */
   public List<DraftStep> actions(DraftOrigin origin, List<DraftStep> given) {
     if (!DraftText.masked(origin.filled()).equals(origin.filled())) {
-      throw new NotUnderstoodException("why.secret");
+      throw new NotUnderstoodException("draft.why.secret");
     }
     List<DraftStep> steps = new ArrayList<>(given);
     List<DraftStep> changes = steps.stream().filter(DraftStep::changes).toList();
@@ -109,7 +104,7 @@ public final class Draft {
     changes.forEach(change -> protect(change, steps));
     steps.forEach(step -> step.origin = origin.number());
     if (!changes.isEmpty()) {
-      String gate = text("gate", title, called(main));
+      String gate = text("draft.gate", title, called(main));
       if (changes.size() > 1) {
         main = new DraftStep().set("id", id(main.id() + "-all")).set("steps", List.copyOf(steps));
         main.origin = origin.number();
@@ -126,7 +121,7 @@ public final class Draft {
         .forEach(step -> step.set("evidence", title));
     Matcher example = EXAMPLE.matcher(origin.filled().replaceAll("\uE000[^\uE001]*\uE001", " "));
     if (example.find()) {
-      main.decide(text("todo.example", example.group()));
+      main.decide(text("draft.todo.example", example.group()));
     }
     steps
         .getFirst()
@@ -149,12 +144,12 @@ public final class Draft {
   private void protect(DraftStep change, List<DraftStep> steps) {
     ContractFacts facts = change.facts().orElseThrow();
     if (facts.inverse() instanceof Inverse.Unknown) {
-      change.set("undo", map("none", text("undo.open"))).decide(text("todo.undo"));
+      change.set("undo", map("none", text("draft.undo.open"))).decide(text("draft.todo.undo"));
     }
     if (facts.risk().atLeast(Risk.IRREVERSIBLE)
         && steps.stream().noneMatch(step -> step.keys.containsKey("evidence"))) {
       DraftStep read = fake(change.id() + "-evidence", false);
-      read.set("evidence", text("evidence.caller")).decide(text("todo.evidence"));
+      read.set("evidence", text("draft.evidence.caller")).decide(text("draft.todo.evidence"));
       if (change.keys.containsKey("target")) {
         read.set("target", change.keys.get("target"));
       }
@@ -192,18 +187,18 @@ public final class Draft {
       }
       DraftStep task = DraftStep.action(id("byHand"), DraftStep.TASK, with);
       task.origin = origin.number();
-      task.set("title", parts.size() == 1 ? title : text("part", title, i + 1, parts.size()));
+      task.set("title", parts.size() == 1 ? title : text("draft.part", title, i + 1, parts.size()));
       tasks.add(
           gated
-              ? task.set("gate", text("gate.hand", title))
-              : task.set("undo", map("none", text("undo.reads"))));
+              ? task.set("gate", text("draft.gate.hand", title))
+              : task.set("undo", map("none", text("draft.undo.reads"))));
     }
     DraftStep first = tasks.getFirst().comment(origin.place());
     if (!why.isEmpty()) {
-      first.decide(text("todo.hand", why));
+      first.decide(text("draft.todo.hand", why));
     }
     if (!masked.equals(whole)) {
-      first.decide(text("todo.masked"));
+      first.decide(text("draft.todo.masked"));
     }
     return tasks;
   }

@@ -58,7 +58,8 @@ public final class DraftParameters {
       return Long.parseLong(text);
     }
     String expression =
-        DraftText.whole(text).orElseThrow(() -> new NotUnderstoodException("why.number", text));
+        DraftText.whole(text)
+            .orElseThrow(() -> new NotUnderstoodException("draft.why.number", text));
     return typeOf(text).equals("int") ? text : DraftText.of("int(" + expression + ")");
   }
 }

@@ -1,8 +1,9 @@
 package dev.tasuki.cli.importer.draft;
 
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
+import java.util.Locale;
 
-/** Why something is no action, or a file no draft: a key of this package's texts, and its words. */
+/** Why something is no action, or a file no draft: the key of a text, and its words. */
 public final class NotUnderstoodException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
@@ -15,11 +16,11 @@ public final class NotUnderstoodException extends RuntimeException {
     this.words = words.clone();
   }
 
-  public String in(Messages texts) {
+  public String in(Locale language) {
     Object[] shown = new Object[words.length];
     for (int i = 0; i < words.length; i++) {
       shown[i] = DraftText.line(DraftText.masked(DraftText.readable(words[i])), 300);
     }
-    return texts.text(key, shown);
+    return Text.of(key, shown).in(language);
   }
 }

@@ -37,11 +37,14 @@ public final class WrittenDraft {
     markUnverified();
     if (draft.objections.waitMissing && all.stream().anyMatch(WrittenDraft::disrupts)) {
       steps.add(
-          draft.fake("effect", cluster).until("true", "1m").decide(draft.text("todo.standIn")));
-      steps.add(draft.ask("confirm", draft.text("ask.effect"), Map.of()));
+          draft
+              .fake("effect", cluster)
+              .until("true", "1m")
+              .decide(draft.text("draft.todo.standIn")));
+      steps.add(draft.ask("confirm", draft.text("draft.ask.effect"), Map.of()));
     }
-    yaml.comment("", draft.text("head", DraftText.line(source, 200)));
-    yaml.decision("", draft.text("todo.top", draft.owner()));
+    yaml.comment("", draft.text("draft.head", DraftText.line(source, 200)));
+    yaml.decision("", draft.text("draft.todo.top", draft.owner()));
     body.decisions().forEach(one -> yaml.decision("", one));
     onlyTarget(actions(cluster ? "kubernetes." : "aws.")).ifPresent(one -> yaml.decision("", one));
     yaml.entry("", "runbook", id);
@@ -90,13 +93,13 @@ public final class WrittenDraft {
     Optional<DraftStep> open = Optional.empty();
     for (DraftStep step : all) {
       if (step.changes()) {
-        open.ifPresent(change -> change.decide(draft.text("todo.verify")));
+        open.ifPresent(change -> change.decide(draft.text("draft.todo.verify")));
         open = Optional.of(step).filter(WrittenDraft::disrupts);
       } else if (step.waits()) {
         open = Optional.empty();
       }
     }
-    open.ifPresent(change -> change.decide(draft.text("todo.verify")));
+    open.ifPresent(change -> change.decide(draft.text("draft.todo.verify")));
   }
 
   /** If all work on one named cluster or account, that is the run's target, and no parameter. */
@@ -111,7 +114,7 @@ public final class WrittenDraft {
         .map(
             definition -> {
               actions.forEach(step -> step.keys.remove("target"));
-              return draft.text("todo.target", definition.getOrDefault("description", ""));
+              return draft.text("draft.todo.target", definition.getOrDefault("description", ""));
             });
   }
 
@@ -136,11 +139,11 @@ public final class WrittenDraft {
       String pattern = draft.objections.withoutPattern.get(name);
       if (pattern != null) {
         definition.remove("pattern");
-        yaml.decision("  ", draft.text("todo.pattern", pattern));
+        yaml.decision("  ", draft.text("draft.todo.pattern", pattern));
       }
       if (refusal != null) {
         definition.keySet().retainAll(Set.of("type", "of"));
-        yaml.decision("  ", draft.text("todo.parameter", refusal));
+        yaml.decision("  ", draft.text("draft.todo.parameter", refusal));
       }
       if (uses.contains("${int(params." + name + ")}")
           && !uses.contains("\"${params." + name + "}\"")

@@ -43,7 +43,7 @@ record SsmActions(Draft draft, SsmValues values) {
           case "aws:runCommand" -> List.of(document(name, inputs, true));
           case "aws:executeAutomation" -> List.of(document(name, inputs, false));
           case "aws:sleep" -> List.of(sleep(inputs));
-          default -> throw new NotUnderstoodException("why.command", action);
+          default -> throw new NotUnderstoodException("draft.why.command", action);
         };
     inputs.requireAllTaken();
     return steps;
@@ -71,7 +71,7 @@ record SsmActions(Draft draft, SsmValues values) {
         ImportedAwsCall.Selected selected = call.select(path(output.text("Selector")));
         keep(step, keep, name, output.text("Name"), selected);
       } catch (NotUnderstoodException why) {
-        step.decide(draft.text("todo.output", output.text("Name"), draft.reason(why)));
+        step.decide(draft.text("draft.todo.output", output.text("Name"), draft.reason(why)));
       }
     }
     return keep.isEmpty() ? step : call.keeping(step, keep);
@@ -130,11 +130,11 @@ record SsmActions(Draft draft, SsmValues values) {
           case "running" -> List.of("StartInstances", "InstanceRunning");
           case "stopped" -> List.of("StopInstances", "InstanceStopped");
           case "terminated" -> List.of("TerminateInstances", "InstanceTerminated");
-          default -> throw new NotUnderstoodException("why.value", state);
+          default -> throw new NotUnderstoodException("draft.why.value", state);
         };
     String onlyChecks = inputs.text("CheckStateOnly");
     if (!onlyChecks.matches("(?i)|true|false")) {
-      throw new NotUnderstoodException("why.value", onlyChecks);
+      throw new NotUnderstoodException("draft.why.value", onlyChecks);
     }
     Map<String, Object> instances =
         Map.of("InstanceIds", values.resolved(inputs.required("InstanceIds")));
@@ -156,7 +156,7 @@ record SsmActions(Draft draft, SsmValues values) {
   private DraftStep tags(String name, SsmFields inputs) {
     String type = inputs.text("ResourceType");
     if (!type.matches("|EC2")) {
-      throw new NotUnderstoodException("why.value", type);
+      throw new NotUnderstoodException("draft.why.value", type);
     }
     Object given =
         values.resolved(
@@ -197,7 +197,7 @@ record SsmActions(Draft draft, SsmValues values) {
     }
     Object given = inputs.find(command ? "Parameters" : "RuntimeParameters").orElse(Map.of());
     if (!(given instanceof Map<?, ?> written)) {
-      throw new NotUnderstoodException("why.value", given.toString());
+      throw new NotUnderstoodException("draft.why.value", given.toString());
     }
     Map<String, Object> parameters = new LinkedHashMap<>();
     written.forEach((key, value) -> parameters.put(key.toString(), texts(value)));
@@ -207,14 +207,14 @@ record SsmActions(Draft draft, SsmValues values) {
     DraftStep step =
         DraftStep.action(
             draft.id(name), command ? "aws.ssm.run-command" : "aws.ssm.run-automation", with);
-    return command ? step.decide(draft.text("todo.document")) : step;
+    return command ? step.decide(draft.text("draft.todo.document")) : step;
   }
 
   private Object texts(Object value) {
     List<String> texts = new ArrayList<>();
     for (Object one : SsmFields.asList(value)) {
       if (one instanceof Map || one instanceof List) {
-        throw new NotUnderstoodException("why.value", one.toString());
+        throw new NotUnderstoodException("draft.why.value", one.toString());
       }
       texts.add(values.text(one));
     }
@@ -228,7 +228,7 @@ record SsmActions(Draft draft, SsmValues values) {
     try {
       return new DraftStep().set("wait", Duration.parse(written).toSeconds() + "s");
     } catch (DateTimeParseException _) {
-      throw new NotUnderstoodException("why.value", written);
+      throw new NotUnderstoodException("draft.why.value", written);
     }
   }
 }

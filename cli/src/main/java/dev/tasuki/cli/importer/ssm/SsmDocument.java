@@ -41,15 +41,15 @@ public final class SsmDocument {
     }
     SsmFields top = new SsmFields(tree);
     if (!top.text("schemaVersion").equals("0.3")) {
-      throw new NotUnderstoodException("file.schema", top.text("schemaVersion"));
+      throw new NotUnderstoodException("draft.file.schema", top.text("schemaVersion"));
     }
     List<Object> steps = top.list("mainSteps");
     if (steps.size() > MOST_STEPS) {
-      throw new NotUnderstoodException("file.large");
+      throw new NotUnderstoodException("draft.file.large");
     }
     List<String> names = steps.stream().map(step -> new SsmFields(step).text("name")).toList();
     if (names.contains("") || names.stream().distinct().count() < names.size()) {
-      throw new NotUnderstoodException("file.names");
+      throw new NotUnderstoodException("draft.file.names");
     }
     return new SsmDocument(tree);
   }
@@ -63,7 +63,7 @@ public final class SsmDocument {
       } catch (JsonProcessingException e) {
         int line = e.getLocation() == null ? 1 : e.getLocation().getLineNr();
         throw new NotUnderstoodException(
-            "file.syntax", String.valueOf(line), e.getOriginalMessage());
+            "draft.file.syntax", String.valueOf(line), e.getOriginalMessage());
       }
     }
     Problems problems = new Problems();
@@ -71,7 +71,7 @@ public final class SsmDocument {
     for (Problem problem : problems.sorted()) {
       if (problem.severity() == Severity.ERROR) {
         throw new NotUnderstoodException(
-            "file.syntax", String.valueOf(problem.place().line()), problem.message());
+            "draft.file.syntax", String.valueOf(problem.place().line()), problem.message());
       }
     }
     return node.map(SsmDocument::plain).orElse("");
@@ -106,13 +106,13 @@ public final class SsmDocument {
     List<DraftStep> steps = flow.steps();
     List<String> decisions = new ArrayList<>();
     if (!top.text("assumeRole").isEmpty()) {
-      decisions.add(draft.text("todo.role"));
+      decisions.add(draft.text("draft.todo.role"));
     }
     if (!top.list("outputs").isEmpty()) {
-      decisions.add(draft.text("todo.outputs", DraftText.line(top.text("outputs"), 200)));
+      decisions.add(draft.text("draft.todo.outputs", DraftText.line(top.text("outputs"), 200)));
     }
     Map<String, String> left = flow.leftOut();
-    left.keySet().forEach(name -> decisions.add(draft.text("todo.leftOut", name)));
+    left.keySet().forEach(name -> decisions.add(draft.text("draft.todo.leftOut", name)));
     String description = top.text("description").replaceFirst("^[#\\s]+", "");
     String title = description.replaceFirst("(?s)(\\n|\\.(\\s|$)|。).*", "");
     return new DraftBody(title, description, steps, decisions, List.copyOf(left.values()));

@@ -26,7 +26,7 @@ final class SsmFields {
   }
 
   Object required(String name) {
-    return find(name).orElseThrow(() -> new NotUnderstoodException("why.missing", name));
+    return find(name).orElseThrow(() -> new NotUnderstoodException("draft.why.missing", name));
   }
 
   /** Empty if it is absent. */
@@ -57,7 +57,7 @@ final class SsmFields {
 
   void requireAllTaken() {
     if (!rest.isEmpty()) {
-      throw new NotUnderstoodException("why.option", rest.keySet().iterator().next());
+      throw new NotUnderstoodException("draft.why.option", rest.keySet().iterator().next());
     }
   }
 }

@@ -67,7 +67,7 @@ final class SsmFlow {
 
   private int position(String name) {
     if (!names.contains(name)) {
-      throw new NotUnderstoodException("file.jump", name);
+      throw new NotUnderstoodException("draft.file.jump", name);
     }
     return names.indexOf(name);
   }
@@ -125,11 +125,11 @@ final class SsmFlow {
     while (at != stop && at != end && !draft.overfull()) {
       if (!passed.add(at) || depth > DEEPEST) {
         // A runbook cannot jump, and what follows in it must not run as if it had.
-        String text = draft.text("finish.jump", names.get(at));
+        String text = draft.text("draft.finish.jump", names.get(at));
         steps.add(
             new DraftStep()
                 .set("finish", map("outcome", "handed-over", "message", text))
-                .decide(draft.text("todo.jump", names.get(at))));
+                .decide(draft.text("draft.todo.jump", names.get(at))));
         break;
       }
       reached.add(at);
@@ -158,7 +158,7 @@ final class SsmFlow {
         step.text("description").replaceFirst("(?s)^[#\\s]*(.*?)(\\n|\\.\\s|。|$).*", "$1");
     return new DraftOrigin(
         draft.nextOrigin(),
-        draft.text("place.step", names.get(at)),
+        draft.text("draft.place.step", names.get(at)),
         description.isBlank() ? names.get(at) : description,
         written,
         values.filled(written));
@@ -178,7 +178,7 @@ final class SsmFlow {
         steps.add(
             new DraftStep()
                 .set("assert", new Condition(holds(steps.getFirst())))
-                .set("message", draft.text("assert.property", names.get(at))));
+                .set("message", draft.text("draft.assert.property", names.get(at))));
       }
       steps = new ArrayList<>(draft.actions(origin, steps));
     } catch (NotUnderstoodException why) {
@@ -186,7 +186,7 @@ final class SsmFlow {
     }
     for (String key : List.of("onFailure", "onCancel")) {
       if (!step.text(key).matches("(?i)|abort")) {
-        steps.getFirst().decide(draft.text("todo.failure", key + ": " + step.text(key)));
+        steps.getFirst().decide(draft.text("draft.todo.failure", key + ": " + step.text(key)));
       }
     }
     return steps;
@@ -199,16 +199,16 @@ final class SsmFlow {
   private DraftStep question(SsmFields step, DraftOrigin origin) {
     String message = DraftText.line(step.fields("inputs").text("Message"), 500);
     String text =
-        draft.text("ask.goOn", message.isEmpty() ? origin.title() : values.filled(message));
+        draft.text("draft.ask.goOn", message.isEmpty() ? origin.title() : values.filled(message));
     DraftStep ask = draft.ask(step.text("name"), text, map("goOn", map("type", "bool")));
     DraftStep agreed =
         new DraftStep()
             .set("assert", new Condition("steps." + ask.id() + ".goOn"))
-            .set("message", draft.text("assert.declined"));
+            .set("message", draft.text("draft.assert.declined"));
     DraftStep group = new DraftStep().set("steps", List.of(ask, agreed));
     draft.actions(origin, List.of(group));
     return step.text("action").equals("aws:approve")
-        ? group.decide(draft.text("todo.approvers"))
+        ? group.decide(draft.text("draft.todo.approvers"))
         : group;
   }
 
@@ -226,7 +226,7 @@ final class SsmFlow {
             output -> {
               String field = DraftParameters.free(output, "value", fields.keySet());
               outputs.put(output, field);
-              fields.put(field, draft.text("field.value", output));
+              fields.put(field, draft.text("draft.field.value", output));
             });
     boolean reads = step(at).text("action").endsWith("AwsResourceProperty");
     List<DraftStep> tasks = draft.byHand(origin, draft.reason(why), !reads, fields);
@@ -261,10 +261,10 @@ final class SsmFlow {
           draft
               .ask(
                   names.get(at),
-                  draft.text("ask.branch", rule),
+                  draft.text("draft.ask.branch", rule),
                   map("next", map("type", "string", "choices", choices)))
               .comment(origin.place())
-              .decide(draft.text("todo.branch", draft.reason(why)));
+              .decide(draft.text("draft.todo.branch", draft.reason(why)));
       conditions.clear();
       ways.subList(0, ways.size() - 1)
           .forEach(

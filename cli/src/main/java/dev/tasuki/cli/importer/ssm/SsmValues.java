@@ -52,7 +52,7 @@ final class SsmValues {
     if (given.text("default").contains("{{")) {
       String description =
           draft.text(
-              "parameter.default",
+              "draft.parameter.default",
               definition.getOrDefault("description", name),
               given.text("default"));
       definition.put("description", DraftText.line(description, 400));
@@ -119,7 +119,8 @@ final class SsmValues {
                 Matcher.quoteReplacement(
                     Optional.ofNullable(known.get(found.group(1)))
                         .orElseThrow(
-                            () -> new NotUnderstoodException("why.reference", found.group()))));
+                            () ->
+                                new NotUnderstoodException("draft.why.reference", found.group()))));
   }
 
   /** For users: references that are not known stay as they are. */
@@ -155,7 +156,7 @@ final class SsmValues {
     String left = asText(text(choice.required("Variable")));
     choice.find("NextStep");
     if (choice.rest().size() != 1) {
-      throw new NotUnderstoodException("why.value", choice.rest().toString());
+      throw new NotUnderstoodException("draft.why.value", choice.rest().toString());
     }
     String operator = choice.rest().keySet().iterator().next();
     String right = asText(text(choice.required(operator)));
@@ -171,7 +172,7 @@ final class SsmValues {
           case "NumericLesser" -> "double(%s) < double(%s)";
           case "NumericGreaterOrEquals" -> "double(%s) >= double(%s)";
           case "NumericLesserOrEquals" -> "double(%s) <= double(%s)";
-          default -> throw new NotUnderstoodException("why.option", operator);
+          default -> throw new NotUnderstoodException("draft.why.option", operator);
         };
     return form.formatted(left, right);
   }

@@ -21,58 +21,60 @@ public final class DrillText {
     Wording words = new Wording(language, zone);
     DrillProgress drill = drills.getFirst();
     return new IncidentText(
-        words.text("drill.headline", drill.scenario(), drill.target()),
+        words.text("incidents.drill.headline", drill.scenario(), drill.target()),
         List.of(
             words.section(
-                "state",
+                "incidents.state",
                 Wording.all(
                     Stream.of(
                         stage(drill, words),
                         words.text(
-                            "drill.started",
+                            "incidents.drill.started",
                             drill.organiser(),
                             drill.started(),
                             drill.played(),
                             drill.injects())),
-                    words.ifAny("drill.objective", drill.objective()),
-                    words.ifAny("drill.incident", drill.incident()),
-                    words.ifAny("drill.faults", String.join(", ", drill.faults())))),
+                    words.ifAny("incidents.drill.objective", drill.objective()),
+                    words.ifAny("incidents.drill.incident", drill.incident()),
+                    words.ifAny("incidents.drill.faults", String.join(", ", drill.faults())))),
             words.section(
-                "drill.left", drill.leftTexts().stream().map(it -> words.text("plain", it))),
+                "incidents.drill.left",
+                drill.leftTexts().stream().map(it -> words.text("incidents.plain", it))),
             words.section(
-                "drill.score",
+                "incidents.drill.score",
                 drill.score().stream().flatMap(score -> score(score, last(drills), words))),
             words.section(
-                "drill.train",
+                "incidents.drill.train",
                 drill.score().stream()
                     .flatMap(score -> score.toTrain().stream())
-                    .map(name -> words.text("drill.train." + name)))));
+                    .map(name -> words.text("incidents.drill.train." + name)))));
   }
 
   /** Why it ended. */
   public static String ending(DrillProgress.Ending ending, Wording words) {
     boolean failed = ending.why() == DrillProgress.Why.INJECT_FAILED;
     return words.text(
-        "drill.ended." + ending.why().word(), failed ? ending.detailText() : ending.detail());
+        "incidents.drill.ended." + ending.why().word(),
+        failed ? ending.detailText() : ending.detail());
   }
 
   /** The score for those who practised: the total, each item, and what to practise next. */
   public static List<String> score(DrillScore score, Wording words) {
     return Wording.all(
             score(score, Optional.empty(), words),
-            score.toTrain().stream().map(name -> words.text("drill.train." + name)))
+            score.toTrain().stream().map(name -> words.text("incidents.drill.train." + name)))
         .toList();
   }
 
   private static String stage(DrillProgress drill, Wording words) {
     String after =
         !drill.over()
-            ? "drill.putting-back"
-            : drill.left().isEmpty() ? "drill.put-back" : "drill.not-put-back";
+            ? "incidents.drill.putting-back"
+            : drill.left().isEmpty() ? "incidents.drill.put-back" : "incidents.drill.not-put-back";
     return drill
         .ending()
         .map(it -> words.text(after, ending(it, words)))
-        .orElse(words.text("drill.playing", drill.until()));
+        .orElse(words.text("incidents.drill.playing", drill.until()));
   }
 
   /** The last that was run to its end: of the same scenario, or else of any. */
@@ -96,12 +98,12 @@ public final class DrillText {
     List<DrillScore.Item> before =
         last.flatMap(DrillProgress::score).map(DrillScore::items).orElse(List.of());
     return Wording.all(
-        Stream.of(words.text("drill.total", score.total())),
+        Stream.of(words.text("incidents.drill.total", score.total())),
         last.stream()
             .map(
                 it ->
                     words.text(
-                        "drill.total.last",
+                        "incidents.drill.total.last",
                         it.score().orElseThrow().total(),
                         it.scenario(),
                         it.started())),
@@ -110,14 +112,14 @@ public final class DrillText {
                 item -> {
                   String line =
                       words.text(
-                          "drill.item",
-                          words.text("drill.item." + item.name()),
+                          "incidents.drill.item",
+                          words.text("incidents.drill.item." + item.name()),
                           item.points(),
                           item.possible());
                   return before.stream()
                       .filter(it -> it.name().equals(item.name()))
                       .findFirst()
-                      .map(it -> words.text("drill.item.last", line, it.points()))
+                      .map(it -> words.text("incidents.drill.item.last", line, it.points()))
                       .orElse(line);
                 }));
   }

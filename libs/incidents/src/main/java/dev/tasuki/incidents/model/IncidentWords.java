@@ -1,9 +1,7 @@
 package dev.tasuki.incidents.model;
 
 import dev.tasuki.incidents.model.IncidentEntry.Kind;
-import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.run.StepTitles;
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -31,10 +29,9 @@ public final class IncidentWords {
 
   /** Names these runs by title and target, and any other run by its id. */
   public static String entry(IncidentEntry entry, List<IncidentRun> runs, Locale language) {
-    Messages texts = Messages.of(IncidentWords.class, language);
     String by = name(entry.by(), runs, language);
-    String subject = subject(entry, runs, texts);
-    String key = "entry." + entry.kind().word();
+    String subject = subject(entry, runs, language);
+    String key = "log.entry." + entry.kind().word();
     if (subject.isEmpty() && (entry.kind() == Kind.COMMAND_TAKEN || entry.kind() == Kind.FACT)) {
       key += ".plain";
     }
@@ -42,22 +39,21 @@ public final class IncidentWords {
       return with(by, entry.text());
     }
     return with(
-        texts.text(key, by, subject), detail(entry, titles(entry.subject(), runs), language));
+        Text.of(key, by, subject).in(language),
+        detail(entry, titles(entry.subject(), runs), language));
   }
 
   /** Who did something: a user by name, and a run by its title or else its runbook. */
   public static String name(String by, List<IncidentRun> runs, Locale language) {
     if (by.equals(IncidentRecord.DRILL_CONTROL)) {
-      return Messages.of(IncidentWords.class, language).text("drill-control");
+      return Text.of("log.drill-control").in(language);
     }
     return IncidentRecord.runOf(by)
         .map(
             id ->
                 runs.stream()
                     .filter(run -> run.id().equals(id))
-                    .map(
-                        run ->
-                            Messages.of(IncidentWords.class, language).text("quoted", run.title()))
+                    .map(run -> Text.of("log.quoted", run.title()).in(language))
                     .findFirst()
                     .orElse(id.split(":", -1)[0]))
         .orElse(by.isEmpty() ? "Tasuki" : by);
@@ -65,17 +61,17 @@ public final class IncidentWords {
 
   /** A run by its title and target. */
   public static String run(IncidentRun run, Locale language) {
-    return Messages.of(IncidentWords.class, language).text("run", run.title(), run.target());
+    return Text.of("log.run", run.title(), run.target()).in(language);
   }
 
   /** The entry that adds a run keeps its id, and so says which id the title stands for. */
-  private static String subject(IncidentEntry entry, List<IncidentRun> runs, Messages texts) {
+  private static String subject(IncidentEntry entry, List<IncidentRun> runs, Locale language) {
     if (entry.kind() == Kind.PHASE) {
-      return texts.text("phase." + entry.subject());
+      return Text.of("log.phase." + entry.subject()).in(language);
     }
     return runs.stream()
         .filter(run -> run.id().equals(entry.subject()) && entry.kind() != Kind.RUN_JOINED)
-        .map(run -> run(run, texts.language()))
+        .map(run -> run(run, language))
         .findFirst()
         .orElse(entry.subject());
   }
@@ -104,11 +100,11 @@ public final class IncidentWords {
     if (detail.isUnkeyed() && !SAID_BY_TASUKI.contains(entry.kind())) {
       return entry.text();
     }
-    Messages states = Messages.of(RunState.class, language);
     return detail
         .argumentOf("now.ended", 0)
         .filter(_ -> entry.kind() == Kind.RUN_ENDED)
-        .map(state -> detail.replace(state, Text.literal(states.text("run." + state))))
+        .map(
+            state -> detail.replace(state, Text.literal(Text.of("view.run." + state).in(language))))
         .orElse(detail)
         .in(language);
   }
@@ -126,23 +122,23 @@ public final class IncidentWords {
   /** The same, with its time written by the caller. */
   public static String notice(
       IncidentView view, IncidentNotice notice, Locale language, Function<Instant, String> time) {
-    Messages texts = Messages.of(IncidentWords.class, language);
     String due = notice.due().map(time).orElse("");
     String what =
         notice
             .entry()
-            .map(entry -> posted(entry, view.runs(), texts))
+            .map(entry -> posted(entry, view.runs(), language))
             .orElseGet(
                 () ->
                     with(
-                        texts.text(
-                            "notice." + notice.kind().word(),
-                            view.opening().title(),
-                            notice.subject(),
-                            due,
-                            view.id()),
+                        Text.of(
+                                "log.notice." + notice.kind().word(),
+                                view.opening().title(),
+                                notice.subject(),
+                                due,
+                                view.id())
+                            .in(language),
                         notice.text()));
-    return (view.opening().drill() ? texts.text("training") + " " : "")
+    return (view.opening().drill() ? Text.of("log.training").in(language) + " " : "")
         + view.id()
         + " "
         + view.severity()
@@ -151,10 +147,10 @@ public final class IncidentWords {
   }
 
   /** The digest of a signed report is for the log and the report itself. */
-  private static String posted(IncidentEntry entry, List<IncidentRun> runs, Messages texts) {
+  private static String posted(IncidentEntry entry, List<IncidentRun> runs, Locale language) {
     return entry.kind() == Kind.SIGNED
-        ? texts.text("entry.signed", entry.by(), entry.subject())
-        : entry(entry, runs, texts.language());
+        ? Text.of("log.entry.signed", entry.by(), entry.subject()).in(language)
+        : entry(entry, runs, language);
   }
 
   /** Names these runs by title and target, and any other run by its id. */
@@ -181,7 +177,7 @@ public final class IncidentWords {
   }
 
   public static String phase(IncidentPhase phase, Locale language) {
-    return Messages.of(IncidentWords.class, language).text("phase." + phase.word());
+    return Text.of("log.phase." + phase.word()).in(language);
   }
 
   private static String with(String sentence, String text) {

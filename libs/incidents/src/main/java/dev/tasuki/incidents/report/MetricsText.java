@@ -18,13 +18,14 @@ public final class MetricsText {
     List<IncidentText.Section> sections = new ArrayList<>();
     sections.add(
         words.section(
-            "figures.all",
+            "incidents.figures.all",
             Wording.all(
-                Stream.of(words.text("figures.count", metrics.incidents(), metrics.drills())),
+                Stream.of(
+                    words.text("incidents.figures.count", metrics.incidents(), metrics.drills())),
                 times(metrics.times(), words),
                 Stream.of(
                     words.text(
-                        "figures.todos",
+                        "incidents.figures.todos",
                         metrics.todos(),
                         metrics.todosInTime(),
                         metrics.todosOverdue())))));
@@ -33,18 +34,18 @@ public final class MetricsText {
           new IncidentText.Section(
               one.severity().word(),
               Wording.all(
-                      Stream.of(words.text("figures.incidents", one.incidents())),
+                      Stream.of(words.text("incidents.figures.incidents", one.incidents())),
                       times(one.times(), words))
                   .toList()));
     }
     sections.add(
         words.section(
-            "figures.runbooks",
+            "incidents.figures.runbooks",
             metrics.runbooks().stream()
                 .map(
                     it ->
                         words.text(
-                            "figures.runbook",
+                            "incidents.figures.runbook",
                             it.runbook(),
                             it.runs(),
                             it.executions(),
@@ -52,12 +53,12 @@ public final class MetricsText {
                             it.undone()))));
     sections.add(
         words.section(
-            "figures.people",
+            "incidents.figures.people",
             metrics.people().stream()
                 .map(
                     it ->
                         words.text(
-                            "figures.person",
+                            "incidents.figures.person",
                             it.person(),
                             it.incidents(),
                             it.inCommand(),
@@ -65,7 +66,7 @@ public final class MetricsText {
                             it.atNight(),
                             it.decisions()))));
     return new IncidentText(
-        words.text("figures.headline", metrics.from(), metrics.until()), sections);
+        words.text("incidents.figures.headline", metrics.from(), metrics.until()), sections);
   }
 
   private static Stream<String> times(List<Spread> times, Wording words) {
@@ -73,8 +74,8 @@ public final class MetricsText {
         .map(
             it ->
                 words.text(
-                    "figures.time",
-                    words.text("time." + it.name()),
+                    "incidents.figures.time",
+                    words.text("incidents.time." + it.name()),
                     it.median(),
                     it.p90(),
                     it.incidents()));

@@ -40,14 +40,17 @@ public record ReportChart(SeriesChart series, String period, String legend, Stri
         report.recovery().stream().flatMap(Bookkeeping::realChanges).map(RunChange::at).toList();
     Wording words = new Wording(language, zone);
     String recovery =
-        finding.recovery().map(it -> it.in(language)).orElse(words.text("chart.unmeasured"));
+        finding
+            .recovery()
+            .map(it -> it.in(language))
+            .orElse(words.text("incidents.chart.unmeasured"));
     return SeriesChart.of(finding.series().orElseThrow(), changes, language)
         .map(
             series ->
                 new ReportChart(
                     series,
                     words.text(
-                        "chart.period",
+                        "incidents.chart.period",
                         words.shortTime(series.from()),
                         words.shortTime(series.until()),
                         series.last()),
@@ -56,7 +59,10 @@ public record ReportChart(SeriesChart series, String period, String legend, Stri
   }
 
   private static String legend(SeriesChart series, Wording words) {
-    String dashed = words.text(series.limit() ? "chart.legend.limit" : "chart.legend");
-    return series.changes().isEmpty() ? dashed : words.text("chart.legend.changes", dashed);
+    String dashed =
+        words.text(series.limit() ? "incidents.chart.legend.limit" : "incidents.chart.legend");
+    return series.changes().isEmpty()
+        ? dashed
+        : words.text("incidents.chart.legend.changes", dashed);
   }
 }

@@ -32,16 +32,18 @@ record ReportFirstPage(IncidentReport report, Wording words) {
         row("signer", Stream.of(signer())),
         row(
             "occurred",
-            Stream.of(report.occurred().map(at -> words.text("plain", at)).orElse(unknown()))),
-        row("detected", Stream.of(words.text("plain", report.detected()))),
+            Stream.of(
+                report.occurred().map(at -> words.text("incidents.plain", at)).orElse(unknown()))),
+        row("detected", Stream.of(words.text("incidents.plain", report.detected()))),
         row("cause", written(report.cause())),
         row(
             "scope",
             Wording.all(
                 written(scope.text()),
-                words.ifAny("service", scope.service()),
+                words.ifAny("incidents.service", scope.service()),
                 words.ifAny(
-                    "targets", ShortText.of(String.join(", ", scope.targets()), LONGEST_LINE)))),
+                    "incidents.targets",
+                    ShortText.of(String.join(", ", scope.targets()), LONGEST_LINE)))),
         row("course", new ReportTimeline(report, words).lines().stream()),
         row("time-taken", times()),
         row("recovery", recovery()),
@@ -54,8 +56,8 @@ record ReportFirstPage(IncidentReport report, Wording words) {
   private Section row(String name, Stream<String> lines) {
     List<String> all = lines.toList();
     return new Section(
-        words.text("report." + name),
-        all.isEmpty() ? List.of(words.text("report.none")) : all,
+        words.text("incidents.report." + name),
+        all.isEmpty() ? List.of(words.text("incidents.report.none")) : all,
         Layout.ROW);
   }
 
@@ -64,24 +66,25 @@ record ReportFirstPage(IncidentReport report, Wording words) {
     return Wording.all(
         all.stream().limit(MOST_LINES),
         all.size() > MOST_LINES
-            ? Stream.of(words.text("report.more.appendix", all.size() - MOST_LINES))
+            ? Stream.of(words.text("incidents.report.more.appendix", all.size() - MOST_LINES))
             : Stream.empty());
   }
 
   private String unknown() {
-    return words.text("report.unknown");
+    return words.text("incidents.report.unknown");
   }
 
   private String status() {
     String status =
         words.text(
-            "report.status.line",
+            "incidents.report.status.line",
             report.severity(),
             IncidentWords.phase(report.phase(), words.language()),
             report.openItems());
     return report.restrictedTo().isEmpty()
         ? status
-        : words.text("noted", status, words.text("restricted", report.restrictedTo()));
+        : words.text(
+            "incidents.noted", status, words.text("incidents.restricted", report.restrictedTo()));
   }
 
   /** Those who filled in a field: themselves, or in the form of a run. */
@@ -96,7 +99,7 @@ record ReportFirstPage(IncidentReport report, Wording words) {
                         .orElse(Stream.of(entry.by())))
             .distinct()
             .toList();
-    return authors.isEmpty() ? unknown() : words.text("plain", authors);
+    return authors.isEmpty() ? unknown() : words.text("incidents.plain", authors);
   }
 
   private Stream<String> answeredIn(String run) {
@@ -110,8 +113,8 @@ record ReportFirstPage(IncidentReport report, Wording words) {
   private String signer() {
     return report
         .signature()
-        .map(it -> words.text("report.signer.line", it.by(), it.at(), it.revision()))
-        .orElse(words.text("report.draft", report.revision()));
+        .map(it -> words.text("incidents.report.signer.line", it.by(), it.at(), it.revision()))
+        .orElse(words.text("incidents.report.draft", report.revision()));
   }
 
   static boolean fits(String text) {
@@ -120,13 +123,14 @@ record ReportFirstPage(IncidentReport report, Wording words) {
 
   private Stream<String> written(String text) {
     if (text.isBlank()) {
-      return Stream.of(words.text("report.unfilled"));
+      return Stream.of(words.text("incidents.report.unfilled"));
     }
     return fits(text)
         ? text.lines()
         : Stream.of(
             words.text(
-                "report.cut", ShortText.of(String.join(" ", text.lines().toList()), LONGEST_TEXT)));
+                "incidents.report.cut",
+                ShortText.of(String.join(" ", text.lines().toList()), LONGEST_TEXT)));
   }
 
   private Stream<String> times() {
@@ -134,9 +138,11 @@ record ReportFirstPage(IncidentReport report, Wording words) {
         .map(
             it ->
                 words.text(
-                    "report.time",
-                    words.text("time." + it.getKey()),
-                    it.getValue().map(span -> words.text("plain", span)).orElse(unknown())));
+                    "incidents.report.time",
+                    words.text("incidents.time." + it.getKey()),
+                    it.getValue()
+                        .map(span -> words.text("incidents.plain", span))
+                        .orElse(unknown())));
   }
 
   /** Approvers that several changes all share are named once. */
@@ -148,7 +154,7 @@ record ReportFirstPage(IncidentReport report, Wording words) {
     return Wording.all(
         bounded(changes(!shared)),
         shared
-            ? Stream.of(words.text("report.approved.all", approvers.getFirst()))
+            ? Stream.of(words.text("incidents.report.approved.all", approvers.getFirst()))
             : Stream.empty());
   }
 
@@ -160,9 +166,13 @@ record ReportFirstPage(IncidentReport report, Wording words) {
                 it -> !it.fate().stands() && it.fate() != ReportedChange.Fate.UNKNOWN))
         .map(
             it -> {
-              String line = words.text("report.tag." + tag(it.fate()), it.title(report.recovery()));
+              String line =
+                  words.text("incidents.report.tag." + tag(it.fate()), it.title(report.recovery()));
               return withApprovers && !it.approvedBy().isEmpty()
-                  ? words.text("noted", line, words.text("change.approved", it.approvedBy()))
+                  ? words.text(
+                      "incidents.noted",
+                      line,
+                      words.text("incidents.change.approved", it.approvedBy()))
                   : line;
             });
   }
@@ -187,7 +197,7 @@ record ReportFirstPage(IncidentReport report, Wording words) {
   private Stream<String> evidence() {
     return report.evidence().isEmpty()
         ? Stream.empty()
-        : Stream.of(words.text("report.evidence.count", report.evidence().size()));
+        : Stream.of(words.text("incidents.report.evidence.count", report.evidence().size()));
   }
 
   private Stream<String> reports() {
@@ -202,7 +212,7 @@ record ReportFirstPage(IncidentReport report, Wording words) {
         ? Stream.empty()
         : Stream.of(
             words.text(
-                "report.updates." + name,
+                "incidents.report.updates." + name,
                 updates.size(),
                 words.shortTime(updates.getFirst().at())));
   }

@@ -14,26 +14,27 @@ record ReportOverview(IncidentReport report, Wording words) {
   private static final int NAMED = 3;
 
   List<String> lines() {
-    return List.of(happened(), words.text("report.why", written(report.cause())), stands());
+    return List.of(
+        happened(), words.text("incidents.report.why", written(report.cause())), stands());
   }
 
   private String happened() {
     return words.text(
-        "report.happened",
+        "incidents.report.happened",
         report.title(),
         report.severity(),
         report.detected(),
         report
             .timeTaken()
             .resolve()
-            .map(span -> words.text("report.happened.resolved", span))
-            .orElse(words.text("report.happened.unresolved")),
+            .map(span -> words.text("incidents.report.happened.resolved", span))
+            .orElse(words.text("incidents.report.happened.unresolved")),
         written(report.scope().text()));
   }
 
   private String written(String text) {
     return text.isBlank()
-        ? words.text("report.unfilled")
+        ? words.text("incidents.report.unfilled")
         : ShortText.of(String.join(" ", text.strip().lines().toList()), TEXT);
   }
 
@@ -41,13 +42,13 @@ record ReportOverview(IncidentReport report, Wording words) {
     List<String> standing =
         report.changes().stream()
             .filter(it -> it.fate().stands())
-            .map(it -> words.text("report.quoted", it.what()))
+            .map(it -> words.text("incidents.report.quoted", it.what()))
             .toList();
     List<String> named =
         Wording.all(
                 standing.stream().limit(NAMED),
                 standing.size() > NAMED
-                    ? Stream.of(words.text("report.more", standing.size() - NAMED))
+                    ? Stream.of(words.text("incidents.report.more", standing.size() - NAMED))
                     : Stream.empty())
             .toList();
     List<String> others =
@@ -57,9 +58,11 @@ record ReportOverview(IncidentReport report, Wording words) {
                 count("settled", Fate.SETTLED::equals),
                 count("unknown", Fate.UNKNOWN::equals))
             .toList();
-    String key = named.isEmpty() ? "report.stands.none" : "report.stands.some";
+    String key = named.isEmpty() ? "incidents.report.stands.none" : "incidents.report.stands.some";
     return words.text(
-        report.signature().isPresent() ? "report.stands" : "report.stands.draft",
+        report.signature().isPresent()
+            ? "incidents.report.stands"
+            : "incidents.report.stands.draft",
         IncidentWords.phase(report.phase(), words.language()),
         words.text(others.isEmpty() ? key : key + ".others", named, others),
         report.openItems());
@@ -67,6 +70,8 @@ record ReportOverview(IncidentReport report, Wording words) {
 
   private Stream<String> count(String name, Predicate<Fate> which) {
     long count = report.changes().stream().map(ReportedChange::fate).filter(which).count();
-    return count == 0 ? Stream.empty() : Stream.of(words.text("report.count." + name, count));
+    return count == 0
+        ? Stream.empty()
+        : Stream.of(words.text("incidents.report.count." + name, count));
   }
 }

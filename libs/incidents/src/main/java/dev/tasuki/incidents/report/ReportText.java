@@ -50,50 +50,57 @@ public final class ReportText {
 
   private IncidentText text() {
     return new IncidentText(
-        words.headline(report.drill(), words.text("report.headline", report.id(), report.title())),
+        words.headline(
+            report.drill(), words.text("incidents.report.headline", report.id(), report.title())),
         Stream.concat(new ReportFirstPage(report, words).rows().stream(), appendix()).toList());
   }
 
   private Stream<Section> appendix() {
     return Stream.of(
-        words.section("report.appendix", about()).as(IncidentText.Layout.NEW_PAGE),
-        words.section("report.written", written()),
+        words.section("incidents.report.appendix", about()).as(IncidentText.Layout.NEW_PAGE),
+        words.section("incidents.report.written", written()),
         field("changes", changes()),
         field(
             "decisions",
             report.course().stream().filter(it -> DECISIONS.contains(it.kind())).map(this::entry)),
         field("left", left()),
         words.section(
-            "report.prevention.done",
+            "incidents.report.prevention.done",
             report.prevention().stream()
                 .filter(it -> it.done().isPresent())
                 .map(words::actionItem)),
         words.section(
-            "report.review",
+            "incidents.report.review",
             IncidentReport.REVIEW.stream()
                 .flatMap(
-                    name -> words.ifAny("report." + name, report.review().getOrDefault(name, "")))),
+                    name ->
+                        words.ifAny(
+                            "incidents.report." + name, report.review().getOrDefault(name, "")))),
         words.section(
-            "runs",
+            "incidents.runs",
             report.recovery().stream()
                 .filter(run -> !Bookkeeping.is(run))
-                .map(run -> words.text("report.run", words.run(run), run.requester()))),
+                .map(run -> words.text("incidents.report.run", words.run(run), run.requester()))),
         words.section(
-            "report.evidence.all",
+            "incidents.report.evidence.all",
             report.evidence().stream()
                 .map(
                     it ->
                         words.text(
-                            "report.evidence.line", it.title(), it.reference(), keeper(it.by())))),
-        words.section("duties", report.reports().duties().stream().map(words::notification)),
+                            "incidents.report.evidence.line",
+                            it.title(),
+                            it.reference(),
+                            keeper(it.by())))),
+        words.section(
+            "incidents.duties", report.reports().duties().stream().map(words::notification)),
         field("log", course()));
   }
 
   /** A field is shown even if it is empty. */
   private Section field(String name, Stream<String> lines) {
-    Section section = words.section("report." + name, lines);
+    Section section = words.section("incidents.report." + name, lines);
     return section.lines().isEmpty()
-        ? new Section(section.heading(), List.of(words.text("report.none")))
+        ? new Section(section.heading(), List.of(words.text("incidents.report.none")))
         : section;
   }
 
@@ -113,9 +120,9 @@ public final class ReportText {
   /** What the first page has no room for. */
   private Stream<String> written() {
     return Wording.all(
-        whole("summary.cause.line", report.cause()),
-        whole("summary.scope.line", report.scope().text()),
-        words.ifAny("report.symptom", report.scope().symptom()));
+        whole("incidents.summary.cause.line", report.cause()),
+        whole("incidents.summary.scope.line", report.scope().text()),
+        words.ifAny("incidents.report.symptom", report.scope().symptom()));
   }
 
   private Stream<String> whole(String key, String text) {
@@ -137,26 +144,26 @@ public final class ReportText {
                             change ->
                                 change.fate() == ReportedChange.Fate.SETTLED
                                     && it.subject().startsWith(change.what())))
-            .map(it -> words.text("report.found", it.subject(), it.by(), it.text()));
+            .map(it -> words.text("incidents.report.found", it.subject(), it.by(), it.text()));
     return Wording.all(
         report.changes().stream().map(this::change),
         settled,
         report.changes().isEmpty()
             ? Stream.empty()
-            : Stream.of(words.text("report.changes.limit")));
+            : Stream.of(words.text("incidents.report.changes.limit")));
   }
 
   private String change(ReportedChange change) {
     List<String> notes =
         Wording.all(
-                Stream.of(words.text("report.change.made", change.target(), change.at())),
-                words.ifAny("change.approved", String.join(", ", change.approvedBy())),
+                Stream.of(words.text("incidents.report.change.made", change.target(), change.at())),
+                words.ifAny("incidents.change.approved", String.join(", ", change.approvedBy())),
                 Stream.of(change.run()))
             .toList();
     return words.text(
-        "noted",
+        "incidents.noted",
         words.text(
-            "report.change." + change.fate().word(),
+            "incidents.report.change." + change.fate().word(),
             change.title(report.recovery()),
             change.detailInWords(report.recovery()),
             change.by()),
@@ -169,18 +176,27 @@ public final class ReportText {
             report
                 .signature()
                 .map(
-                    it -> words.text("report.signed", it.by(), it.at(), it.revision(), it.digest()))
-                .orElse(words.text("report.draft", report.revision())),
-            words.text("report.zone", words.zone(report.detected()))),
+                    it ->
+                        words.text(
+                            "incidents.report.signed",
+                            it.by(),
+                            it.at(),
+                            it.revision(),
+                            it.digest()))
+                .orElse(words.text("incidents.report.draft", report.revision())),
+            words.text("incidents.report.zone", words.zone(report.detected()))),
         report.course().stream()
             .filter(it -> it.kind() == Kind.COMMAND_ASSIGNED)
-            .map(it -> words.text("report.commander.unconfirmed", it.subject(), it.at())),
+            .map(it -> words.text("incidents.report.commander.unconfirmed", it.subject(), it.at())),
         report.commanders().stream()
             .map(
                 it ->
                     it.until()
-                        .map(until -> words.text("report.commander", it.person(), it.from(), until))
-                        .orElse(words.text("commander", it.person(), it.from()))),
+                        .map(
+                            until ->
+                                words.text(
+                                    "incidents.report.commander", it.person(), it.from(), until))
+                        .orElse(words.text("incidents.commander", it.person(), it.from()))),
         report.links().entrySet().stream().map(link -> link.getKey() + ": " + link.getValue()));
   }
 
@@ -196,6 +212,6 @@ public final class ReportText {
     int leftOut = report.revision() - report.course().size();
     return Wording.all(
         report.course().stream().filter(it -> !PAPERWORK.contains(it.kind())).map(this::entry),
-        leftOut > 0 ? Stream.of(words.text("report.left-out", leftOut)) : Stream.empty());
+        leftOut > 0 ? Stream.of(words.text("incidents.report.left-out", leftOut)) : Stream.empty());
   }
 }

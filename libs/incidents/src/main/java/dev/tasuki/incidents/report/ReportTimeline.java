@@ -26,8 +26,10 @@ record ReportTimeline(IncidentReport report, Wording words) {
 
   List<String> lines() {
     List<Line> all = new ArrayList<>();
-    report.occurred().ifPresent(at -> all.add(new Line(at, 0, words.text("timeline.occurred"))));
-    all.add(new Line(report.detected(), 0, words.text("timeline.detected")));
+    report
+        .occurred()
+        .ifPresent(at -> all.add(new Line(at, 0, words.text("incidents.timeline.occurred"))));
+    all.add(new Line(report.detected(), 0, words.text("incidents.timeline.detected")));
     report.course().forEach(entry -> line(entry).ifPresent(all::add));
     report.recovery().forEach(run -> line(run).ifPresent(all::add));
     Stream<String> shown =
@@ -41,28 +43,28 @@ record ReportTimeline(IncidentReport report, Wording words) {
     return Wording.all(
             shown,
             all.size() > MOST
-                ? Stream.of(words.text("report.more.appendix", all.size() - MOST))
+                ? Stream.of(words.text("incidents.report.more.appendix", all.size() - MOST))
                 : Stream.empty())
         .toList();
   }
 
   private Optional<Line> line(IncidentEntry entry) {
     return switch (entry.kind()) {
-      case OPENED -> line(entry, 0, words.text("timeline.opened", entry.subject()));
-      case CLOSED -> line(entry, 3, words.text("timeline.closed"));
+      case OPENED -> line(entry, 0, words.text("incidents.timeline.opened", entry.subject()));
+      case CLOSED -> line(entry, 3, words.text("incidents.timeline.closed"));
       case COMMAND_TAKEN ->
           line(
               entry,
               entry.subject().isEmpty() ? 2 : 4,
-              words.text("timeline.commander", entry.by()));
+              words.text("incidents.timeline.commander", entry.by()));
       case SEVERITY, RAISED_BY_TIME ->
-          line(entry, 2, words.text("timeline.severity", entry.subject()));
+          line(entry, 2, words.text("incidents.timeline.severity", entry.subject()));
       case PHASE ->
           line(
               entry,
               entry.subject().equals(IncidentPhase.RESOLVED.word()) ? 1 : 3,
-              words.text("timeline.phase." + entry.subject()));
-      case OUTSIDE_NEWS -> line(entry, 5, words.text("timeline.customers"));
+              words.text("incidents.timeline.phase." + entry.subject()));
+      case OUTSIDE_NEWS -> line(entry, 5, words.text("incidents.timeline.customers"));
       case FACT -> note(entry);
       default -> Optional.empty();
     };
@@ -75,7 +77,7 @@ record ReportTimeline(IncidentReport report, Wording words) {
     }
     Instant at = entry.subject().isEmpty() ? entry.at() : Instant.parse(entry.subject());
     String text = ShortText.of(String.join(" ", entry.text().lines().toList()), LONGEST_NOTE);
-    return Optional.of(new Line(at, 6, words.text("timeline.note", entry.by(), text)));
+    return Optional.of(new Line(at, 6, words.text("incidents.timeline.note", entry.by(), text)));
   }
 
   private static Optional<Line> line(IncidentEntry entry, int rank, String text) {
@@ -85,9 +87,13 @@ record ReportTimeline(IncidentReport report, Wording words) {
   /** A run that changed something, at its first change. */
   private Optional<Line> line(IncidentRun run) {
     // "Refused" or "denied" would suggest that it had done nothing.
-    String state = run.endedBadly() ? words.text("timeline.unsuccessful") : words.state(run);
+    String state =
+        run.endedBadly() ? words.text("incidents.timeline.unsuccessful") : words.state(run);
     return Bookkeeping.realChanges(run)
         .findFirst()
-        .map(first -> new Line(first.at(), 2, words.text("timeline.run", words.title(run), state)));
+        .map(
+            first ->
+                new Line(
+                    first.at(), 2, words.text("incidents.timeline.run", words.title(run), state)));
   }
 }

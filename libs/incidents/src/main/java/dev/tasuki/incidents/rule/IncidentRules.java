@@ -1,6 +1,6 @@
 package dev.tasuki.incidents.rule;
 
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -105,8 +105,6 @@ public record IncidentRules(
 
   /** Where a law gives a range or says "promptly", the clock is set to the early end. */
   private static List<NotificationRule> shippedNotifications() {
-    Messages en = Messages.of(IncidentRules.class, Locale.ENGLISH);
-    Messages ja = Messages.of(IncidentRules.class, Locale.JAPANESE);
     record Row(String name, String trigger, int days) {}
     return Stream.of(
             new Row("appi-final", "personal-data", 30),
@@ -119,8 +117,8 @@ public record IncidentRules(
                 new NotificationRule(
                     row.name(),
                     row.trigger(),
-                    en.text(row.name()),
-                    ja.text(row.name()),
+                    Text.of("log.recipient." + row.name()).english(),
+                    Text.of("log.recipient." + row.name()).in(Locale.JAPANESE),
                     Duration.ofDays(row.days()),
                     "",
                     calendarOf(row.name())))

@@ -24,17 +24,20 @@ record IncidentStatus(IncidentView view, Instant now, Wording words) {
         headline(),
         List.of(
             state(),
-            words.section("cause", words.ifAny("plain", view.fields().getOrDefault("cause", ""))),
+            words.section(
+                "incidents.cause",
+                words.ifAny("incidents.plain", view.fields().getOrDefault("cause", ""))),
             suspected(),
             handOver(),
             statusUpdates(),
             waiting(),
             runs(),
-            words.section("duties", view.duties().stream().map(words::notification)),
-            words.section("prevention", view.prevention().stream().map(words::actionItem)),
+            words.section("incidents.duties", view.duties().stream().map(words::notification)),
+            words.section(
+                "incidents.prevention", view.prevention().stream().map(words::actionItem)),
             closing(),
             words.section(
-                "links",
+                "incidents.links",
                 view.links().entrySet().stream()
                     .map(link -> link.getKey() + ": " + link.getValue()))));
   }
@@ -43,7 +46,7 @@ record IncidentStatus(IncidentView view, Instant now, Wording words) {
     return words.headline(
         view.opening().drill(),
         words.text(
-            "headline",
+            "incidents.headline",
             view.id(),
             view.severity(),
             IncidentWords.phase(view.phase(), words.language()),
@@ -53,71 +56,78 @@ record IncidentStatus(IncidentView view, Instant now, Wording words) {
   Section state() {
     IncidentOpening opening = view.opening();
     return words.section(
-        "state",
+        "incidents.state",
         Wording.all(
             Stream.of(
                 view.commander()
                     .map(
                         it ->
                             words.text(
-                                view.unconfirmed() ? "commander.unconfirmed" : "commander",
+                                view.unconfirmed()
+                                    ? "incidents.commander.unconfirmed"
+                                    : "incidents.commander",
                                 it.by(),
                                 it.at()))
-                    .orElse(words.text("commander.none"))),
-            words.ifAny("deputy", view.deputy()),
+                    .orElse(words.text("incidents.commander.none"))),
+            words.ifAny("incidents.deputy", view.deputy()),
             view.calls().stream()
-                .map(call -> words.text("calling", call.to(), call.since(), call.again())),
+                .map(
+                    call -> words.text("incidents.calling", call.to(), call.since(), call.again())),
             Stream.of(
                 words.text(
-                    "detected",
+                    "incidents.detected",
                     view.detected(),
                     IncidentWords.name(view.openedBy(), view.runs(), words.language()))),
             view.severitySince().isAfter(view.opened())
-                ? Stream.of(words.text("severity.since", view.severity(), view.severitySince()))
+                ? Stream.of(
+                    words.text("incidents.severity.since", view.severity(), view.severitySince()))
                 : Stream.empty(),
-            words.ifAny("service", opening.service()),
-            words.ifAny("targets", String.join(", ", opening.targets())),
-            words.ifAny("restricted", opening.restrictedTo()),
+            words.ifAny("incidents.service", opening.service()),
+            words.ifAny("incidents.targets", String.join(", ", opening.targets())),
+            words.ifAny("incidents.restricted", opening.restrictedTo()),
             view.closed().stream()
-                .map(it -> Wording.with(words.text("closed", it.by(), it.at()), it.text()))));
+                .map(
+                    it ->
+                        Wording.with(
+                            words.text("incidents.closed", it.by(), it.at()), it.text()))));
   }
 
   Section suspected() {
     return words.section(
-        "suspected",
+        "incidents.suspected",
         SuspectedCause.of(view, words.language()).stream()
             .map(
                 it ->
                     words.text(
-                        "suspected.line",
+                        "incidents.suspected.line",
                         words.local(it.text()),
                         words.title(it.run()),
                         it.run().id())));
   }
 
   Section handOver() {
-    return words.section("hand-over", view.handOver().stream().flatMap(this::offer));
+    return words.section("incidents.hand-over", view.handOver().stream().flatMap(this::offer));
   }
 
   private Stream<String> offer(Offer offer) {
     return Wording.all(
-        Stream.of(words.text("hand-over." + offer.why(), offer.to(), offer.at())),
-        words.ifAny("hand-over.situation", offer.situation()),
-        words.ifAny("hand-over.hypothesis", offer.hypothesis()),
-        words.ifAny("hand-over.next", offer.next()),
-        offer.nextAt().stream().map(at -> words.text("hand-over.next-at", at)));
+        Stream.of(words.text("incidents.hand-over." + offer.why(), offer.to(), offer.at())),
+        words.ifAny("incidents.hand-over.situation", offer.situation()),
+        words.ifAny("incidents.hand-over.hypothesis", offer.hypothesis()),
+        words.ifAny("incidents.hand-over.next", offer.next()),
+        offer.nextAt().stream().map(at -> words.text("incidents.hand-over.next-at", at)));
   }
 
   Section statusUpdates() {
     return words.section(
-        "news",
+        "incidents.news",
         Wording.all(
             Stream.of(
                 view.news()
-                    .map(it -> words.text("news.last", it.text(), it.by(), it.at()))
-                    .orElse(words.text("news.none"))),
-            due("news.next", view.newsDue()),
-            due("news.outside", view.outsideNewsDue())));
+                    .map(it -> words.text("incidents.news.last", it.text(), it.by(), it.at()))
+                    .orElse(words.text("incidents.news.none"))),
+            due("incidents.news.next", view.newsDue()),
+            due("incidents.news.outside", view.outsideNewsDue())));
   }
 
   private Stream<String> due(String key, Optional<Instant> due) {
@@ -126,7 +136,7 @@ record IncidentStatus(IncidentView view, Instant now, Wording words) {
 
   Section waiting() {
     return words.section(
-        "waiting",
+        "incidents.waiting",
         view.runs().stream()
             .flatMap(
                 run ->
@@ -134,7 +144,7 @@ record IncidentStatus(IncidentView view, Instant now, Wording words) {
                         .map(
                             asked ->
                                 words.text(
-                                    "waiting." + asked.kind(),
+                                    "incidents.waiting." + asked.kind(),
                                     words.title(run),
                                     run.titles().in(asked.prompt()),
                                     asked.who(),
@@ -147,11 +157,13 @@ record IncidentStatus(IncidentView view, Instant now, Wording words) {
     RepeatedSentences sentences = new RepeatedSentences();
     SuspectedCause.of(view, words.language()).forEach(it -> sentences.without(it.text()));
     return words.section(
-        "runs",
+        "incidents.runs",
         Wording.all(
             view.runs().stream().filter(IncidentRun::open).map(words::run),
             ended.stream().skip(earlier).map(run -> line(run, sentences)),
-            earlier > 0 ? Stream.of(words.text("runs.earlier", earlier)) : Stream.empty()));
+            earlier > 0
+                ? Stream.of(words.text("incidents.runs.earlier", earlier))
+                : Stream.empty()));
   }
 
   private String line(IncidentRun run, RepeatedSentences sentences) {
@@ -164,7 +176,7 @@ record IncidentStatus(IncidentView view, Instant now, Wording words) {
   /** Open runs and regulatory notifications have sections of their own. */
   Section closing() {
     return words.section(
-        "closing",
+        "incidents.closing",
         Wording.all(
             view.obstacles().stream()
                 .filter(
@@ -175,6 +187,6 @@ record IncidentStatus(IncidentView view, Instant now, Wording words) {
                 .map(it -> IncidentWords.obstacle(it, view.runs()).in(words.language())),
             words.missing(view.missingFields()),
             view.signature().stream()
-                .map(it -> words.text("signed", it.by(), it.at(), it.revision()))));
+                .map(it -> words.text("incidents.signed", it.by(), it.at(), it.revision()))));
   }
 }

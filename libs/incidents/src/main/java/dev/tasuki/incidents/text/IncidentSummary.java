@@ -48,22 +48,23 @@ public final class IncidentSummary {
             status.statusUpdates(),
             status.suspected(),
             words.section(
-                "summary.cause",
+                "incidents.summary.cause",
                 Stream.of("cause", "scope")
                     .flatMap(
                         name ->
                             words.ifAny(
-                                "summary." + name + ".line",
+                                "incidents.summary." + name + ".line",
                                 view.fields().getOrDefault(name, "")))),
-            latest(view, words, "summary.known", KNOWN),
-            latest(view, words, "summary.decided", DECIDED),
-            latest(view, words, "summary.changed", CHANGED),
+            latest(view, words, "incidents.summary.known", KNOWN),
+            latest(view, words, "incidents.summary.decided", DECIDED),
+            latest(view, words, "incidents.summary.changed", CHANGED),
             words.section(
-                "summary.running", view.runs().stream().filter(IncidentRun::open).map(words::run)),
+                "incidents.summary.running",
+                view.runs().stream().filter(IncidentRun::open).map(words::run)),
             status.waiting(),
             status.handOver(),
             words.section(
-                "duties",
+                "incidents.duties",
                 view.duties().stream()
                     .filter(it -> it.answered().isEmpty())
                     .map(words::notification)),
@@ -77,7 +78,9 @@ public final class IncidentSummary {
     return words.section(
         key,
         Wording.all(
-            earlier > 0 ? Stream.of(words.text("summary.earlier", earlier)) : Stream.empty(),
+            earlier > 0
+                ? Stream.of(words.text("incidents.summary.earlier", earlier))
+                : Stream.empty(),
             entries.stream().skip(earlier).map(it -> words.entry(it, view.runs()))));
   }
 }

@@ -75,7 +75,9 @@ public final class IncidentTimeline {
     IncidentEntry first = same.getFirst();
     String text =
         words.text(
-            "timeline.reached", same.stream().map(IncidentEntry::subject).toList(), entry.text());
+            "incidents.timeline.reached",
+            same.stream().map(IncidentEntry::subject).toList(),
+            entry.text());
     lines.replaceAll(line -> line.entry().equals(first) ? new Line(first, text) : line);
   }
 
@@ -88,7 +90,7 @@ public final class IncidentTimeline {
     lines.add(
         new Line(
             acknowledged,
-            Wording.with(words.text("timeline.acknowledged", entry.by()), entry.text())));
+            Wording.with(words.text("incidents.timeline.acknowledged", entry.by()), entry.text())));
   }
 
   private boolean followsAcknowledgement(IncidentEntry entry) {
@@ -133,7 +135,7 @@ public final class IncidentTimeline {
           new Line(
               entry,
               words.text(
-                  "timeline.joined",
+                  "incidents.timeline.joined",
                   IncidentWords.name(entry.by(), view.runs(), words.language()),
                   words.title(run.get()))));
     }

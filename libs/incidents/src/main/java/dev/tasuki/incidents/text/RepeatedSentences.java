@@ -36,6 +36,8 @@ final class RepeatedSentences {
     if (rest.equals(text.strip())) {
       return text;
     }
-    return rest.isEmpty() ? words.text("repeated") : words.text("repeated.partly", rest);
+    return rest.isEmpty()
+        ? words.text("incidents.repeated")
+        : words.text("incidents.repeated.partly", rest);
   }
 }

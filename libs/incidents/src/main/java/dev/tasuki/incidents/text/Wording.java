@@ -7,9 +7,7 @@ import dev.tasuki.incidents.model.IncidentView.Prevention;
 import dev.tasuki.incidents.model.IncidentWords;
 import dev.tasuki.incidents.text.IncidentText.Section;
 import dev.tasuki.runs.view.LocalTimes;
-import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.run.RunStatus;
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,8 +37,6 @@ public final class Wording {
   private final ZoneId zone;
   private final boolean localTimes;
   private final boolean plainStates;
-  private final Messages texts;
-  private final Messages ofRuns;
 
   public Wording(Locale language, ZoneId zone) {
     this(language, zone, true, false);
@@ -68,8 +64,6 @@ public final class Wording {
     this.plainStates = plainStates;
     this.language = language;
     this.zone = zone;
-    this.texts = Messages.of(Wording.class, language);
-    this.ofRuns = Messages.of(RunState.class, language);
   }
 
   public Locale language() {
@@ -78,7 +72,7 @@ public final class Wording {
 
   /** The text of a key; texts, times and durations among the arguments are put into words. */
   public String text(String key, Object... arguments) {
-    return texts.text(key, Arrays.stream(arguments).map(this::inWords).toArray());
+    return Text.of(key, Arrays.stream(arguments).map(this::inWords).toArray()).in(language);
   }
 
   private String inWords(Object argument) {
@@ -87,7 +81,9 @@ public final class Wording {
       case Instant at -> time(at, MOMENT);
       case Duration span -> span(span);
       case List<?> list ->
-          list.stream().map(this::inWords).collect(Collectors.joining(texts.text("comma")));
+          list.stream()
+              .map(this::inWords)
+              .collect(Collectors.joining(Text.of("incidents.comma").in(language)));
       default -> argument.toString();
     };
   }
@@ -108,7 +104,7 @@ public final class Wording {
     String id = LocalTimes.at(at, zone).getZone().getId();
     String called =
         DateTimeFormatter.ofPattern("z", Locale.ENGLISH).format(LocalTimes.at(at, zone));
-    return id.equals(called) ? id : text("noted", called, id);
+    return id.equals(called) ? id : text("incidents.noted", called, id);
   }
 
   /** The two largest units, of which the second is left out where it is none. */
@@ -118,7 +114,7 @@ public final class Wording {
     int first = IntStream.range(0, 3).filter(i -> parts[i] > 0).findFirst().orElse(3);
     return IntStream.range(first, Math.min(first + 2, parts.length))
         .filter(i -> i == first || parts[i] > 0)
-        .mapToObj(i -> text("span." + units.get(i), Math.max(0, parts[i])))
+        .mapToObj(i -> text("incidents.span." + units.get(i), Math.max(0, parts[i])))
         .collect(Collectors.joining(" "));
   }
 
@@ -143,7 +139,7 @@ public final class Wording {
 
   /** With the word for training before it in a drill. */
   public String headline(boolean drill, String text) {
-    return drill ? Messages.of(IncidentWords.class, language).text("training") + " " + text : text;
+    return drill ? Text.of("log.training").in(language) + " " + text : text;
   }
 
   /** With its time before it, and its number behind it. */
@@ -153,7 +149,7 @@ public final class Wording {
             .filter(this::fixedNothing)
             .map(run -> ended(run, run.result().in(language)))
             .orElseGet(() -> IncidentWords.entry(entry, runs, language));
-    return text("entry", time(entry.at(), IN_LOG), local(what), entry.number());
+    return text("incidents.entry", time(entry.at(), IN_LOG), local(what), entry.number());
   }
 
   /**
@@ -170,7 +166,7 @@ public final class Wording {
   }
 
   String ended(IncidentRun run, String result) {
-    return with(text("run", title(run), "", state(run)), result);
+    return with(text("incidents.run", title(run), "", state(run)), result);
   }
 
   private boolean fixedNothing(IncidentRun run) {
@@ -189,10 +185,10 @@ public final class Wording {
 
   public String state(IncidentRun run) {
     if (run.state().equals(IncidentRun.STARTING) || run.state().equals(IncidentRun.GONE)) {
-      return text("run." + run.state());
+      return text("incidents.run." + run.state());
     }
     return plainStates
-        ? ofRuns.text("run." + run.shownState())
+        ? Text.of("view.run." + run.shownState()).in(language)
         : RunStatus.of(run.shownState(), run.mode(), language).words();
   }
 
@@ -203,45 +199,61 @@ public final class Wording {
 
   String run(IncidentRun run, String result) {
     boolean reads = run.mode().equals("diagnose") || run.mode().equals("dry-run");
-    String mode = reads ? text("run.mode." + run.mode()) : "";
+    String mode = reads ? text("incidents.run.mode." + run.mode()) : "";
     return text(
-        "with-id", with(text("run", title(run), mode, state(run)), local(result)), run.id());
+        "incidents.with-id",
+        with(text("incidents.run", title(run), mode, state(run)), local(result)),
+        run.id());
   }
 
   public String notification(NotificationClock clock) {
     String what =
-        text("duty", clock.duty().recipient(language), clock.duty().name(), clock.deadline());
+        text(
+            "incidents.duty",
+            clock.duty().recipient(language),
+            clock.duty().name(),
+            clock.deadline());
     return clock
         .answered()
         .map(
             said ->
                 text(
                     clock.waived()
-                        ? "duty.waived"
-                        : said.at().isAfter(clock.deadline()) ? "duty.late" : "duty.made",
+                        ? "incidents.duty.waived"
+                        : said.at().isAfter(clock.deadline())
+                            ? "incidents.duty.late"
+                            : "incidents.duty.made",
                     what,
                     said.by(),
                     said.at(),
                     said.text()))
-        .orElseGet(() -> text("duty.open", what));
+        .orElseGet(() -> text("incidents.duty.open", what));
   }
 
   public String actionItem(Prevention actionItem) {
     List<String> notes =
         new ArrayList<>(
             List.of(
-                actionItem.owner(), text("todo.due", LocalDate.ofInstant(actionItem.due(), zone))));
-    ifAny("todo.ticket", actionItem.ticket()).forEach(notes::add);
+                actionItem.owner(),
+                text("incidents.todo.due", LocalDate.ofInstant(actionItem.due(), zone))));
+    ifAny("incidents.todo.ticket", actionItem.ticket()).forEach(notes::add);
     notes.add(
-        actionItem.done().map(done -> text("todo.done", done.at())).orElse(text("todo.open")));
-    return text("noted", text("todo", actionItem.number(), actionItem.what()), notes);
+        actionItem
+            .done()
+            .map(done -> text("incidents.todo.done", done.at()))
+            .orElse(text("incidents.todo.open")));
+    return text(
+        "incidents.noted", text("incidents.todo", actionItem.number(), actionItem.what()), notes);
   }
 
   /** The line that names the fields of the report that responders have yet to fill in. */
   public Stream<String> missing(List<String> fields) {
     return fields.isEmpty()
         ? Stream.empty()
-        : Stream.of(text("missing", fields.stream().map(name -> text("field." + name)).toList()));
+        : Stream.of(
+            text(
+                "incidents.missing",
+                fields.stream().map(name -> text("incidents.field." + name)).toList()));
   }
 
   static String with(String head, String detail) {

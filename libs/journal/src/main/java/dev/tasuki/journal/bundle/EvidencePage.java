@@ -6,7 +6,7 @@ import dev.tasuki.journal.chain.JournalNames;
 import dev.tasuki.journal.chain.StoredEntry;
 import dev.tasuki.protocol.journal.IncidentEntries;
 import dev.tasuki.protocol.journal.JournalEntry;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -25,7 +25,7 @@ final class EvidencePage {
       List.of("start", "decision", "break-glass", "command", "answer", "review", "end");
   private static final List<String> OF_CHANGES = List.of("outcome", "lost", "probe");
 
-  private final Messages messages;
+  private final Locale language;
   private final String run;
   private final StringBuilder page = new StringBuilder();
 
@@ -42,7 +42,7 @@ final class EvidencePage {
     this.layout = layout;
     this.objects = new ChangedObjects(entries);
     this.run = run;
-    this.messages = Messages.of(EvidencePage.class, language);
+    this.language = language;
     page.append(
         """
       <!doctype html>
@@ -61,8 +61,8 @@ final class EvidencePage {
       """
             .formatted(
                 language.getLanguage(),
-                escaped(messages.text("title", run)),
-                messages.text("verify")));
+                escaped(Text.of("evidence-page.title", run).in(language)),
+                Text.of("evidence-page.verify").in(language)));
   }
 
   /** By the names of their files. */
@@ -78,16 +78,16 @@ final class EvidencePage {
     List<StoredEntry> log =
         entries.stream().filter(one -> one.entry().kind().equals(IncidentEntries.KIND)).toList();
     if (!log.isEmpty()) {
-      table("incident", log, false);
+      table("evidence-page.incident", log, false);
     }
     table(
-        "people",
+        "evidence-page.people",
         entries.stream().filter(one -> OF_PEOPLE.contains(one.entry().kind())).toList(),
         false);
     Set<String> answered =
         entries.stream().flatMap(one -> one.named("intent").stream()).collect(Collectors.toSet());
     table(
-        "changes",
+        "evidence-page.changes",
         entries.stream()
             .filter(
                 one ->
@@ -96,15 +96,15 @@ final class EvidencePage {
                             && !answered.contains(one.entry().id())))
             .toList(),
         false);
-    table("all", entries, true);
+    table("evidence-page.all", entries, true);
     return page.append("</html>\n").toString().getBytes(UTF_8);
   }
 
   private void table(String title, List<StoredEntry> entries, boolean withDetails) {
     page.append("<h2>")
-        .append(messages.text(title))
+        .append(Text.of(title).in(language))
         .append("</h2>\n<table><tr><th>")
-        .append(messages.text("columns").replace("|", "<th>"))
+        .append(Text.of("evidence-page.columns").in(language).replace("|", "<th>"))
         .append('\n');
     for (StoredEntry one : entries) {
       JournalEntry entry = one.entry();
@@ -115,7 +115,7 @@ final class EvidencePage {
       page.append("<tr>");
       Stream.of(entry.at().toString(), entry.kind(), entry.person(), step, entry.text())
           .forEach(cell -> page.append("<td>").append(escaped(cell)));
-      if (layout == Layout.WITH_OBJECTS && title.equals("changes")) {
+      if (layout == Layout.WITH_OBJECTS && title.equals("evidence-page.changes")) {
         value(objects.of(one));
       }
       if (withDetails) {
@@ -124,7 +124,9 @@ final class EvidencePage {
                 digest ->
                     page.append(
                         " <a href=\"%s\">%s</a>"
-                            .formatted(JournalNames.file(digest), messages.text("file"))));
+                            .formatted(
+                                JournalNames.file(digest),
+                                Text.of("evidence-page.file").in(language))));
         page.append("<details><summary>#").append(one.number()).append("</summary>");
         value(entry.details());
         page.append("</details>");

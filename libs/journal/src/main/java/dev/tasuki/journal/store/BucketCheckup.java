@@ -2,7 +2,7 @@ package dev.tasuki.journal.store;
 
 import dev.tasuki.protocol.doctor.Checkup;
 import dev.tasuki.protocol.doctor.Diagnosis;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;
 import java.time.Duration;
@@ -25,13 +25,13 @@ final class BucketCheckup implements Checkup {
 
   private final PayloadBucket bucket;
   private final InstantSource clock;
-  private final Messages messages;
+  private final Locale language;
   private volatile Instant goodUntil = Instant.MIN;
 
   BucketCheckup(PayloadBucket bucket, InstantSource clock, Locale language) {
     this.bucket = bucket;
     this.clock = clock;
-    this.messages = Messages.of(BucketCheckup.class, language);
+    this.language = language;
   }
 
   @Override
@@ -48,14 +48,15 @@ final class BucketCheckup implements Checkup {
         var _ = bucket.list(PROBES);
         goodUntil = clock.instant().plus(BETWEEN_PROBES);
       } catch (IOException e) {
-        String why = CauseText.message(e).in(messages.language());
+        String why = CauseText.message(e).in(language);
         return List.of(
             Diagnosis.degraded(
                 PART,
-                messages.text("bucket.failed", bucket.place(), why),
-                messages.text("bucket.failed.fix")));
+                Text.of("checkup.bucket.failed", bucket.place(), why).in(language),
+                Text.of("checkup.bucket.failed.fix").in(language)));
       }
     }
-    return List.of(Diagnosis.good(PART, messages.text("bucket.good", bucket.place())));
+    return List.of(
+        Diagnosis.good(PART, Text.of("checkup.bucket.good", bucket.place()).in(language)));
   }
 }

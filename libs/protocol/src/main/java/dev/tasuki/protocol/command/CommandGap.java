@@ -1,6 +1,6 @@
 package dev.tasuki.protocol.command;
 
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Locale;
 
@@ -80,7 +80,6 @@ public enum CommandGap {
 
   /** The reason, for the manual and for a user who types such a command. */
   public String why(Locale language) {
-    return Messages.of(CommandGap.class, language)
-        .text(name().toLowerCase(Locale.ROOT).replace('_', '-'));
+    return Text.of("gap." + name().toLowerCase(Locale.ROOT).replace('_', '-')).in(language);
   }
 }

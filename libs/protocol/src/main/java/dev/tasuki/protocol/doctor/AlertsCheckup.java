@@ -7,7 +7,7 @@ import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.runbook.expression.Expressions;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.ErrorText;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,13 +17,11 @@ import java.util.Locale;
 public final class AlertsCheckup implements Checkup {
   private final Integration integration;
   private final Secrets secrets;
-  private final Messages messages;
   private final Locale language;
 
   public AlertsCheckup(Integration integration, Secrets secrets, Locale language) {
     this.integration = integration;
     this.secrets = secrets;
-    this.messages = Messages.of(AlertsCheckup.class, language);
     this.language = language;
   }
 
@@ -43,7 +41,8 @@ public final class AlertsCheckup implements Checkup {
             Diagnosis.degraded(
                 part(),
                 ErrorText.of(e, language),
-                messages.text("alerts.mapping.fix", part() + ".mapping." + field.getKey())));
+                Text.of("checkup.alerts.mapping.fix", part() + ".mapping." + field.getKey())
+                    .in(language)));
       }
     }
     List<SecretReference> needed = new ArrayList<>(integration.tokens());
@@ -56,21 +55,24 @@ public final class AlertsCheckup implements Checkup {
             Diagnosis.degraded(
                 part(),
                 ErrorText.of(e, language),
-                messages.text("alerts.token.fix", integration.name())));
+                Text.of("checkup.alerts.token.fix", integration.name()).in(language)));
       }
     }
     return List.of(
         (needed.isEmpty() && settings.topics().isEmpty()) || integration.targets().isEmpty()
             ? Diagnosis.degraded(
                 part(),
-                messages.text("alerts.nothing", integration.name()),
-                messages.text("alerts.nothing.fix", integration.name()))
+                Text.of("checkup.alerts.nothing", integration.name()).in(language),
+                Text.of("checkup.alerts.nothing.fix", integration.name()).in(language))
             : Diagnosis.good(
                 part(),
-                messages.text(
-                    integration.tokens().isEmpty() ? "alerts.signed" : "alerts.good",
-                    integration.name(),
-                    String.join(", ", integration.targets()),
-                    integration.start())));
+                Text.of(
+                        integration.tokens().isEmpty()
+                            ? "checkup.alerts.signed"
+                            : "checkup.alerts.good",
+                        integration.name(),
+                        String.join(", ", integration.targets()),
+                        integration.start())
+                    .in(language)));
   }
 }

@@ -1,7 +1,7 @@
 package dev.tasuki.protocol.doctor;
 
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.values.problem.ErrorText;
 import dev.tasuki.values.time.LoadAwareDeadline;
@@ -24,7 +24,6 @@ import java.util.function.Predicate;
  */
 public final class Checkups {
   private final Duration longest;
-  private final Messages messages;
   private final Locale language;
 
   /** One that hangs is not begun a second time. */
@@ -38,7 +37,6 @@ public final class Checkups {
    */
   public Checkups(Duration longest, Locale language) {
     this.longest = longest;
-    this.messages = Messages.of(Checkups.class, language);
     this.language = language;
   }
 
@@ -132,18 +130,21 @@ public final class Checkups {
     try {
       return found.get(Math.max(0, until - System.nanoTime()), TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {
-      return List.of(unseen(checkup, messages.text("late", longest.toSeconds())).afterTimeout());
+      return List.of(
+          unseen(checkup, Text.of("checkup.late", longest.toSeconds()).in(language))
+              .afterTimeout());
     } catch (ExecutionException e) {
-      return List.of(unseen(checkup, messages.text("failed", String.valueOf(e.getCause()))));
+      return List.of(
+          unseen(checkup, Text.of("checkup.failed", String.valueOf(e.getCause())).in(language)));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return List.of(unseen(checkup, messages.text("interrupted")));
+      return List.of(unseen(checkup, Text.of("checkup.interrupted").in(language)));
     }
   }
 
   private Diagnosis unseen(Checkup checkup, String why) {
     return checkup.unseen() == Diagnosis.Condition.LEFT_OUT
-        ? Diagnosis.unknown(checkup.part(), why, messages.text("again"))
+        ? Diagnosis.unknown(checkup.part(), why, Text.of("checkup.again").in(language))
         : new Diagnosis(checkup.part(), checkup.unseen(), why, Optional.empty());
   }
 }

@@ -4,7 +4,7 @@ import dev.tasuki.configuration.keys.Keys;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.signature.HistoryKeys;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.ErrorText;
 import java.util.List;
 import java.util.Locale;
@@ -23,19 +23,22 @@ public record HistoryCheckup(Keys keys, Secrets secrets, Locale language) implem
 
   @Override
   public List<Diagnosis> look() {
-    Messages messages = Messages.of(HistoryCheckup.class, language);
     try {
       return List.of(
           keys.history()
-              .map(written -> diagnosis(written.resolve(secrets), messages))
-              .orElseGet(() -> Diagnosis.leftOut(part(), messages.text("history.none"))));
+              .map(written -> diagnosis(written.resolve(secrets), language))
+              .orElseGet(
+                  () -> Diagnosis.leftOut(part(), Text.of("checkup.history.none").in(language))));
     } catch (RunbookException e) {
       return List.of(
-          Diagnosis.broken(part(), ErrorText.of(e, language), messages.text("history.unread.fix")));
+          Diagnosis.broken(
+              part(),
+              ErrorText.of(e, language),
+              Text.of("checkup.history.unread.fix").in(language)));
     }
   }
 
-  private Diagnosis diagnosis(HistoryKeys found, Messages messages) {
+  private Diagnosis diagnosis(HistoryKeys found, Locale language) {
     String key = found.current().name();
     return found
         .requiredFrom()
@@ -43,13 +46,16 @@ public record HistoryCheckup(Keys keys, Secrets secrets, Locale language) implem
             from ->
                 Diagnosis.good(
                     part(),
-                    messages.text(
-                        found.encrypt() ? "history.encrypts" : "history.proves", key, from)))
+                    Text.of(
+                            found.encrypt() ? "checkup.history.encrypts" : "checkup.history.proves",
+                            key,
+                            from)
+                        .in(language)))
         .orElseGet(
             () ->
                 Diagnosis.degraded(
                     part(),
-                    messages.text("history.optional", key),
-                    messages.text("history.optional.fix")));
+                    Text.of("checkup.history.optional", key).in(language),
+                    Text.of("checkup.history.optional.fix").in(language)));
   }
 }

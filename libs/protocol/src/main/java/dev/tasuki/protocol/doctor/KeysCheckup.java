@@ -6,7 +6,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.doctor.Diagnosis.Condition;
 import dev.tasuki.runs.signature.Verifier;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.ErrorText;
 import java.util.List;
 import java.util.Locale;
@@ -19,13 +19,11 @@ public final class KeysCheckup implements Checkup {
 
   private final Keys keys;
   private final Optional<Secrets> secrets;
-  private final Messages messages;
   private final Locale language;
 
   private KeysCheckup(Keys keys, Optional<Secrets> secrets, Locale language) {
     this.keys = keys;
     this.secrets = secrets;
-    this.messages = Messages.of(KeysCheckup.class, language);
     this.language = language;
   }
 
@@ -57,24 +55,30 @@ public final class KeysCheckup implements Checkup {
   private Diagnosis verifying() {
     if (keys.verifying().isEmpty()) {
       return Diagnosis.broken(
-          VERIFYING, messages.text("keys.nothing"), messages.text("keys.nothing.fix"));
+          VERIFYING,
+          Text.of("checkup.keys.nothing").in(language),
+          Text.of("checkup.keys.nothing.fix").in(language));
     }
     Verifier _ = keys.verifier();
     return Diagnosis.good(
-        VERIFYING, messages.text("keys.verifying", String.join(", ", keys.verifying().keySet())));
+        VERIFYING,
+        Text.of("checkup.keys.verifying", String.join(", ", keys.verifying().keySet()))
+            .in(language));
   }
 
   private Diagnosis signing(Secrets found) {
     if (keys.signing().isEmpty()) {
-      return Diagnosis.leftOut(SIGNING, messages.text("keys.none"));
+      return Diagnosis.leftOut(SIGNING, Text.of("checkup.keys.none").in(language));
     }
     try {
-      return Diagnosis.good(SIGNING, messages.text("keys.signing", keys.signer(found).id()));
+      return Diagnosis.good(
+          SIGNING, Text.of("checkup.keys.signing", keys.signer(found).id()).in(language));
     } catch (RunbookException e) {
       if (e.error() != RunbookError.SECRET_UNRESOLVED) {
         throw e;
       }
-      return Diagnosis.broken(SIGNING, ErrorText.of(e, language), messages.text("keys.unread.fix"));
+      return Diagnosis.broken(
+          SIGNING, ErrorText.of(e, language), Text.of("checkup.keys.unread.fix").in(language));
     }
   }
 }

@@ -3,7 +3,7 @@ package dev.tasuki.protocol.doctor;
 import dev.tasuki.protocol.doctor.Diagnosis.Condition;
 import dev.tasuki.runs.payload.PayloadFolder;
 import dev.tasuki.runs.payload.PayloadStoreException;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -27,7 +27,7 @@ public final class PayloadCheckup implements Checkup {
   private static final int PROBE_BYTES = 64 * 1024;
 
   private final Optional<Path> folder;
-  private final Messages messages;
+  private final Locale language;
   private final String user;
   private final Function<Path, String> writer;
   private volatile boolean seen;
@@ -39,7 +39,7 @@ public final class PayloadCheckup implements Checkup {
   PayloadCheckup(
       Optional<Path> folder, Locale language, String user, Function<Path, String> writer) {
     this.folder = folder;
-    this.messages = Messages.of(PayloadCheckup.class, language);
+    this.language = language;
     this.user = user;
     this.writer = writer;
   }
@@ -59,13 +59,16 @@ public final class PayloadCheckup implements Checkup {
     return List.of(
         folder
             .map(this::look)
-            .orElseGet(() -> Diagnosis.leftOut(PART, messages.text("store.none"))));
+            .orElseGet(() -> Diagnosis.leftOut(PART, Text.of("checkup.store.none").in(language))));
   }
 
   private Diagnosis look(Path at) {
     if (!Files.exists(at)) {
       return seen
-          ? Diagnosis.broken(PART, messages.text("store.gone", at), messages.text("store.gone.fix"))
+          ? Diagnosis.broken(
+              PART,
+              Text.of("checkup.store.gone", at).in(language),
+              Text.of("checkup.store.gone.fix").in(language))
           : missing(at);
     }
     seen = true;
@@ -78,24 +81,26 @@ public final class PayloadCheckup implements Checkup {
           ? written(at)
           : Diagnosis.degraded(
               PART,
-              messages.text("store.owner", at, owner, user),
-              messages.text("store.owner.fix", owner));
+              Text.of("checkup.store.owner", at, owner, user).in(language),
+              Text.of("checkup.store.owner.fix", owner).in(language));
     } catch (IOException | PayloadStoreException e) {
       return Diagnosis.broken(
           PART,
-          messages.text("store.failed", at, CauseText.ofFile(e).in(messages.language())),
-          messages.text("store.failed.fix"));
+          Text.of("checkup.store.failed", at, CauseText.ofFile(e).in(language)).in(language),
+          Text.of("checkup.store.failed.fix").in(language));
     }
   }
 
   private Diagnosis unwritable(Path at) throws IOException {
     return Files.isDirectory(at) && Files.getFileStore(at).isReadOnly()
         ? Diagnosis.broken(
-            PART, messages.text("store.read-only", at), messages.text("store.read-only.fix"))
+            PART,
+            Text.of("checkup.store.read-only", at).in(language),
+            Text.of("checkup.store.read-only.fix").in(language))
         : Diagnosis.broken(
             PART,
-            messages.text("store.denied", at, user),
-            messages.text("store.denied.fix", at, user));
+            Text.of("checkup.store.denied", at, user).in(language),
+            Text.of("checkup.store.denied.fix", at, user).in(language));
   }
 
   /**
@@ -113,13 +118,15 @@ public final class PayloadCheckup implements Checkup {
       boolean full = at.toFile().getUsableSpace() < PROBE_BYTES;
       return Diagnosis.degraded(
           PART,
-          messages.text(
-              full ? "store.full" : "store.unwritten",
-              at,
-              CauseText.ofFile(e).in(messages.language())),
-          messages.text(full ? "store.full.fix" : "store.failed.fix"));
+          Text.of(
+                  full ? "checkup.store.full" : "checkup.store.unwritten",
+                  at,
+                  CauseText.ofFile(e).in(language))
+              .in(language),
+          Text.of(full ? "checkup.store.full.fix" : "checkup.store.failed.fix").in(language));
     }
-    return Diagnosis.good(PART, messages.text("store.good", at, new PayloadFolder(at).mark()));
+    return Diagnosis.good(
+        PART, Text.of("checkup.store.good", at, new PayloadFolder(at).mark()).in(language));
   }
 
   private Diagnosis missing(Path at) {
@@ -129,10 +136,12 @@ public final class PayloadCheckup implements Checkup {
     }
     return above != null && Files.isWritable(above)
         ? Diagnosis.degraded(
-            PART, messages.text("store.missing", at), messages.text("store.missing.fix"))
+            PART,
+            Text.of("checkup.store.missing", at).in(language),
+            Text.of("checkup.store.missing.fix").in(language))
         : Diagnosis.broken(
             PART,
-            messages.text("store.unmakeable", at, user),
-            messages.text("store.unmakeable.fix", at, user));
+            Text.of("checkup.store.unmakeable", at, user).in(language),
+            Text.of("checkup.store.unmakeable.fix", at, user).in(language));
   }
 }

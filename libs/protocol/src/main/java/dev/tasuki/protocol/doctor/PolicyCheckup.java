@@ -8,7 +8,7 @@ import dev.tasuki.configuration.policy.Verb;
 import dev.tasuki.configuration.targets.Account;
 import dev.tasuki.configuration.targets.ClusterSettings;
 import dev.tasuki.record.Target;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -21,11 +21,11 @@ public final class PolicyCheckup implements Checkup {
   private static final String MAY = "policy.may";
 
   private final TasukiConfiguration configuration;
-  private final Messages messages;
+  private final Locale language;
 
   public PolicyCheckup(TasukiConfiguration configuration, Locale language) {
     this.configuration = configuration;
-    this.messages = Messages.of(PolicyCheckup.class, language);
+    this.language = language;
   }
 
   @Override
@@ -47,7 +47,7 @@ public final class PolicyCheckup implements Checkup {
       environments = List.of(Target.none().environment());
     }
     if (environments.isEmpty()) {
-      return List.of(Diagnosis.leftOut(part(), messages.text("policy.nowhere")));
+      return List.of(Diagnosis.leftOut(part(), Text.of("checkup.policy.nowhere").in(language)));
     }
     List<Diagnosis> found = new ArrayList<>();
     for (String environment : environments) {
@@ -56,21 +56,24 @@ public final class PolicyCheckup implements Checkup {
         found.add(
             Diagnosis.degraded(
                 GATES,
-                messages.text("policy.gates", environment, String.join(", ", ungated)),
-                messages.text("policy.gates.fix", environment)));
+                Text.of("checkup.policy.gates", environment, String.join(", ", ungated))
+                    .in(language),
+                Text.of("checkup.policy.gates.fix", environment).in(language)));
       }
       if (!executable(environment)) {
         found.add(
             Diagnosis.degraded(
                 MAY,
-                messages.text("policy.may", environment),
-                messages.text("policy.may.fix", environment)));
+                Text.of("checkup.policy.may", environment).in(language),
+                Text.of("checkup.policy.may.fix", environment).in(language)));
       }
     }
     found.addAll(inferredTargets());
     return found.isEmpty()
         ? List.of(
-            Diagnosis.good(part(), messages.text("policy.good", String.join(", ", environments))))
+            Diagnosis.good(
+                part(),
+                Text.of("checkup.policy.good", String.join(", ", environments)).in(language)))
         : found;
   }
 
@@ -103,11 +106,12 @@ public final class PolicyCheckup implements Checkup {
         found.add(
             Diagnosis.degraded(
                 MAY,
-                messages.text(
-                    "policy.inferred",
-                    String.join(", ", rule.runbooks()),
-                    String.join(", ", rule.targets())),
-                messages.text("policy.inferred.fix")));
+                Text.of(
+                        "checkup.policy.inferred",
+                        String.join(", ", rule.runbooks()),
+                        String.join(", ", rule.targets()))
+                    .in(language),
+                Text.of("checkup.policy.inferred.fix").in(language)));
       }
     }
     return found;

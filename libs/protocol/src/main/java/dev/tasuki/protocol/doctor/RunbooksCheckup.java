@@ -6,7 +6,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.doctor.Diagnosis.Condition;
 import dev.tasuki.runbook.library.LeftOutRunbooks;
 import dev.tasuki.runbook.library.Library;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.Severity;
 import java.util.ArrayList;
@@ -45,9 +45,7 @@ public final class RunbooksCheckup implements Checkup {
     List<Diagnosis> found = new ArrayList<>();
     found.add(
         Diagnosis.good(
-            PART,
-            Messages.of(RunbooksCheckup.class, language)
-                .text("runbooks.good", library.runbooks().size())));
+            PART, Text.of("checkup.runbooks.good", library.runbooks().size()).in(language)));
     found.addAll(findings(library, language));
     unlistedFixes(library, language).ifPresent(found::add);
     return found;
@@ -60,9 +58,7 @@ public final class RunbooksCheckup implements Checkup {
         ? Optional.empty()
         : Optional.of(
             Diagnosis.leftOut(
-                PART,
-                Messages.of(RunbooksCheckup.class, language)
-                    .text("runbooks.unlisted", String.join(", ", ids))));
+                PART, Text.of("checkup.runbooks.unlisted", String.join(", ", ids)).in(language)));
   }
 
   /** The files that are left out, and those that replace a shipped one without saying so. */
@@ -80,7 +76,6 @@ public final class RunbooksCheckup implements Checkup {
 
   /** One for each file of a library that is left out; those of the shipped library are one. */
   public static List<Diagnosis> leftOut(Library library, Locale language) {
-    Messages messages = Messages.of(RunbooksCheckup.class, language);
     SortedMap<String, List<Problem>> own = new TreeMap<>();
     SortedMap<String, List<Problem>> shipped = new TreeMap<>();
     List<Problem> ofSettings =
@@ -93,30 +88,32 @@ public final class RunbooksCheckup implements Checkup {
             .add(problem);
       }
     }
-    List<Diagnosis> found = new ArrayList<>(wrongSettings(library, messages));
+    List<Diagnosis> found = new ArrayList<>(wrongSettings(library, language));
     own.forEach(
         (file, problems) ->
             found.add(
                 Diagnosis.degraded(
                     PART,
-                    messages.text("runbooks.out", file, told(problems.getFirst(), messages)),
+                    Text.of("checkup.runbooks.out", file, told(problems.getFirst(), language))
+                        .in(language),
                     isSetting(file)
-                        ? messages.text("runbooks.out.fix.setting")
-                        : messages.text("runbooks.out.fix", file))));
+                        ? Text.of("checkup.runbooks.out.fix.setting").in(language)
+                        : Text.of("checkup.runbooks.out.fix", file).in(language))));
     if (!shipped.isEmpty()) {
       Problem first = shipped.sequencedValues().getFirst().getFirst();
       found.add(
           Diagnosis.degraded(
               PART,
-              messages.text(
-                  "runbooks.shipped",
-                  runbooksAmong(library, shipped.keySet()),
-                  shipped.firstKey(),
-                  first.text().in(language)),
+              Text.of(
+                      "checkup.runbooks.shipped",
+                      runbooksAmong(library, shipped.keySet()),
+                      shipped.firstKey(),
+                      first.text().in(language))
+                  .in(language),
               first
                   .hintText()
                   .map(hint -> hint.in(language))
-                  .orElseGet(() -> messages.text("runbooks.shipped.fix"))));
+                  .orElseGet(() -> Text.of("checkup.runbooks.shipped.fix").in(language))));
     }
     return found;
   }
@@ -130,7 +127,7 @@ public final class RunbooksCheckup implements Checkup {
             .count());
   }
 
-  private static List<Diagnosis> wrongSettings(Library library, Messages messages) {
+  private static List<Diagnosis> wrongSettings(Library library, Locale language) {
     List<Diagnosis> found = new ArrayList<>();
     library
         .problemsOfSettings()
@@ -144,22 +141,23 @@ public final class RunbooksCheckup implements Checkup {
                             found.add(
                                 Diagnosis.degraded(
                                     PART,
-                                    messages.text(
-                                        first.code() == RunbookError.RUNBOOK_UNKNOWN
-                                            ? "runbooks.settings.unused"
-                                            : "runbooks.settings",
-                                        id,
-                                        first.place().file(),
-                                        told(first, messages)),
-                                    messages.text("runbooks.settings.fix")))));
+                                    Text.of(
+                                            first.code() == RunbookError.RUNBOOK_UNKNOWN
+                                                ? "checkup.runbooks.settings.unused"
+                                                : "checkup.runbooks.settings",
+                                            id,
+                                            first.place().file(),
+                                            told(first, language))
+                                        .in(language),
+                                    Text.of("checkup.runbooks.settings.fix").in(language)))));
     return found;
   }
 
-  private static String told(Problem problem, Messages messages) {
-    String message = problem.text().in(messages.language());
+  private static String told(Problem problem, Locale language) {
+    String message = problem.text().in(language);
     return problem.place().line() == 0
         ? message
-        : messages.text("runbooks.line", problem.place().line(), message);
+        : Text.of("checkup.runbooks.line", problem.place().line(), message).in(language);
   }
 
   /** An entry of {@code shipped} stands in the place of a file, and cannot be checked as one. */

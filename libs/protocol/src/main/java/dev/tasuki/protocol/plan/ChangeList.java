@@ -2,7 +2,7 @@ package dev.tasuki.protocol.plan;
 
 import dev.tasuki.protocol.api.PlanAnswer.Change;
 import dev.tasuki.runbook.plan.PlannedStep;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,7 +19,6 @@ import java.util.Optional;
  */
 public record ChangeList(String heading, List<ChangeRow> rows, List<String> runbooks) {
   public static ChangeList of(List<Change> changes, List<PlannedStep> steps, Locale language) {
-    Messages messages = Messages.of(ChangeList.class, language);
     List<ChangeRow> rows = new ArrayList<>();
     Optional<String> lastGate = Optional.empty();
     for (Change change : distinct(changes)) {
@@ -33,12 +32,13 @@ public record ChangeList(String heading, List<ChangeRow> rows, List<String> runb
             .map(
                 id ->
                     id.matches("[\\w-]+")
-                        ? messages.text("runs", id)
-                        : messages.text("runs.chosen"))
+                        ? Text.of("planned.runs", id).in(language)
+                        : Text.of("planned.runs.chosen").in(language))
             .distinct()
             .toList();
     return new ChangeList(
-        messages.text(rows.isEmpty() && runbooks.isEmpty() ? "nothing" : "changes"),
+        Text.of(rows.isEmpty() && runbooks.isEmpty() ? "planned.nothing" : "planned.changes")
+            .in(language),
         List.copyOf(rows),
         runbooks);
   }

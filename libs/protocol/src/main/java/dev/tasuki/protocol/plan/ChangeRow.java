@@ -4,7 +4,6 @@ import dev.tasuki.incidents.text.Bookkeeping;
 import dev.tasuki.protocol.api.PlanAnswer.Change;
 import dev.tasuki.runbook.plan.KnownText;
 import dev.tasuki.runs.view.StepHeading;
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Locale;
@@ -37,10 +36,11 @@ public record ChangeRow(
    * @param askedAbove whether the row above has the same approval request
    */
   public static ChangeRow of(Change change, boolean askedAbove, Locale language) {
-    Messages messages = Messages.of(ChangeRow.class, language);
     boolean asks = change.gate().isPresent();
     boolean records = !asks && !Bookkeeping.changesSystem(change.action());
-    String approval = messages.text(asks ? "asks" : records ? "records" : "unasked");
+    String approval =
+        Text.of(asks ? "planned.asks" : records ? "planned.records" : "planned.unasked")
+            .in(language);
     return new ChangeRow(
         change.title().isEmpty()
             ? StepHeading.untitled("action", change.action(), language)
@@ -48,14 +48,18 @@ public record ChangeRow(
         change.action(),
         change.risk(),
         riskInWords(change.risk(), language),
-        when(change, messages),
+        when(change, language),
         approval,
         change
             .gate()
-            .map(ask -> askedAbove ? messages.text("asks.same") : messages.text("asks.this", ask))
+            .map(
+                ask ->
+                    askedAbove
+                        ? Text.of("planned.asks.same").in(language)
+                        : Text.of("planned.asks.this", ask).in(language))
             .orElse(approval),
         !asks && !records,
-        records ? "" : undo(change, messages));
+        records ? "" : undo(change, language));
   }
 
   /** The lines below its title. */
@@ -65,32 +69,33 @@ public record ChangeRow(
 
   /** A newer starter may know a risk that this release does not. */
   static String riskInWords(String word, Locale language) {
-    Messages risks = Messages.of(StepHeading.class, language);
-    return risks.has("risk." + word) ? risks.text("risk." + word) : word;
+    return Text.exists("view.risk." + word) ? Text.of("view.risk." + word).in(language) : word;
   }
 
-  private static String when(Change change, Messages messages) {
+  private static String when(Change change, Locale language) {
     if (change.ruledOut()) {
-      return messages.text("never");
+      return Text.of("planned.never").in(language);
     }
     return change.when().isEmpty()
         ? ""
-        : messages.text("when", KnownText.allOf(change.when(), messages.language()));
+        : Text.of("planned.when", KnownText.allOf(change.when(), language)).in(language);
   }
 
-  private static String undo(Change change, Messages messages) {
+  private static String undo(Change change, Locale language) {
     if (!change.undoTitles().isEmpty()) {
-      return messages.text(
-          "undo", String.join(messages.text("undo.separator"), change.undoTitles()));
+      return Text.of(
+              "planned.undo",
+              String.join(Text.of("planned.undo.separator").in(language), change.undoTitles()))
+          .in(language);
     }
     Optional<Text> why = change.undoText().argumentOf("undo.none-because", 0);
     if (why.isPresent()) {
-      return messages.text("undo.none", why.get().in(messages.language()));
+      return Text.of("planned.undo.none", why.get().in(language)).in(language);
     }
     if (change.undo().isEmpty() || change.undoText().equals(Text.of("value.none"))) {
-      return messages.text("undo.unknown");
+      return Text.of("planned.undo.unknown").in(language);
     }
     // An older starter sends no titles.
-    return messages.text("undo", change.undoText().in(messages.language()));
+    return Text.of("planned.undo", change.undoText().in(language)).in(language);
   }
 }

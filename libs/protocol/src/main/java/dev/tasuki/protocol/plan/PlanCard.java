@@ -6,9 +6,8 @@ import dev.tasuki.protocol.api.PlanAnswer.PlannedGate;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.customise.SettingLines;
 import dev.tasuki.runs.view.RunState;
-import dev.tasuki.runs.view.StepHeading;
 import dev.tasuki.values.json.Json;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.DurationText;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -56,44 +55,43 @@ public record PlanCard(
   public record Approvers(String scope, List<String> requests, List<String> rules) {}
 
   public static PlanCard of(PlanAnswer plan, Locale language) {
-    Messages messages = Messages.of(PlanCard.class, language);
     SettingLines settings = new SettingLines(language);
     SortedMap<String, String> parameters = new TreeMap<>();
     plan.parameters().forEach((name, value) -> parameters.put(name, written(value)));
     long ruledOut = plan.changes().stream().filter(Change::ruledOut).count();
     return new PlanCard(
-        where(plan.target(), messages),
+        where(plan.target(), language),
         parameters,
         ChangeList.of(plan.changes(), plan.steps(), language),
-        ruledOut == 0 ? "" : messages.text("ruled-out", ruledOut),
-        new Part<>(messages.text("approvers"), approvers(plan, messages)),
+        ruledOut == 0 ? "" : Text.of("planned.ruled-out", ruledOut).in(language),
+        new Part<>(Text.of("planned.approvers").in(language), approvers(plan, language)),
         new Part<>(settings.heading(), settings.of(plan.runbook(), plan.settings())),
         new Part<>(
-            messages.text("open"),
+            Text.of("planned.open").in(language),
             plan.open().stream().map(line -> openRun(line, language)).toList()));
   }
 
   /** A line of the API about another open run, with its state in the reader's language. */
   public static String openRun(String line, Locale language) {
-    Messages states = Messages.of(StepHeading.class, language);
     String said = line;
     for (RunState state : RunState.values()) {
       said =
           said.replace(
-              " · " + state.word() + " · ", " · " + states.text("run." + state.word()) + " · ");
+              " · " + state.word() + " · ",
+              " · " + Text.of("view.run." + state.word()).in(language) + " · ");
     }
     return said;
   }
 
-  private static String where(Target target, Messages messages) {
+  private static String where(Target target, Locale language) {
     if (!target.isPlace()) {
-      return messages.text("nowhere");
+      return Text.of("planned.nowhere").in(language);
     }
     String kind =
-        messages.has("kind." + target.kind())
-            ? messages.text("kind." + target.kind())
+        Text.exists("planned.kind." + target.kind())
+            ? Text.of("planned.kind." + target.kind()).in(language)
             : target.kind();
-    return messages.text("where", target.environment(), kind, target.name());
+    return Text.of("planned.where", target.environment(), kind, target.name()).in(language);
   }
 
   private static String written(Object value) {
@@ -106,16 +104,16 @@ public record PlanCard(
     };
   }
 
-  private static List<Approvers> approvers(PlanAnswer plan, Messages messages) {
+  private static List<Approvers> approvers(PlanAnswer plan, Locale language) {
     Map<Approvers, List<String>> requests = new LinkedHashMap<>();
     for (PlannedGate gate : plan.gates()) {
       if (!isRuledOut(gate, plan)) {
         String scope =
-            messages.text(
-                "scope", ChangeRow.riskInWords(gate.risk(), messages.language()), gate.target());
+            Text.of("planned.scope", ChangeRow.riskInWords(gate.risk(), language), gate.target())
+                .in(language);
         requests
             .computeIfAbsent(
-                new Approvers(scope, List.of(), rules(gate, messages)), _ -> new ArrayList<>())
+                new Approvers(scope, List.of(), rules(gate, language)), _ -> new ArrayList<>())
             .add(gate.ask());
       }
     }
@@ -142,27 +140,29 @@ public record PlanCard(
     return !covered.isEmpty() && covered.stream().allMatch(Change::ruledOut);
   }
 
-  private static List<String> rules(PlannedGate gate, Messages messages) {
+  private static List<String> rules(PlannedGate gate, Locale language) {
     if (gate.nobody().isPresent()) {
-      return List.of(messages.text("nobody", gate.nobodyText()));
+      return List.of(Text.of("planned.nobody", gate.nobodyText()).in(language));
     }
     List<String> rules = new ArrayList<>();
     for (List<String> groups : gate.approvals().stream().distinct().toList()) {
       rules.add(
-          messages.text(
-              "approvals",
-              Collections.frequency(gate.approvals(), groups),
-              String.join(", ", groups)));
+          Text.of(
+                  "planned.approvals",
+                  Collections.frequency(gate.approvals(), groups),
+                  String.join(", ", groups))
+              .in(language));
     }
     rules.add(
         gate.people().isEmpty()
-            ? messages.text("nobody-else")
-            : messages.text("people", String.join(", ", gate.people())));
+            ? Text.of("planned.nobody-else").in(language)
+            : Text.of("planned.people", String.join(", ", gate.people())).in(language));
     if (!gate.forms().isEmpty()) {
-      rules.add(messages.text("forms"));
+      rules.add(Text.of("planned.forms").in(language));
     }
     gate.expires()
-        .ifPresent(after -> rules.add(messages.text("expires", DurationText.write(after))));
+        .ifPresent(
+            after -> rules.add(Text.of("planned.expires", DurationText.write(after)).in(language)));
     return List.copyOf(rules);
   }
 }

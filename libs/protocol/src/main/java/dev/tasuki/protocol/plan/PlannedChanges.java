@@ -16,10 +16,10 @@ import dev.tasuki.runbook.plan.PlannedSteps;
 import dev.tasuki.runbook.plan.StepConditions;
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.runs.view.StepHeading;
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /** The steps of a runbook that may change something, as a plan lists them. */
@@ -89,12 +89,12 @@ public final class PlannedChanges {
   }
 
   private String inverseTitle(Step.Action action, String inverse) {
-    Messages messages = Messages.of(PlannedChanges.class, known.language());
-    if (messages.has("inverse." + inverse)) {
-      return messages.text("inverse." + inverse);
+    Locale language = known.language();
+    if (Text.exists("planned.inverse." + inverse)) {
+      return Text.of("planned.inverse." + inverse).in(language);
     }
     return inverse.equals(action.action())
-        ? messages.text("inverse")
+        ? Text.of("planned.inverse").in(language)
         : StepHeading.untitled(action.kind(), inverse, known.language());
   }
 

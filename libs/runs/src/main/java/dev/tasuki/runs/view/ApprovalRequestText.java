@@ -6,9 +6,10 @@ import dev.tasuki.runs.view.asked.ApprovalCard;
 import dev.tasuki.runs.view.asked.AskedChange;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.values.json.Json;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -17,11 +18,11 @@ final class ApprovalRequestText {
   private static final String INDENT = "  ";
 
   private final RunText.Style style;
-  private final Messages messages;
+  private final Locale language;
 
-  ApprovalRequestText(RunText.Style style, Messages messages) {
+  ApprovalRequestText(RunText.Style style, Locale language) {
     this.style = style;
-    this.messages = messages;
+    this.language = language;
   }
 
   List<String> lines(RunView view, OpenApproval request) {
@@ -30,7 +31,8 @@ final class ApprovalRequestText {
     List<String> lines = new ArrayList<>();
     lines.add(
         TerminalColour.WAITING.write(
-            messages.text("question", TerminalText.line(card.headline())), style.color()));
+            Text.of("view.question", TerminalText.line(card.headline())).in(language),
+            style.color()));
     lines.addAll(WaitText.warnings(card));
     lines.add(INDENT + card.lead());
     card.changes().forEach(change -> lines.addAll(change(change)));
@@ -40,10 +42,14 @@ final class ApprovalRequestText {
     }
     TextColumns table = WaitText.table(card.rows());
     String approve = NextCommand.approve(view, request);
-    table.row(new Cell(messages.text("question.answer"), TerminalColour.BOLD), Cell.of(approve));
+    table.row(
+        new Cell(Text.of("view.question.answer").in(language), TerminalColour.BOLD),
+        Cell.of(approve));
     table.row(
         Cell.of(""),
-        Cell.of(messages.text("question.offterminal", approve, ApprovalCard.digits(request))));
+        Cell.of(
+            Text.of("view.question.offterminal", approve, ApprovalCard.digits(request))
+                .in(language)));
     table.row(Cell.of(""), Cell.of(NextCommand.deny(view, request)));
     lines.addAll(table.lines(INDENT, style.color()));
     return lines;
@@ -68,7 +74,7 @@ final class ApprovalRequestText {
         .facts()
         .forEach(
             (name, value) ->
-                table.row(Cell.of(name), value(value), Cell.of(messages.text("fact"))));
+                table.row(Cell.of(name), value(value), Cell.of(Text.of("view.fact").in(language))));
     lines.addAll(table.lines(INDENT.repeat(3), style.color()));
     return lines;
   }

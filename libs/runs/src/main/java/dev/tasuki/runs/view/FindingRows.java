@@ -1,6 +1,6 @@
 package dev.tasuki.runs.view;
 
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -9,14 +9,14 @@ import java.util.Locale;
  * A run's finding as labelled rows, for the terminal and the Temporal Web UI. Nothing is escaped.
  */
 public final class FindingRows {
-  private final Messages messages;
+  private final Locale language;
   private final List<Row> rows = new ArrayList<>();
 
   /** One part of a finding, which has at least one line. */
   public record Row(String label, List<String> lines) {}
 
   private FindingRows(Locale language) {
-    this.messages = Messages.of(FindingRows.class, language);
+    this.language = language;
   }
 
   /** None for a run that has only a message: there is nothing to lay out. */
@@ -28,18 +28,18 @@ public final class FindingRows {
   }
 
   private List<Row> rows(FindingCard card) {
-    add("finding.object", List.of(card.object()));
-    add("finding.harm", List.of(card.harm()));
-    add(card.named() ? "finding.cause" : "finding.result", List.of(card.cause()));
-    add("finding.evidence", card.evidence());
-    add("finding.route", List.of(String.join(" → ", card.route())));
-    add("finding.advice", List.of(card.advice(), card.change().map(this::change).orElse("")));
-    add("finding.others", card.otherCauses());
-    add("finding.leads", card.leads());
-    add("finding.unchecked", card.unchecked());
-    add("finding.remark", List.of(card.remark()));
-    add("finding.commands", card.commands());
-    add("finding.recovery", List.of(card.recovery()));
+    add("view.finding.object", List.of(card.object()));
+    add("view.finding.harm", List.of(card.harm()));
+    add(card.named() ? "view.finding.cause" : "view.finding.result", List.of(card.cause()));
+    add("view.finding.evidence", card.evidence());
+    add("view.finding.route", List.of(String.join(" → ", card.route())));
+    add("view.finding.advice", List.of(card.advice(), card.change().map(this::change).orElse("")));
+    add("view.finding.others", card.otherCauses());
+    add("view.finding.leads", card.leads());
+    add("view.finding.unchecked", card.unchecked());
+    add("view.finding.remark", List.of(card.remark()));
+    add("view.finding.commands", card.commands());
+    add("view.finding.recovery", List.of(card.recovery()));
     return List.copyOf(rows);
   }
 
@@ -48,13 +48,13 @@ public final class FindingRows {
   }
 
   private String value(String value) {
-    return value.isEmpty() ? messages.text("finding.unset") : value;
+    return value.isEmpty() ? Text.of("view.finding.unset").in(language) : value;
   }
 
   private void add(String label, List<String> lines) {
     List<String> said = lines.stream().filter(line -> !line.isEmpty()).toList();
     if (!said.isEmpty()) {
-      rows.add(new Row(messages.text(label), said));
+      rows.add(new Row(Text.of(label).in(language), said));
     }
   }
 }

@@ -7,19 +7,20 @@ import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.parts.OpenForm;
 import dev.tasuki.runs.view.parts.RunProposal;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /** The command that moves a run on, exactly as it is typed. */
 final class NextCommand {
   private static final String COMMAND = "./tasuki ";
 
-  private final Messages messages;
+  private final Locale language;
 
-  NextCommand(Messages messages) {
-    this.messages = messages;
+  NextCommand(Locale language) {
+    this.language = language;
   }
 
   /** For one person who may decide {@code yours}; for anybody where that is not known. */
@@ -38,36 +39,39 @@ final class NextCommand {
     for (HeldStep held : view.open().held()) {
       if (held.unknown()) {
         commands.add(
-            messages.text("next.look", StepHeading.named(view, held.path(), messages.language())));
+            Text.of("view.next.look", StepHeading.named(view, held.path(), language)).in(language));
       } else if (Stopped.frozen(held) && Stopped.way(held).isEmpty()) {
         commands.add(
-            messages.text(
-                "next.frozen",
-                StepHeading.named(view, held.path(), messages.language()),
-                COMMAND + "freezes"));
+            Text.of(
+                    "view.next.frozen",
+                    StepHeading.named(view, held.path(), language),
+                    COMMAND + "freezes")
+                .in(language));
       } else {
         Stopped.way(held).ifPresent(way -> commands.add(way(view, held, way).getFirst()));
       }
     }
     if (commands.isEmpty()) {
       commands.add(
-          messages.text(
-              view.open().approvals().isEmpty() ? "next.watch" : "next.notyours",
-              COMMAND + "show " + shortId(view) + " --watch"));
+          Text.of(
+                  view.open().approvals().isEmpty() ? "view.next.watch" : "view.next.notyours",
+                  COMMAND + "show " + shortId(view) + " --watch")
+              .in(language));
     }
     return commands;
   }
 
   private List<String> afterItsEnd(RunView view) {
     List<String> commands = FixOffer.of(view).stream().map(offer -> fix(view, offer)).toList();
-    return commands.isEmpty() ? List.of(messages.text("next.ended")) : commands;
+    return commands.isEmpty() ? List.of(Text.of("view.next.ended").in(language)) : commands;
   }
 
   private String fix(RunView view, FixOffer offer) {
-    return messages.text(
-        "next.fix",
-        StartCommandLine.ofFix(view.id(), offer),
-        TerminalText.line(offer.title().orElse(offer.runbook())));
+    return Text.of(
+            "view.next.fix",
+            StartCommandLine.ofFix(view.id(), offer),
+            TerminalText.line(offer.title().orElse(offer.runbook())))
+        .in(language);
   }
 
   /**

@@ -3,7 +3,6 @@ package dev.tasuki.runs.view;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.run.StepTitles;
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Locale;
@@ -46,30 +45,31 @@ public final class NowText {
   public static String of(RunView view, Locale language, UnaryOperator<String> times) {
     StepTitles titles = StepTitles.of(view);
     Function<Text, String> shown = text -> titles.in(text).in(language, times);
-    Messages messages = Messages.of(NowText.class, language);
     Text now = view.progress().nowText();
     if (view.unverified()) {
       return shown.apply(view.result());
     }
     if (view.state().ended()) {
       return isJapanese(language)
-          ? messages.text("run." + view.state().word()) + ": " + shown.apply(view.result())
+          ? Text.of("view.run." + view.state().word()).in(language)
+              + ": "
+              + shown.apply(view.result())
           : shown.apply(now);
     }
     boolean works =
         Stream.of("now.runs", "now.undoes").anyMatch(key -> now.argumentOf(key, 0).isPresent());
     if (works) {
-      return working(view, messages, shown);
+      return working(view, language, shown);
     }
     boolean reworded = isJapanese(language) && view.state() != RunState.PAUSED;
-    return reworded && now.isUnkeyed() ? ofEarlierRelease(view, messages, shown) : shown.apply(now);
+    return reworded && now.isUnkeyed() ? ofEarlierRelease(view, language, shown) : shown.apply(now);
   }
 
   /**
    * An earlier release has stored only English, so the line is made from what the run waits for.
    */
   private static String ofEarlierRelease(
-      RunView view, Messages messages, Function<Text, String> shown) {
+      RunView view, Locale language, Function<Text, String> shown) {
     if (view.state() == RunState.HELD && !view.open().held().isEmpty()) {
       HeldStep first = view.open().held().getFirst();
       return shown.apply(Text.of("now.held", first.path(), String.join(", ", first.wayWords())));
@@ -77,33 +77,35 @@ public final class NowText {
     if (!view.open().approvals().isEmpty()) {
       OpenApproval first = view.open().approvals().getFirst();
       return first.approved().isEmpty()
-          ? messages.text("now.asks", groups(first.missing()), first.ask())
-          : messages.text(
-              "now.asks.more",
-              groups(first.missing()),
-              first.ask(),
-              first.given(),
-              first.approvals().size());
+          ? Text.of("view.now.asks", groups(first.missing()), first.ask()).in(language)
+          : Text.of(
+                  "view.now.asks.more",
+                  groups(first.missing()),
+                  first.ask(),
+                  first.given(),
+                  first.approvals().size())
+              .in(language);
     }
     return view.steps().stream().anyMatch(NowText::underWay)
-        ? working(view, messages, shown)
-        : messages.text("now.begins");
+        ? working(view, language, shown)
+        : Text.of("view.now.begins").in(language);
   }
 
-  private static String working(RunView view, Messages messages, Function<Text, String> shown) {
+  private static String working(RunView view, Locale language, Function<Text, String> shown) {
     List<StepView> under = view.steps().stream().filter(NowText::underWay).toList();
     if (under.isEmpty()) {
       // The steps of a premise or a guard are not in the tree.
-      return messages.text("now.checks");
+      return Text.of("view.now.checks").in(language);
     }
     boolean undoes =
         view.state() == RunState.UNDOING
             || view.progress().nowText().argumentOf("now.undoes", 0).isPresent();
     Text detail = under.getLast().detailInWords();
-    return messages.text(
-        undoes ? "now.undoes" : "now.runs",
-        StepHeading.text(under.getLast(), messages),
-        detail.isEmpty() ? "" : " · " + shown.apply(detail));
+    return Text.of(
+            undoes ? "view.now.undoes" : "view.now.runs",
+            StepHeading.text(under.getLast(), language),
+            detail.isEmpty() ? "" : " · " + shown.apply(detail))
+        .in(language);
   }
 
   private static boolean isJapanese(Locale language) {

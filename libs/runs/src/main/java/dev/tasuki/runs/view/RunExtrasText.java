@@ -5,11 +5,12 @@ import dev.tasuki.runs.view.TextColumns.Cell;
 import dev.tasuki.runs.view.parts.GivenAnswer;
 import dev.tasuki.runs.view.parts.RunLock;
 import dev.tasuki.values.json.Json;
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.ShortText;
+import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -22,11 +23,11 @@ final class RunExtrasText {
   private static final int SHOWN = 200;
 
   private final RunText.Style style;
-  private final Messages messages;
+  private final Locale language;
 
-  RunExtrasText(RunText.Style style, Messages messages) {
+  RunExtrasText(RunText.Style style, Locale language) {
     this.style = style;
-    this.messages = messages;
+    this.language = language;
   }
 
   /**
@@ -44,14 +45,15 @@ final class RunExtrasText {
                     Cell.of(clock.apply(one.at())),
                     Cell.of(StepHeading.named(view, one.path(), style.language())),
                     Cell.of(
-                        messages.text("answered." + one.what(), TerminalText.line(one.person()))),
+                        Text.of("view.answered." + one.what(), TerminalText.line(one.person()))
+                            .in(language)),
                     Cell.of(said(one))));
-    section(lines, "answers", answers);
+    section(lines, "view.answers", answers);
     TextColumns locks = new TextColumns();
     view.open()
         .locks()
         .forEach(lock -> locks.row(Cell.of(TerminalText.line(lock.key())), Cell.of(state(lock))));
-    section(lines, "locks", locks);
+    section(lines, "view.locks", locks);
     TextColumns evidence = new TextColumns();
     view.results()
         .evidence()
@@ -60,17 +62,17 @@ final class RunExtrasText {
                 evidence.row(
                     Cell.of(TerminalText.line(one.title())),
                     new Cell(one.digest(), TerminalColour.FAINT)));
-    section(lines, "evidence", evidence);
+    section(lines, "view.evidence", evidence);
     TextColumns outputs = new TextColumns();
     view.results()
         .outputs()
         .forEach((name, value) -> outputs.row(Cell.of(name), Cell.of(shown(value))));
-    section(lines, "outputs", outputs);
+    section(lines, "view.outputs", outputs);
     TextColumns proposals = new TextColumns();
     view.results()
         .proposals()
         .forEach(one -> proposals.row(Cell.of(one.runbook()), Cell.of(NextCommand.start(one))));
-    section(lines, "proposals", proposals);
+    section(lines, "view.proposals", proposals);
     return lines;
   }
 
@@ -85,18 +87,20 @@ final class RunExtrasText {
   private String state(RunLock lock) {
     String holder = lock.holder().map(TerminalText::line).orElse("");
     if (lock.held()) {
-      return holder.isEmpty() ? messages.text("lock.held") : messages.text("lock.shared", holder);
+      return holder.isEmpty()
+          ? Text.of("view.lock.held").in(language)
+          : Text.of("view.lock.shared", holder).in(language);
     }
     return holder.isEmpty() || lock.place() == 0
-        ? messages.text("lock.wanted")
-        : messages.text("lock.queued", String.valueOf(lock.place()), holder);
+        ? Text.of("view.lock.wanted").in(language)
+        : Text.of("view.lock.queued", String.valueOf(lock.place()), holder).in(language);
   }
 
   private void section(List<String> lines, String title, TextColumns table) {
     List<String> rows = table.linesOrStacked(INDENT, style);
     if (!rows.isEmpty()) {
       lines.add("");
-      lines.add(TerminalColour.BOLD.write(messages.text(title), style.color()));
+      lines.add(TerminalColour.BOLD.write(Text.of(title).in(language), style.color()));
       lines.addAll(rows);
     }
   }

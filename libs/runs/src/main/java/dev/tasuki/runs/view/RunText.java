@@ -9,7 +9,7 @@ import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.parts.OpenForm;
 import dev.tasuki.runs.view.run.ChangeLine;
 import dev.tasuki.runs.view.run.RunCard;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -38,7 +38,7 @@ public final class RunText {
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss");
 
   private final Style style;
-  private final Messages messages;
+  private final Locale language;
   private final NextCommand next;
   private final ApprovalRequestText requests;
   private final StepTreeText tree;
@@ -61,10 +61,10 @@ public final class RunText {
 
   public RunText(Style style) {
     this.style = style;
-    this.messages = Messages.of(RunText.class, style.language());
+    this.language = style.language();
     this.tree = new StepTreeText(style);
-    this.next = new NextCommand(messages);
-    this.requests = new ApprovalRequestText(style, messages);
+    this.next = new NextCommand(language);
+    this.requests = new ApprovalRequestText(style, language);
   }
 
   /** The run, for nobody in particular. */
@@ -111,19 +111,19 @@ public final class RunText {
     }
     for (OpenForm form : view.open().forms()) {
       lines.add("");
-      lines.addAll(new WaitText(style, messages).lines(view, form));
+      lines.addAll(new WaitText(style, language).lines(view, form));
     }
     for (HeldStep held : view.open().held()) {
       lines.add("");
-      lines.addAll(new WaitText(style, messages).lines(view, held));
+      lines.addAll(new WaitText(style, language).lines(view, held));
     }
     lines.add("");
-    lines.add(TerminalColour.BOLD.write(messages.text("steps"), style.color()));
+    lines.add(TerminalColour.BOLD.write(Text.of("view.steps").in(language), style.color()));
     lines.addAll(tree.lines(view, now, at -> clock(view, at)));
-    lines.addAll(new RunExtrasText(style, messages).lines(view, at -> clock(view, at)));
+    lines.addAll(new RunExtrasText(style, language).lines(view, at -> clock(view, at)));
     if (!card.notes().isEmpty()) {
       lines.add("");
-      lines.add(TerminalColour.BOLD.write(messages.text("notes"), style.color()));
+      lines.add(TerminalColour.BOLD.write(Text.of("view.notes").in(language), style.color()));
       card.notes().forEach(note -> lines.add(INDENT + TerminalText.line(note)));
     }
     return String.join("\n", lines) + "\n";
@@ -132,13 +132,16 @@ public final class RunText {
   private List<String> head(RunView view, RunCard card) {
     String state = card.status().words();
     String times =
-        messages.text("started", DAY_AND_CLOCK.format(view.start().at().atZone(style.zone())))
+        Text.of("view.started", DAY_AND_CLOCK.format(view.start().at().atZone(style.zone())))
+                .in(language)
             + view.progress()
                 .ended()
                 .map(
                     end ->
-                        messages.text(
-                            "ended", StepTreeText.span(Duration.between(view.start().at(), end))))
+                        Text.of(
+                                "view.ended",
+                                StepTreeText.span(Duration.between(view.start().at(), end)))
+                            .in(language))
                 .orElse("");
     List<String> lines = new ArrayList<>();
     lines.add(
@@ -146,21 +149,23 @@ public final class RunText {
             + INDENT
             + ink(card).write("[" + state + "]", style.color()));
     lines.add(
-        messages.text(
-            "head",
-            view.id(),
-            view.start().mode().word(),
-            TerminalText.line(String.join(" · ", card.startedBy())),
-            times));
+        Text.of(
+                "view.head",
+                view.id(),
+                view.start().mode().word(),
+                TerminalText.line(String.join(" · ", card.startedBy())),
+                times)
+            .in(language));
     if (!card.agent().isEmpty()) {
       lines.add(TerminalText.line(card.agent()) + " " + TerminalText.line(card.reason()));
     } else if (!card.reason().isEmpty()) {
-      lines.add(messages.text("reason", TerminalText.line(card.reason())));
+      lines.add(Text.of("view.reason", TerminalText.line(card.reason())).in(language));
     }
     parameters(view).ifPresent(lines::add);
     view.start()
         .bundle()
-        .ifPresent(bundle -> lines.add(messages.text("bundle", TerminalText.line(bundle))));
+        .ifPresent(
+            bundle -> lines.add(Text.of("view.bundle", TerminalText.line(bundle)).in(language)));
     return lines;
   }
 
@@ -181,13 +186,13 @@ public final class RunText {
             });
     return view.start().mode() == Mode.EXECUTE || given.isEmpty()
         ? Optional.empty()
-        : Optional.of(messages.text("parameters", String.join(" ", given)));
+        : Optional.of(Text.of("view.parameters", String.join(" ", given)).in(language));
   }
 
   private List<String> summary(RunView view, RunCard card, Optional<List<String>> yours) {
     TextColumns table = new TextColumns();
     if (!card.problems().isEmpty()) {
-      table.row(label("wrong"), new Cell(TerminalText.line(card.wrong()), TerminalColour.BAD));
+      table.row(label("view.wrong"), new Cell(TerminalText.line(card.wrong()), TerminalColour.BAD));
     }
     List<FindingRows.Row> finding = FindingRows.of(view, style.language());
     for (FindingRows.Row row : finding) {
@@ -198,21 +203,22 @@ public final class RunText {
     }
     rows(
         table,
-        messages.text("changed"),
+        Text.of("view.changed").in(language),
         card.changes().stream().map(it -> change(view, it)).toList());
     if (view.changes().isEmpty()) {
-      table.row(label("changed"), Cell.of(messages.text("changed.nothing")));
+      table.row(label("view.changed"), Cell.of(Text.of("view.changed.nothing").in(language)));
     }
     if (finding.isEmpty() || !FindingCard.tellsResult(view)) {
-      table.row(label("now"), new Cell(TerminalText.line(card.now(), LONGEST_NOW), ink(card)));
+      table.row(label("view.now"), new Cell(TerminalText.line(card.now(), LONGEST_NOW), ink(card)));
     }
     List<String> waits = card.waits().stream().map(TerminalText::line).toList();
     rows(
         table,
-        messages.text("waiting"),
-        waits.isEmpty() ? List.of(messages.text("waiting.nobody")) : waits);
-    rows(table, messages.text("next"), next.of(view, yours));
-    rows(table, messages.text("next.or"), NextCommand.execution(view).stream().toList());
+        Text.of("view.waiting").in(language),
+        waits.isEmpty() ? List.of(Text.of("view.waiting.nobody").in(language)) : waits);
+    rows(table, Text.of("view.next").in(language), next.of(view, yours));
+    rows(
+        table, Text.of("view.next.or").in(language), NextCommand.execution(view).stream().toList());
     return table.lines("", style.color());
   }
 
@@ -223,15 +229,18 @@ public final class RunText {
   }
 
   private Cell label(String key) {
-    return new Cell(messages.text(key), TerminalColour.BOLD);
+    return new Cell(Text.of(key).in(language), TerminalColour.BOLD);
   }
 
   private String change(RunView view, ChangeLine change) {
     String at = clock(view, change.at());
     String what = TerminalText.line(change.what());
     String remarks =
-        TerminalText.line(String.join(messages.text("change.between"), change.remarks()));
-    return remarks.isEmpty() ? at + " " + what : messages.text("change", at, what, remarks);
+        TerminalText.line(
+            String.join(Text.of("view.change.between").in(language), change.remarks()));
+    return remarks.isEmpty()
+        ? at + " " + what
+        : Text.of("view.change", at, what, remarks).in(language);
   }
 
   private String clock(RunView view, Instant at) {

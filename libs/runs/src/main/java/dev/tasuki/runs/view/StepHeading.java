@@ -2,7 +2,7 @@ package dev.tasuki.runs.view;
 
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.runs.view.run.StepTitles;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -18,7 +18,6 @@ import java.util.Locale;
 public record StepHeading(StepView step, int depth, String text) {
   /** Without the steps that only an author cares about. */
   public static List<StepHeading> of(List<StepView> steps, Locale language) {
-    Messages messages = Messages.of(StepHeading.class, language);
     List<StepHeading> shown = new ArrayList<>();
     Deque<Integer> around = new ArrayDeque<>();
     for (StepView step : StepView.folded(steps)) {
@@ -26,7 +25,7 @@ public record StepHeading(StepView step, int depth, String text) {
         around.removeLast();
       }
       if (isTold(step)) {
-        shown.add(new StepHeading(step, around.size(), text(step, messages)));
+        shown.add(new StepHeading(step, around.size(), text(step, language)));
         around.addLast(step.depth());
       }
     }
@@ -52,39 +51,34 @@ public record StepHeading(StepView step, int depth, String text) {
     return StepTitles.of(view).name(path).in(language);
   }
 
-  static String text(StepView step, Messages messages) {
+  /** What one step is called, whether {@link #of} shows it or not. */
+  public static String text(StepView step, Locale language) {
     if (isTitled(step)) {
       return TerminalText.line(step.title());
     }
     if (step.kind().equals("item") && step.path().matches(".*\\.\\d+")) {
       String name = step.title().substring(Math.min(step.path().length(), step.title().length()));
       int index = Integer.parseInt(step.path().substring(step.path().lastIndexOf('.') + 1));
-      return name.isBlank() ? messages.text("form.item", index + 1) : TerminalText.line(name);
+      return name.isBlank()
+          ? Text.of("view.form.item", index + 1).in(language)
+          : TerminalText.line(name);
     }
     String subject =
         TerminalText.line(
                 step.title().substring(Math.min(step.path().length(), step.title().length())))
             .strip();
-    return untitled(step.kind(), step.action(), messages)
+    return untitled(step.kind(), step.action(), language)
         + (subject.isEmpty() ? "" : ": " + subject);
   }
 
   /** What a step is called by its action, or by its kind if {@code action} is empty. */
   public static String untitled(String kind, String action, Locale language) {
-    return untitled(kind, action, Messages.of(StepHeading.class, language));
-  }
-
-  private static String untitled(String kind, String action, Messages messages) {
     if (action.isEmpty()) {
-      return messages.text(messages.has("kind." + kind) ? "kind." + kind : "kind.other");
+      return Text.of(Text.exists("view.kind." + kind) ? "view.kind." + kind : "view.kind.other")
+          .in(language);
     }
-    return messages.has("action." + action)
-        ? messages.text("action." + action)
-        : messages.text("kind.action", TerminalText.line(action));
-  }
-
-  /** What one step is called, whether {@link #of} shows it or not. */
-  public static String text(StepView step, Locale language) {
-    return text(step, Messages.of(StepHeading.class, language));
+    return Text.exists("view.action." + action)
+        ? Text.of("view.action." + action).in(language)
+        : Text.of("view.kind.action", TerminalText.line(action)).in(language);
   }
 }

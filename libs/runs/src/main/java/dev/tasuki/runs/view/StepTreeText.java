@@ -3,12 +3,12 @@ package dev.tasuki.runs.view;
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.runs.view.TextColumns.Cell;
 import dev.tasuki.runs.view.run.StepTitles;
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Function;
 
 /** The steps of a run for a terminal: as a tree, or one by one as the lines of a log. */
@@ -16,11 +16,11 @@ public final class StepTreeText {
   private static final String INDENT = "  ";
 
   private final RunText.Style style;
-  private final Messages messages;
+  private final Locale language;
 
   public StepTreeText(RunText.Style style) {
     this.style = style;
-    this.messages = Messages.of(StepTreeText.class, style.language());
+    this.language = style.language();
   }
 
   /** The steps that are shown. */
@@ -46,7 +46,7 @@ public final class StepTreeText {
     return INDENT.repeat(heading.depth() + 1)
         + heading.text()
         + " · "
-        + messages.text("step." + heading.step().state().word())
+        + Text.of("view.step." + heading.step().state().word()).in(language)
         + (detail.isEmpty() ? "" : ": " + detail);
   }
 
@@ -56,7 +56,7 @@ public final class StepTreeText {
     TextColumns narrow = new TextColumns();
     for (StepHeading heading : headings(view)) {
       StepView step = heading.step();
-      String word = messages.text("step." + step.state().word());
+      String word = Text.of("view.step." + step.state().word()).in(language);
       Cell state = new Cell(mark(step.state()) + " " + word, ink(step.state()));
       String indent = INDENT.repeat(heading.depth());
       String took = took(step, now);
@@ -89,9 +89,11 @@ public final class StepTreeText {
         .findFirst()
         .ifPresent(
             change ->
-                parts.add(messages.text("step.approved", String.join(", ", change.approvedBy()))));
+                parts.add(
+                    Text.of("view.step.approved", String.join(", ", change.approvedBy()))
+                        .in(language)));
     if (step.attempts() > 1) {
-      parts.add(messages.text("step.attempts", step.attempts()));
+      parts.add(Text.of("view.step.attempts", step.attempts()).in(language));
     }
     return String.join("; ", parts);
   }

@@ -8,25 +8,26 @@ import dev.tasuki.runs.view.asked.FormCard;
 import dev.tasuki.runs.view.asked.HeldCard;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.parts.OpenForm;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /** Lays out a {@link FormCard} or a {@link HeldCard} for a terminal, with its commands. */
 final class WaitText {
   private static final String INDENT = "  ";
 
   private final RunText.Style style;
-  private final Messages messages;
+  private final Locale language;
 
-  WaitText(RunText.Style style, Messages messages) {
+  WaitText(RunText.Style style, Locale language) {
     this.style = style;
-    this.messages = messages;
+    this.language = language;
   }
 
   List<String> lines(RunView view, OpenForm form) {
     FormCard card = FormCard.of(form, style.language(), this::local);
-    List<String> lines = head("form", card, TerminalColour.WAITING);
+    List<String> lines = head("view.form", card, TerminalColour.WAITING);
     TextColumns fields = new TextColumns();
     for (FormCard.FieldLine field : card.fields()) {
       fields.row(
@@ -34,7 +35,7 @@ final class WaitText {
     }
     for (int i = 0; i < card.checklist().size(); i++) {
       fields.row(
-          Cell.of(messages.text("form.item", i + 1)),
+          Cell.of(Text.of("view.form.item", i + 1).in(language)),
           Cell.of(""),
           Cell.of(TerminalText.line(card.checklist().get(i))));
     }
@@ -46,7 +47,7 @@ final class WaitText {
 
   List<String> lines(RunView view, HeldStep held) {
     HeldCard card = HeldCard.of(view, held, style.language(), this::local);
-    List<String> lines = head("held", card, TerminalColour.BAD);
+    List<String> lines = head("view.held", card, TerminalColour.BAD);
     lines.add(1, INDENT + TerminalText.line(card.why()));
     lines.addAll(table(card.rows()).lines(INDENT, style.color()));
     TextColumns ways = new TextColumns();
@@ -82,7 +83,8 @@ final class WaitText {
 
   private List<String> head(String key, AskedCard card, TerminalColour ink) {
     List<String> lines = new ArrayList<>();
-    lines.add(ink.write(messages.text(key, TerminalText.line(card.headline())), style.color()));
+    lines.add(
+        ink.write(Text.of(key, TerminalText.line(card.headline())).in(language), style.color()));
     lines.addAll(warnings(card));
     return lines;
   }
@@ -93,12 +95,14 @@ final class WaitText {
    */
   private String meaning(HeldStep held, HeldCard.Way way, String command) {
     if (command.contains(" --input ")) {
-      return messages.text("way.retry.input", String.join(", ", held.changeable()));
+      return Text.of("view.way.retry.input", String.join(", ", held.changeable())).in(language);
     }
     if (command.contains(" --undo ")) {
-      return messages.text("way.abort.undo");
+      return Text.of("view.way.abort.undo").in(language);
     }
-    return command.contains(" --leave ") ? messages.text("way.abort.leave") : way.meaning();
+    return command.contains(" --leave ")
+        ? Text.of("view.way.abort.leave").in(language)
+        : way.meaning();
   }
 
   private String local(String times) {

@@ -1,7 +1,7 @@
 package dev.tasuki.slack.app;
 
 import dev.tasuki.configuration.policy.People;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -53,12 +53,11 @@ public final class SlackApp {
    */
   public static SequencedMap<String, Object> manifest(
       Optional<String> starter, boolean userGroups, Locale language) {
-    Messages texts = Messages.of(SlackApp.class, language);
     Map<String, Object> command = new LinkedHashMap<>();
     command.put("command", COMMAND);
     starter.ifPresent(url -> command.put("url", url + COMMANDS));
-    command.put("description", texts.text("command"));
-    command.put("usage_hint", texts.text("usage"));
+    command.put("description", Text.of("chat.app.command").in(language));
+    command.put("usage_hint", Text.of("chat.app.usage").in(language));
     Map<String, Object> features = new LinkedHashMap<>();
     features.put("bot_user", Map.of("display_name", NAME));
     features.put("slash_commands", List.of(command));
@@ -68,13 +67,13 @@ public final class SlackApp {
             new TreeMap<>(
                 Map.of(
                     "name",
-                    texts.text("shortcut"),
+                    Text.of("chat.app.shortcut").in(language),
                     "type",
                     "message",
                     "callback_id",
                     ABOUT,
                     "description",
-                    texts.text("shortcut.about")))));
+                    Text.of("chat.app.shortcut.about").in(language)))));
     Map<String, Object> interactivity = new LinkedHashMap<>();
     interactivity.put("is_enabled", true);
     starter.ifPresent(
@@ -89,7 +88,7 @@ public final class SlackApp {
     settings.put("token_rotation_enabled", false);
     Map<String, Object> information = new LinkedHashMap<>();
     information.put("name", NAME);
-    information.put("description", texts.text("app"));
+    information.put("description", Text.of("chat.app.app").in(language));
     SequencedMap<String, Object> manifest = new LinkedHashMap<>();
     manifest.put("display_information", information);
     manifest.put("features", features);

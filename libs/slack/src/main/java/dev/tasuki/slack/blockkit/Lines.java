@@ -1,8 +1,9 @@
 package dev.tasuki.slack.blockkit;
 
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -13,12 +14,12 @@ public final class Lines {
   private Lines() {}
 
   /** Of lines that are safe already, each shorter than a section; empty if there are none. */
-  public static Optional<Block> section(List<String> lines, Messages messages) {
-    return section(lines, messages, Block.Section.LONGEST);
+  public static Optional<Block> section(List<String> lines, Locale language) {
+    return section(lines, language, Block.Section.LONGEST);
   }
 
   /** The same, of at most so many characters. */
-  public static Optional<Block> section(List<String> lines, Messages messages, int longest) {
+  public static Optional<Block> section(List<String> lines, Locale language, int longest) {
     if (lines.isEmpty()) {
       return Optional.empty();
     }
@@ -32,7 +33,8 @@ public final class Lines {
       shown++;
     }
     if (shown < lines.size()) {
-      text.append('\n').append(messages.text("more", Integer.toString(lines.size() - shown)));
+      text.append('\n')
+          .append(Text.of("chat.more", Integer.toString(lines.size() - shown)).in(language));
     }
     return Optional.of(Block.Section.of(text.toString()));
   }
@@ -55,22 +57,22 @@ public final class Lines {
   }
 
   /** The first {@code most} lines, and then one that counts the rest, if there is any. */
-  public static List<String> first(List<String> lines, int most, Messages messages) {
-    return first(lines, most, messages, more -> more);
+  public static List<String> first(List<String> lines, int most, Locale language) {
+    return first(lines, most, language, more -> more);
   }
 
   /** The same for blocks. */
-  public static List<Block> firstBlocks(List<Block> blocks, int most, Messages messages) {
-    return first(blocks, most, messages, Block.Context::of);
+  public static List<Block> firstBlocks(List<Block> blocks, int most, Locale language) {
+    return first(blocks, most, language, Block.Context::of);
   }
 
   private static <T> List<T> first(
-      List<T> all, int most, Messages messages, Function<String, T> note) {
+      List<T> all, int most, Locale language, Function<String, T> note) {
     if (all.size() <= most) {
       return all;
     }
     List<T> shown = new ArrayList<>(all.subList(0, most));
-    shown.add(note.apply(messages.text("more", Integer.toString(all.size() - most))));
+    shown.add(note.apply(Text.of("chat.more", Integer.toString(all.size() - most)).in(language)));
     return shown;
   }
 }

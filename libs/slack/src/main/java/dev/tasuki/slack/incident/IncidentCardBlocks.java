@@ -11,11 +11,12 @@ import dev.tasuki.slack.blockkit.Block;
 import dev.tasuki.slack.blockkit.Lines;
 import dev.tasuki.slack.blockkit.SlackText;
 import dev.tasuki.slack.run.RunButtons;
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.ShortText;
+import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -29,7 +30,7 @@ import java.util.stream.Stream;
  * @param console has the pages of the incident and its runs
  */
 record IncidentCardBlocks(
-    IncidentView view, Instant now, Messages texts, Wording words, ConsoleLinks console) {
+    IncidentView view, Instant now, Locale language, Wording words, ConsoleLinks console) {
   private static final int MOST_WAITS = 3;
   private static final int MOST_NEEDS = 4;
   private static final int MOST_LINKS = 3;
@@ -46,12 +47,14 @@ record IncidentCardBlocks(
                 view.opening().drill(), ShortText.of(view.opening().title(), LONGEST_TITLE))));
     blocks.add(Block.Section.of(state() + "\n" + commander()));
     blocks.addAll(Lines.sections(Stream.concat(cause().stream(), updates().stream()).toList()));
-    List<String> needs = Lines.first(needs(), MOST_NEEDS, texts);
+    List<String> needs = Lines.first(needs(), MOST_NEEDS, language);
     List<Block> waits = waits(MOST_WAITS);
     if (!needs.isEmpty() || !waits.isEmpty()) {
       blocks.addAll(
           Lines.sections(
-              Stream.concat(Stream.of(texts.text("card.needs")), needs.stream()).toList()));
+              Stream.concat(
+                      Stream.of(Text.of("chat.incident.card.needs").in(language)), needs.stream())
+                  .toList()));
       blocks.addAll(waits);
     }
     blocks.add(buttons);
@@ -67,11 +70,11 @@ record IncidentCardBlocks(
             .collect(Collectors.joining(", "));
     return Stream.of(
             "*" + view.severity() + "*",
-            IncidentWords.phase(view.phase(), texts.language()),
+            IncidentWords.phase(view.phase(), language),
             line(where),
             opening.restrictedTo().isEmpty()
                 ? ""
-                : line(words.text("restricted", opening.restrictedTo())))
+                : line(words.text("incidents.restricted", opening.restrictedTo())))
         .filter(part -> !part.isEmpty())
         .collect(Collectors.joining(" · "));
   }
@@ -80,24 +83,30 @@ record IncidentCardBlocks(
     return view.commander()
         .map(
             it ->
-                texts.text(
-                    view.unconfirmed() ? "card.commander.unconfirmed" : "card.commander",
-                    line(it.by())))
-        .orElse(texts.text("card.commander.none"));
+                Text.of(
+                        view.unconfirmed()
+                            ? "chat.incident.card.commander.unconfirmed"
+                            : "chat.incident.card.commander",
+                        line(it.by()))
+                    .in(language))
+        .orElse(Text.of("chat.incident.card.commander.none").in(language));
   }
 
   /** What responders have stated, or else the first cause that a run has found. */
   private Optional<String> cause() {
     String stated = view.fields().getOrDefault("cause", "");
     if (!stated.isEmpty()) {
-      return Optional.of(texts.text("card.cause", line(stated)));
+      return Optional.of(Text.of("chat.incident.card.cause", line(stated)).in(language));
     }
-    return SuspectedCause.of(view, texts.language()).stream()
+    return SuspectedCause.of(view, language).stream()
         .findFirst()
         .map(
             it ->
-                texts.text(
-                    "card.suspected", SlackText.said(it.text(), LONGEST_UPDATE), finder(it.run())));
+                Text.of(
+                        "chat.incident.card.suspected",
+                        SlackText.said(it.text(), LONGEST_UPDATE),
+                        finder(it.run()))
+                    .in(language));
   }
 
   private String finder(IncidentRun run) {
@@ -111,57 +120,81 @@ record IncidentCardBlocks(
   private List<String> updates() {
     return Stream.concat(
             view.news().stream()
-                .map(it -> update("card.update", it.by(), it.at(), it.text(), LONGEST_UPDATE)),
+                .map(
+                    it ->
+                        update(
+                            "chat.incident.card.update",
+                            it.by(),
+                            it.at(),
+                            it.text(),
+                            LONGEST_UPDATE)),
             view.lastCustomerUpdate().stream()
-                .map(it -> update("card.customers", it.by(), it.at(), it.text(), LONGEST_LINE)))
+                .map(
+                    it ->
+                        update(
+                            "chat.incident.card.customers",
+                            it.by(),
+                            it.at(),
+                            it.text(),
+                            LONGEST_LINE)))
         .toList();
   }
 
   private String update(String key, String by, Instant at, String text, int longest) {
-    return texts.text(
-        key,
-        line(IncidentWords.name(by, view.runs(), texts.language())),
-        SlackText.date(at),
-        SlackText.line(text, longest));
+    return Text.of(
+            key,
+            line(IncidentWords.name(by, view.runs(), language)),
+            SlackText.date(at),
+            SlackText.line(text, longest))
+        .in(language);
   }
 
   /** The most urgent first. What runs wait for has a row with a button instead. */
   private List<String> needs() {
     List<String> needs = new ArrayList<>();
     if (view.handOver().isPresent()) {
-      needs.add(texts.text("card.hand-over", line(String.join(", ", view.handOver().get().to()))));
+      needs.add(
+          Text.of(
+                  "chat.incident.card.hand-over",
+                  line(String.join(", ", view.handOver().get().to())))
+              .in(language));
     } else if (!view.calls().isEmpty()) {
       List<String> paged =
           view.calls().stream().flatMap(it -> it.to().stream()).distinct().toList();
-      needs.add(texts.text("card.paging", line(String.join(", ", paged))));
+      needs.add(Text.of("chat.incident.card.paging", line(String.join(", ", paged))).in(language));
     }
     for (IncidentView.Obstacle it : view.obstacles()) {
       if (it.cause() == IncidentView.Cause.DEBT) {
-        needs.add(texts.text("card.failed-rollback", line(it.id()), line(it.text())));
+        needs.add(
+            Text.of("chat.incident.card.failed-rollback", line(it.id()), line(it.text()))
+                .in(language));
       } else if (it.cause() == IncidentView.Cause.LEFTOVER && !view.phase().active()) {
-        needs.add(texts.text("card.cleanup-item", line(it.id()), line(it.text())));
+        needs.add(
+            Text.of("chat.incident.card.cleanup-item", line(it.id()), line(it.text()))
+                .in(language));
       }
     }
     view.duties().stream()
         .filter(clock -> clock.answered().isEmpty())
         .map(
             it ->
-                texts.text(
-                    "card.duty",
-                    line(it.duty().recipient(texts.language())),
-                    SlackText.date(it.deadline())))
+                Text.of(
+                        "chat.incident.card.duty",
+                        line(it.duty().recipient(language)),
+                        SlackText.date(it.deadline()))
+                    .in(language))
         .forEach(needs::add);
     view.newsDue()
         .filter(this::overdue)
-        .ifPresent(_ -> needs.add(texts.text("card.update.overdue")));
+        .ifPresent(_ -> needs.add(Text.of("chat.incident.card.update.overdue").in(language)));
     view.outsideNewsDue()
         .filter(this::overdue)
-        .ifPresent(_ -> needs.add(texts.text("card.customers.overdue")));
+        .ifPresent(_ -> needs.add(Text.of("chat.incident.card.customers.overdue").in(language)));
     if (!view.phase().active()) {
       words.missing(view.missingFields()).forEach(needs::add);
     }
     if (view.closed().isPresent() && view.signature().isEmpty() && view.missingFields().isEmpty()) {
-      needs.add(texts.text("card.unsigned"));
+      needs.add(Text.of("chat.incident.card.unsigned").in(language));
     }
     return needs.stream().map(need -> "• " + need).toList();
   }
@@ -182,7 +215,9 @@ record IncidentCardBlocks(
       }
     }
     if (all > most) {
-      blocks.add(Block.Context.of(texts.text("more", Integer.toString(all - most))));
+      blocks.add(
+          Block.Context.of(
+              Text.of("chat.incident.more", Integer.toString(all - most)).in(language)));
     }
     return blocks;
   }
@@ -191,11 +226,16 @@ record IncidentCardBlocks(
   private List<Block> row(IncidentRun run, IncidentRun.Asked asked) {
     Block row =
         Block.Row.of(
-            texts.text("card." + asked.kind(), SlackText.line(run.title(), LONGEST_TITLE)),
-            Block.Button.of(texts.text("button." + asked.kind()), RunButtons.DETAILS, run.id())
+            Text.of(
+                    "chat.incident.card." + asked.kind(),
+                    SlackText.line(run.title(), LONGEST_TITLE))
+                .in(language),
+            Block.Button.of(
+                    Text.of("chat.incident.button." + asked.kind()).in(language),
+                    RunButtons.DETAILS,
+                    run.id())
                 .primary());
-    String prompt =
-        SlackText.said(run.titles().in(asked.prompt()).in(texts.language()), LONGEST_LINE);
+    String prompt = SlackText.said(run.titles().in(asked.prompt()).in(language), LONGEST_LINE);
     return prompt.isBlank() ? List.of(row) : List.of(row, Block.Context.of(prompt));
   }
 
@@ -206,15 +246,18 @@ record IncidentCardBlocks(
             .incident(view.id())
             .map(address -> SlackText.link(address, view.id()))
             .orElse(view.id()));
-    parts.add(texts.text("card.detected", SlackText.date(view.detected())));
+    parts.add(Text.of("chat.incident.card.detected", SlackText.date(view.detected())).in(language));
     view.newsDue()
         .filter(due -> !overdue(due))
-        .ifPresent(due -> parts.add(texts.text("card.next", SlackText.date(due))));
+        .ifPresent(
+            due -> parts.add(Text.of("chat.incident.card.next", SlackText.date(due)).in(language)));
     long working = view.runs().stream().filter(run -> run.open() && run.waits().isEmpty()).count();
     if (working > 0) {
-      parts.add(texts.text("card.running", Long.toString(working)));
+      parts.add(Text.of("chat.incident.card.running", Long.toString(working)).in(language));
     }
-    view.signature().ifPresent(it -> parts.add(texts.text("card.signed", line(it.by()))));
+    view.signature()
+        .ifPresent(
+            it -> parts.add(Text.of("chat.incident.card.signed", line(it.by())).in(language)));
     view.links().entrySet().stream()
         .limit(MOST_LINKS)
         .map(IncidentCardBlocks::link)

@@ -14,7 +14,7 @@ import dev.tasuki.slack.blockkit.Block;
 import dev.tasuki.slack.blockkit.Lines;
 import dev.tasuki.slack.blockkit.SlackMessage;
 import dev.tasuki.slack.blockkit.SlackText;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -41,7 +41,6 @@ public final class IncidentMessages {
   private final Locale language;
   private final ZoneId zone;
   private final ConsoleLinks console;
-  private final Messages texts;
 
   /** Slack shows each reader the times in their own zone, as in the messages of runs. */
   private final Wording words;
@@ -50,7 +49,6 @@ public final class IncidentMessages {
     this.language = language;
     this.zone = configuration.zone();
     this.console = ConsoleLinks.of(configuration);
-    this.texts = Messages.of(IncidentMessages.class, language);
     this.words = Wording.withInstants(language, zone);
   }
 
@@ -62,7 +60,7 @@ public final class IncidentMessages {
   }
 
   private IncidentCardBlocks cardBlocks(IncidentView view, Instant now) {
-    return new IncidentCardBlocks(view, now, texts, words, console);
+    return new IncidentCardBlocks(view, now, language, words, console);
   }
 
   private Block buttons(IncidentView view) {
@@ -79,7 +77,7 @@ public final class IncidentMessages {
         new IncidentText(
             text.headline(),
             text.sections().stream()
-                .filter(it -> !it.heading().equals(words.text("waiting")))
+                .filter(it -> !it.heading().equals(words.text("incidents.waiting")))
                 .toList()),
         last);
   }
@@ -110,7 +108,7 @@ public final class IncidentMessages {
     for (Block block : all) {
       room -= SlackMessage.length(List.of(block));
       if (room < 0 || shown.size() == MOST_REPORT_BLOCKS) {
-        shown.add(Block.Section.of(texts.text("report.cut")));
+        shown.add(Block.Section.of(Text.of("chat.incident.report.cut").in(language)));
         break;
       }
       shown.add(block);
@@ -119,12 +117,15 @@ public final class IncidentMessages {
         Block.Context.of(
             console
                 .report(view.id())
-                .map(address -> SlackText.link(address, texts.text("report.open")))
+                .map(
+                    address ->
+                        SlackText.link(address, Text.of("chat.incident.report.open").in(language)))
                 .orElse(
-                    texts.text(
-                        "report.pdf",
-                        SlackText.code(
-                            "tasuki incident report " + view.id() + " --pdf FILE", 200)))));
+                    Text.of(
+                            "chat.incident.report.pdf",
+                            SlackText.code(
+                                "tasuki incident report " + view.id() + " --pdf FILE", 200))
+                        .in(language))));
     return shown;
   }
 
@@ -141,7 +142,7 @@ public final class IncidentMessages {
         section
             .lines()
             .forEach(one -> lines.add(SlackText.dated(SlackText.line(one, line), 2 * line)));
-        Lines.section(lines, texts, longest).ifPresent(blocks::add);
+        Lines.section(lines, language, longest).ifPresent(blocks::add);
       }
       blocks.addAll(last);
       if (SlackMessage.length(blocks) <= SlackMessage.LONGEST_BLOCKS || longest < 150) {
@@ -176,8 +177,9 @@ public final class IncidentMessages {
   /** A message of its own: Slack tells nobody of one that is edited. */
   public SlackMessage notice(IncidentView view, IncidentNotice notice, List<String> users) {
     List<String> all = users.stream().map(user -> "<@" + user + ">").toList();
-    String mentions = String.join(" ", Lines.first(all, MOST_MENTIONS, texts));
-    String said = IncidentWords.notice(view, notice, language, at -> words.text("plain", at));
+    String mentions = String.join(" ", Lines.first(all, MOST_MENTIONS, language));
+    String said =
+        IncidentWords.notice(view, notice, language, at -> words.text("incidents.plain", at));
     String text = SlackText.dated(SlackText.lines(said, LONGEST_NOTICE), Block.Section.LONGEST);
     List<Block> blocks = new ArrayList<>();
     if (!mentions.isEmpty()) {
@@ -205,24 +207,35 @@ public final class IncidentMessages {
   private Optional<Block> open(IncidentView view) {
     return console
         .incident(view.id())
-        .map(address -> Block.Context.of(SlackText.link(address, texts.text("open"))));
+        .map(
+            address ->
+                Block.Context.of(
+                    SlackText.link(address, Text.of("chat.incident.open").in(language))));
   }
 
   /** For the usual channel: where to go. */
   public SlackMessage pointer(IncidentView view, String channel) {
     String text =
-        texts.text("pointer", SlackText.line(topic(view), LONGEST_LINE), "<#" + channel + ">");
+        Text.of(
+                "chat.incident.pointer",
+                SlackText.line(topic(view), LONGEST_LINE),
+                "<#" + channel + ">")
+            .in(language);
     return SlackMessage.of(
         text,
         List.of(
             Block.Section.of(SlackText.line(topic(view), LONGEST_LINE)),
-            Block.Section.of(texts.text("pointer.channel", "<#" + channel + ">"))));
+            Block.Section.of(
+                Text.of("chat.incident.pointer.channel", "<#" + channel + ">").in(language))));
   }
 
   /** Not escaped. */
   public String topic(IncidentView view) {
-    return texts.text(
-        view.opening().drill() ? "topic.training" : "topic", view.id(), view.opening().title());
+    return Text.of(
+            view.opening().drill() ? "chat.incident.topic.training" : "chat.incident.topic",
+            view.id(),
+            view.opening().title())
+        .in(language);
   }
 
   /** Asks for what the word needs, or does it at once. */
@@ -233,6 +246,6 @@ public final class IncidentMessages {
 
   /** What a word is called on its button. */
   public String label(String word) {
-    return texts.text("button." + word);
+    return Text.of("chat.incident.button." + word).in(language);
   }
 }

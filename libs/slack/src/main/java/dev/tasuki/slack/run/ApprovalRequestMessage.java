@@ -13,11 +13,12 @@ import dev.tasuki.slack.blockkit.Lines;
 import dev.tasuki.slack.blockkit.SlackMessage;
 import dev.tasuki.slack.blockkit.SlackText;
 import dev.tasuki.values.json.Json;
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.ShortText;
+import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -43,11 +44,11 @@ public final class ApprovalRequestMessage {
   /** The room that is kept for a last block with the line that says which steps are left out. */
   private static final int RESERVE = 400;
 
-  private final Messages messages;
+  private final Locale language;
   private final MessageContext around;
 
-  public ApprovalRequestMessage(Messages messages, MessageContext around) {
-    this.messages = messages;
+  public ApprovalRequestMessage(Locale language, MessageContext around) {
+    this.language = language;
     this.around = around;
   }
 
@@ -55,11 +56,12 @@ public final class ApprovalRequestMessage {
     String text =
         String.join(
             "\n",
-            SlackText.line(messages.text("question.title", request.ask()), LONGEST),
-            messages.text(
-                "question.where",
-                SlackText.line(view.title(), LONGEST),
-                SlackText.line(view.target().name(), LONGEST)),
+            SlackText.line(Text.of("chat.question.title", request.ask()).in(language), LONGEST),
+            Text.of(
+                    "chat.question.where",
+                    SlackText.line(view.title(), LONGEST),
+                    SlackText.line(view.target().name(), LONGEST))
+                .in(language),
             effect(view, card(view, request))
                 + call(view, request).map(call -> "\n" + call).orElse(""));
     return SlackMessage.of(text, blocks(view, request, false));
@@ -76,25 +78,27 @@ public final class ApprovalRequestMessage {
   }
 
   private ApprovalCard card(RunView view, OpenApproval request) {
-    return ApprovalCard.of(view, request, messages.language(), UnaryOperator.identity());
+    return ApprovalCard.of(view, request, language, UnaryOperator.identity());
   }
 
   private List<Block> blocks(RunView view, OpenApproval request, boolean whole) {
     ApprovalCard card = card(view, request);
     List<Block> blocks = new ArrayList<>();
-    String title = messages.text("question.title", card.headline());
-    blocks.add(Block.Named.header(TITLE + messages.text("question.title", "").length(), title));
+    String title = Text.of("chat.question.title", card.headline()).in(language);
+    blocks.add(
+        Block.Named.header(
+            TITLE + Text.of("chat.question.title", "").in(language).length(), title));
     if (title.length() > Block.Header.LONGEST) {
       blocks.add(Block.Section.of(SlackText.line(card.headline(), 2 * LONGEST)));
     }
     blocks.addAll(Lines.sections(why(view)));
-    Lines.section(CardLines.warnings(card), messages, LONGEST_BESIDE).ifPresent(blocks::add);
+    Lines.section(CardLines.warnings(card), language, LONGEST_BESIDE).ifPresent(blocks::add);
     String subject = String.join("\n", CardLines.of(card.rows(CardRow.Place.SUBJECT)));
     // A window may have several approval requests, and Slack takes an id once.
     blocks.add(whole ? Block.Section.of(subject) : Block.Named.section(TARGET, subject));
     blocks.add(Block.Section.of(card.changes().isEmpty() ? card.lead() : "*" + card.lead() + "*"));
     List<Block> last = new ArrayList<>();
-    Lines.section(new StepLines(messages).cleanups(card, whole), messages, LONGEST_BESIDE)
+    Lines.section(new StepLines(language).cleanups(card, whole), language, LONGEST_BESIDE)
         .ifPresent(last::add);
     last.addAll(Lines.sections(deciding(view, request, card, whole)));
     last.add(buttons(view, request, whole));
@@ -114,7 +118,7 @@ public final class ApprovalRequestMessage {
    */
   private List<Block> steps(RunView view, ApprovalCard card, int room, boolean whole) {
     IdentityHashMap<AskedChange, List<Block>> shown = new IdentityHashMap<>();
-    StepLines lines = new StepLines(messages);
+    StepLines lines = new StepLines(language);
     List<AskedChange> ordered = card.riskiestFirst();
     int left = room;
     int blocksLeft = MOST_STEP_BLOCKS;
@@ -137,17 +141,18 @@ public final class ApprovalRequestMessage {
     if (hidden > 0) {
       blocks.add(
           Block.Section.of(
-              messages.text(
-                  "question.more-steps",
-                  Integer.toString(hidden),
-                  open(view),
-                  SlackText.code("tasuki show " + view.id(), LONGEST))));
+              Text.of(
+                      "chat.question.more-steps",
+                      Integer.toString(hidden),
+                      open(view),
+                      SlackText.code("tasuki show " + view.id(), LONGEST))
+                  .in(language)));
     }
     return blocks;
   }
 
   private String open(RunView view) {
-    return SlackText.link(around.pages().apply(view), messages.text("run.open"));
+    return SlackText.link(around.pages().apply(view), Text.of("chat.run.open").in(language));
   }
 
   /** For the notification, which shows no blocks. */
@@ -155,24 +160,28 @@ public final class ApprovalRequestMessage {
     List<String> effects =
         card.chiefEffects().stream().map(it -> SlackText.line(it, LONGEST)).toList();
     String first =
-        effects.isEmpty() ? card.lead() : messages.text("question.effect", effects.getFirst());
+        effects.isEmpty()
+            ? card.lead()
+            : Text.of("chat.question.effect", effects.getFirst()).in(language);
     String also =
         effects.size() < 2
             ? ""
             : "\n"
-                + messages.text(
-                    "question.also", String.join(" · ", effects.subList(1, effects.size())));
+                + Text.of(
+                        "chat.question.also",
+                        String.join(" · ", effects.subList(1, effects.size())))
+                    .in(language);
     return first + also + why(view).stream().map(line -> "\n" + line).collect(Collectors.joining());
   }
 
   private List<String> why(RunView view) {
-    Optional<FindingLines> finding = FindingLines.of(view, messages);
+    Optional<FindingLines> finding = FindingLines.of(view, language);
     List<String> lines = new ArrayList<>();
     if (!view.progress().wrong().isEmpty()
         && finding.filter(FindingLines::tellWhatIsWrong).isEmpty()) {
       lines.add(
-          messages.text(
-              "run.wrong", SlackText.said(RunCard.of(view, messages.language()).wrong(), LONGEST)));
+          Text.of("chat.run.wrong", SlackText.said(RunCard.of(view, language).wrong(), LONGEST))
+              .in(language));
     }
     if (finding.isPresent()) {
       lines.addAll(FindingLines.markup(finding.get().aboveRequest()));
@@ -183,12 +192,13 @@ public final class ApprovalRequestMessage {
           .ifPresent(
               alert ->
                   lines.add(
-                      messages.text("question.alert", SlackText.line(alert.inWords(), LONGEST))));
+                      Text.of("chat.question.alert", SlackText.line(alert.inWords(), LONGEST))
+                          .in(language)));
     }
     if (view.start().agent().isPresent()
         || (RunMessage.hasOwnReason(view)
             && !view.progress().wrong().contains(view.start().reason()))) {
-      lines.add(RunMessage.reason(view, messages, LONGEST));
+      lines.add(RunMessage.reason(view, language, LONGEST));
     }
     return lines;
   }
@@ -196,7 +206,7 @@ public final class ApprovalRequestMessage {
   private Optional<String> call(RunView view, OpenApproval request) {
     return Optional.of(around.mentions().deciding(view, request))
         .filter(called -> !called.isEmpty())
-        .map(called -> messages.text("question.call", called));
+        .map(called -> Text.of("chat.question.call", called).in(language));
   }
 
   private List<String> deciding(
@@ -210,12 +220,12 @@ public final class ApprovalRequestMessage {
   }
 
   private List<String> smallPrint(RunView view, boolean whole) {
-    List<String> parts = new ArrayList<>(RunMessage.askedBy(view, messages));
+    List<String> parts = new ArrayList<>(RunMessage.askedBy(view, language));
 
     if (whole) {
       parts.add(
-          messages.text(
-              "question.elsewhere", SlackText.code("tasuki approve " + view.id(), LONGEST)));
+          Text.of("chat.question.elsewhere", SlackText.code("tasuki approve " + view.id(), LONGEST))
+              .in(language));
     }
     parts.add(open(view));
     return parts;
@@ -227,21 +237,22 @@ public final class ApprovalRequestMessage {
             .text();
     Block.Confirm confirm =
         Block.Confirm.of(
-            messages.text("confirm.title"),
-            messages.text(
-                "confirm.text",
-                ShortText.of(request.ask(), 120),
-                view.target().name(),
-                view.target().environment()),
-            messages.text("button.approve"),
-            messages.text("confirm.back"));
+            Text.of("chat.confirm.title").in(language),
+            Text.of(
+                    "chat.confirm.text",
+                    ShortText.of(request.ask(), 120),
+                    view.target().name(),
+                    view.target().environment())
+                .in(language),
+            Text.of("chat.button.approve").in(language),
+            Text.of("chat.confirm.back").in(language));
     // No confirmation dialog is needed if the approver has to type the target's name.
     boolean asksAgain = request.confirm().isEmpty() && !FixOffer.isApprovedAtOnce(view, request);
     return new Block.Actions(
         blockId(request),
         List.of(
             new Block.Button(
-                Block.Text.plain(messages.text("button.approve"), 75),
+                Block.Text.plain(Text.of("chat.button.approve").in(language), 75),
                 request.confirm().isEmpty()
                     ? ApprovalReference.APPROVE
                     : ApprovalReference.APPROVE_TYPED,
@@ -249,13 +260,13 @@ public final class ApprovalRequestMessage {
                 "primary",
                 asksAgain ? Optional.of(confirm) : Optional.empty()),
             new Block.Button(
-                Block.Text.plain(messages.text("button.deny"), 75),
+                Block.Text.plain(Text.of("chat.button.deny").in(language), 75),
                 ApprovalReference.DENY,
                 value,
                 "danger",
                 Optional.empty()),
             Block.Button.of(
-                messages.text(whole ? "button.refresh" : "button.details"),
+                Text.of(whole ? "chat.button.refresh" : "chat.button.details").in(language),
                 RunButtons.DETAILS,
                 view.id())));
   }

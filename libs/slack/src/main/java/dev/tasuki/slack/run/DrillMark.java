@@ -4,7 +4,7 @@ import dev.tasuki.runs.signed.Occasion;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.slack.blockkit.Block;
 import dev.tasuki.slack.blockkit.SlackMessage;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -20,9 +20,9 @@ public final class DrillMark {
   /** The message, marked if its run belongs to a drill. */
   public static SlackMessage on(
       SlackMessage message, Optional<Occasion> occasion, Locale language) {
-    Messages texts = Messages.of(DrillMark.class, language);
     return isDrill(occasion)
-        ? message.marked(texts.text("training"), Block.Named.section(BLOCK, line(language)))
+        ? message.marked(
+            Text.of("chat.training").in(language), Block.Named.section(BLOCK, line(language)))
         : message;
   }
 
@@ -42,14 +42,12 @@ public final class DrillMark {
 
   /** The same for a line outside Slack. */
   public static String on(String line, Optional<Occasion> occasion, Locale language) {
-    return isDrill(occasion)
-        ? Messages.of(DrillMark.class, language).text("training") + " " + line
-        : line;
+    return isDrill(occasion) ? Text.of("chat.training").in(language) + " " + line : line;
   }
 
   /** The mark as a line of markup. */
   public static String line(Locale language) {
-    return Messages.of(DrillMark.class, language).text("training.line");
+    return Text.of("chat.training.line").in(language);
   }
 
   private static boolean isDrill(Optional<Occasion> occasion) {

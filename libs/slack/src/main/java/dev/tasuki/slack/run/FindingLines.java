@@ -4,15 +4,16 @@ import dev.tasuki.runs.view.FindingCard;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.slack.blockkit.Lines;
 import dev.tasuki.slack.blockkit.SlackText;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Which lines a chat shows of a {@link FindingCard}, and in which order. */
-public record FindingLines(RunView view, FindingCard card, Messages messages) {
+public record FindingLines(RunView view, FindingCard card, Locale language) {
   private static final int EVIDENCE_IN_MESSAGE = 3;
   private static final int MOST_OF_A_LIST = 8;
   private static final int LONGEST = 300;
@@ -40,9 +41,8 @@ public record FindingLines(RunView view, FindingCard card, Messages messages) {
   }
 
   /** Absent for a run without a card. */
-  public static Optional<FindingLines> of(RunView view, Messages messages) {
-    return FindingCard.of(view, messages.language())
-        .map(card -> new FindingLines(view, card, messages));
+  public static Optional<FindingLines> of(RunView view, Locale language) {
+    return FindingCard.of(view, language).map(card -> new FindingLines(view, card, language));
   }
 
   /** What is wrong, for the top of an approval request. */
@@ -96,7 +96,7 @@ public record FindingLines(RunView view, FindingCard card, Messages messages) {
       lines.add(line("advice", card.advice(), LONGEST_IN_REQUEST));
     }
     lines.add(line("remark", card.remark(), LONGEST_IN_REQUEST));
-    if (!view.result().in(messages.language()).contains(card.recovery())) {
+    if (!view.result().in(language).contains(card.recovery())) {
       lines.add(line("recovery", card.recovery(), LONGEST));
     }
     return withText(lines.stream());
@@ -105,10 +105,10 @@ public record FindingLines(RunView view, FindingCard card, Messages messages) {
   private List<String> list(String key, List<String> items, UnaryOperator<String> safe) {
     List<String> lines = new ArrayList<>();
     if (!items.isEmpty()) {
-      lines.add("*" + messages.text("finding." + key) + ":*");
+      lines.add("*" + Text.of("chat.finding." + key).in(language) + ":*");
       lines.addAll(
           Lines.first(
-              items.stream().map(it -> "• " + safe.apply(it)).toList(), MOST_OF_A_LIST, messages));
+              items.stream().map(it -> "• " + safe.apply(it)).toList(), MOST_OF_A_LIST, language));
     }
     return lines;
   }
@@ -123,7 +123,7 @@ public record FindingLines(RunView view, FindingCard card, Messages messages) {
   }
 
   private Line line(String key, String text, int longest) {
-    return new Line(messages.text("finding." + key), text, longest);
+    return new Line(Text.of("chat.finding." + key).in(language), text, longest);
   }
 
   private static List<Line> withText(Stream<Line> lines) {

@@ -22,8 +22,8 @@ import dev.tasuki.slack.blockkit.Lines;
 import dev.tasuki.slack.blockkit.SlackMessage;
 import dev.tasuki.slack.blockkit.SlackText;
 import dev.tasuki.slack.blockkit.StartOffer;
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.ShortText;
+import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -41,12 +41,10 @@ public final class RunMessage {
   private static final int LONGEST_REASON = 400;
   private static final String INDENT = "\u2003";
 
-  private final Messages messages;
   private final Locale language;
   private final Function<RunView, String> pages;
 
-  public RunMessage(Messages messages, Locale language, Function<RunView, String> pages) {
-    this.messages = messages;
+  public RunMessage(Locale language, Function<RunView, String> pages) {
     this.language = language;
     this.pages = pages;
   }
@@ -69,7 +67,7 @@ public final class RunMessage {
     List<Block> blocks = new ArrayList<>();
     blocks.add(Block.Header.of(title(view)));
     blocks.addAll(Lines.sections(summary(view, MOST_CHANGES, RunMessage::brief)));
-    blocks.addAll(buttons(view, "button.details"));
+    blocks.addAll(buttons(view, "chat.button.details"));
     blocks.add(Block.Context.of(smallPrint(view)));
     return blocks;
   }
@@ -83,15 +81,16 @@ public final class RunMessage {
             view.start().parameters().entrySet().stream()
                 .map(given -> SlackText.code(given.getKey() + "=" + given.getValue(), LONGEST_LINE))
                 .toList(),
-            messages)
+            language)
         .ifPresent(blocks::add);
     List<String> steps = steps(view);
     blocks.addAll(Lines.sections(steps.stream().limit(MOST_LINES).toList()));
     if (steps.size() > MOST_LINES) {
       blocks.add(
-          Block.Context.of(messages.text("more", Integer.toString(steps.size() - MOST_LINES))));
+          Block.Context.of(
+              Text.of("chat.more", Integer.toString(steps.size() - MOST_LINES)).in(language)));
     }
-    blocks.addAll(buttons(view, "button.refresh"));
+    blocks.addAll(buttons(view, "chat.button.refresh"));
     blocks.add(Block.Context.of(smallPrint(view)));
     return blocks;
   }
@@ -99,34 +98,38 @@ public final class RunMessage {
   private String title(RunView view) {
     RunCard card = RunCard.of(view, language);
     String title =
-        messages.text(
-            "run.title",
-            symbol(view.state(), card.status()),
-            ShortText.of(card.title(), 80),
-            card.target(),
-            card.status().words());
-    return card.mode().isEmpty() ? title : messages.text("run.title.mode", title, card.mode());
+        Text.of(
+                "chat.run.title",
+                symbol(view.state(), card.status()),
+                ShortText.of(card.title(), 80),
+                card.target(),
+                card.status().words())
+            .in(language);
+    return card.mode().isEmpty()
+        ? title
+        : Text.of("chat.run.title.mode", title, card.mode()).in(language);
   }
 
   private List<String> summary(
       RunView view, int mostChanges, Function<FindingLines, List<String>> layout) {
     RunCard card = RunCard.of(view, language);
-    Optional<FindingLines> finding = FindingLines.of(view, messages);
+    Optional<FindingLines> finding = FindingLines.of(view, language);
     List<String> lines = new ArrayList<>();
     String wrong =
         finding.isPresent() ? card.wrong(Source.RESULT, Source.ALERT) : card.wrong(Source.RESULT);
     if (!wrong.isEmpty()) {
-      String key = card.status().verdict() == Verdict.FIXED ? "run.was-wrong" : "run.wrong";
-      lines.add(messages.text(key, SlackText.said(wrong, LONGEST_LINE)));
+      String key =
+          card.status().verdict() == Verdict.FIXED ? "chat.run.was-wrong" : "chat.run.wrong";
+      lines.add(Text.of(key, SlackText.said(wrong, LONGEST_LINE)).in(language));
     }
     finding.map(layout).ifPresent(lines::addAll);
     // An alert's proposal is a command that works only here.
     if (!card.reason().isEmpty() || (view.start().alert().isPresent() && hasOwnReason(view))) {
-      lines.add(reason(view, messages, LONGEST_REASON));
+      lines.add(reason(view, language, LONGEST_REASON));
     }
     boolean diagnosed = view.start().mode() == Mode.DIAGNOSE && view.state() == RunState.DONE;
     if (!diagnosed || !card.changes().isEmpty()) {
-      lines.addAll(changes(view, messages, mostChanges));
+      lines.addAll(changes(view, language, mostChanges));
     }
     if (finding.isPresent() && FindingCard.tellsResult(view)) {
       return lines;
@@ -136,26 +139,30 @@ public final class RunMessage {
     boolean works = view.state() == RunState.RUNNING && view.open().approvals().isEmpty();
     if (waits.isEmpty() || view.state() == RunState.PAUSED || works) {
       lines.add(
-          messages.text(view.state().ended() ? "run.result" : "run.now", now(view, messages)));
+          Text.of(view.state().ended() ? "chat.run.result" : "chat.run.now", now(view, language))
+              .in(language));
     }
     lines.addAll(
         Lines.first(
-            waits.stream().map(wait -> messages.text("run.waiting", wait)).toList(), 2, messages));
+            waits.stream().map(wait -> Text.of("chat.run.waiting", wait).in(language)).toList(),
+            2,
+            language));
     return lines;
   }
 
   /** A heading, and a line for each of the newest changes with what can become of it. */
-  public static List<String> changes(RunView view, Messages messages, int mostChanges) {
+  public static List<String> changes(RunView view, Locale language, int mostChanges) {
     List<String> lines = new ArrayList<>();
     lines.add(
-        messages.text(
-            view.state().ended() ? "run.changes" : "run.changed",
-            view.changes().isEmpty() ? messages.text("nothing") : ""));
+        Text.of(
+                view.state().ended() ? "chat.run.changes" : "chat.run.changed",
+                view.changes().isEmpty() ? Text.of("chat.nothing").in(language) : "")
+            .in(language));
     int hidden = Math.max(0, view.changes().size() - mostChanges);
     if (hidden > 0) {
-      lines.add(INDENT + messages.text("more.before", Integer.toString(hidden)));
+      lines.add(INDENT + Text.of("chat.more.before", Integer.toString(hidden)).in(language));
     }
-    RunCard.of(view, messages.language()).changes().stream()
+    RunCard.of(view, language).changes().stream()
         .skip(hidden)
         .map(RunMessage::change)
         .forEach(lines::add);
@@ -163,8 +170,8 @@ public final class RunMessage {
   }
 
   /** What the run does now, or its result; without the state in front, which the title has. */
-  public static String now(RunView view, Messages messages) {
-    RunCard card = RunCard.of(view, messages.language());
+  public static String now(RunView view, Locale language) {
+    RunCard card = RunCard.of(view, language);
     return SlackText.said(view.state().ended() ? card.result() : card.now(), LONGEST_RESULT);
   }
 
@@ -176,15 +183,15 @@ public final class RunMessage {
         && view.state().ended()
         && view.start().mode() != Mode.EXECUTE
         && view.start().alert().filter(AlertOrigin::proposed).isPresent()) {
-      buttons.add(button(view, "button.execute", RunButtons.EXECUTE));
+      buttons.add(button(view, "chat.button.execute", RunButtons.EXECUTE));
     }
     buttons.add(button(view, details, RunButtons.DETAILS));
     if (!view.state().ended()) {
       buttons.add(
           view.state() == RunState.PAUSED
-              ? button(view, "button.resume", RunButtons.RESUME)
-              : button(view, "button.pause", RunButtons.PAUSE));
-      buttons.add(button(view, "button.stop", RunButtons.STOP));
+              ? button(view, "chat.button.resume", RunButtons.RESUME)
+              : button(view, "chat.button.pause", RunButtons.PAUSE));
+      buttons.add(button(view, "chat.button.stop", RunButtons.STOP));
     }
     List<Block> proposals =
         view.state().ended()
@@ -192,7 +199,7 @@ public final class RunMessage {
                 .mapToObj(at -> new FixReference(view.id(), at).button(offers.get(at)))
                 .toList()
             : view.results().proposals().stream().map(next -> proposal(view, next)).toList();
-    List<Block> blocks = new ArrayList<>(Lines.firstBlocks(proposals, MOST_PROPOSALS, messages));
+    List<Block> blocks = new ArrayList<>(Lines.firstBlocks(proposals, MOST_PROPOSALS, language));
     blocks.add(new Block.Actions("run:" + view.state().word(), buttons));
     return blocks;
   }
@@ -201,13 +208,13 @@ public final class RunMessage {
   private Block proposal(RunView view, RunProposal next) {
     Optional<String> target = Optional.of(view.target()).filter(Target::isPlace).map(Target::name);
     return Block.Row.of(
-        messages.text("run.proposal", SlackText.code(next.runbook(), 100)),
+        Text.of("chat.run.proposal", SlackText.code(next.runbook(), 100)).in(language),
         new StartOffer(next.runbook(), target, next.parameters(), view.reasonForExecution())
-            .button(messages.text("button.start")));
+            .button(Text.of("chat.button.start").in(language)));
   }
 
   private Block.Button button(RunView view, String label, String action) {
-    return Block.Button.of(messages.text(label), action, view.id());
+    return Block.Button.of(Text.of(label).in(language), action, view.id());
   }
 
   /** The approvers of all changes stand once in the small print. */
@@ -238,17 +245,17 @@ public final class RunMessage {
     return !RunCard.of(view, Locale.ENGLISH).reason().isEmpty();
   }
 
-  static List<String> askedBy(RunView view, Messages messages) {
-    return RunCard.of(view, messages.language()).startedBy().stream()
+  static List<String> askedBy(RunView view, Locale language) {
+    return RunCard.of(view, language).startedBy().stream()
         .map(it -> SlackText.line(it, 150))
         .toList();
   }
 
   /** An agent's is marked, since a model may have taken it from a log or an alert. */
-  static String reason(RunView view, Messages messages, int longest) {
-    RunCard card = RunCard.of(view, messages.language());
+  static String reason(RunView view, Locale language, int longest) {
+    RunCard card = RunCard.of(view, language);
     return card.agent().isEmpty()
-        ? messages.text("run.reason", SlackText.line(view.start().reason(), longest))
+        ? Text.of("chat.run.reason", SlackText.line(view.start().reason(), longest)).in(language)
         : "*"
             + SlackText.line(card.agent(), 200)
             + "* "
@@ -258,14 +265,16 @@ public final class RunMessage {
   private List<String> smallPrint(RunView view) {
     List<String> parts = new ArrayList<>();
     parts.add(SlackText.code(view.id(), LONGEST_LINE));
-    parts.add(SlackText.link(pages.apply(view), messages.text("run.open")));
-    parts.addAll(askedBy(view, messages));
+    parts.add(SlackText.link(pages.apply(view), Text.of("chat.run.open").in(language)));
+    parts.addAll(askedBy(view, language));
     List<String> approvers =
         view.changes().stream().flatMap(change -> change.approvedBy().stream()).distinct().toList();
     if (!approvers.isEmpty()) {
-      parts.add(messages.text("run.approvers", SlackText.line(String.join(", ", approvers), 100)));
+      parts.add(
+          Text.of("chat.run.approvers", SlackText.line(String.join(", ", approvers), 100))
+              .in(language));
     }
-    parts.add(messages.text("run.started", SlackText.date(view.start().at())));
+    parts.add(Text.of("chat.run.started", SlackText.date(view.start().at())).in(language));
     RunView told =
         view.withNotes(
             view.progress().noteTexts().stream().filter(it -> !ChatNotes.isFailure(it)).toList());
@@ -273,7 +282,7 @@ public final class RunMessage {
         RunCard.of(told, language).notes().stream()
             .map(it -> SlackText.said(it, LONGEST_LINE))
             .toList();
-    parts.addAll(Lines.first(notes, 3, messages));
+    parts.addAll(Lines.first(notes, 3, language));
     return parts;
   }
 

@@ -5,12 +5,13 @@ import dev.tasuki.runs.view.asked.AskedChange;
 import dev.tasuki.runs.view.parts.CleanupStep;
 import dev.tasuki.slack.blockkit.Lines;
 import dev.tasuki.slack.blockkit.SlackText;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /** Lays out each step that an approval covers. */
-record StepLines(Messages messages) {
+record StepLines(Locale language) {
   private static final int MOST_CLEANUPS = 10;
 
   private static final int LONGEST = 300;
@@ -30,7 +31,8 @@ record StepLines(Messages messages) {
             .toList();
     List<String> lines = new ArrayList<>(all.stream().limit(MOST_CLEANUPS).toList());
     if (all.size() > MOST_CLEANUPS) {
-      lines.add(messages.text("aside.more", Integer.toString(all.size() - MOST_CLEANUPS)));
+      lines.add(
+          Text.of("chat.aside.more", Integer.toString(all.size() - MOST_CLEANUPS)).in(language));
     }
     return lines;
   }
@@ -39,7 +41,7 @@ record StepLines(Messages messages) {
     return " · "
         + SlackText.code(step.action(), 100)
         + " "
-        + new InputLines(messages).brief(step.input());
+        + new InputLines(language).brief(step.input());
   }
 
   /**
@@ -56,7 +58,9 @@ record StepLines(Messages messages) {
     for (int next = 1; next < effects.size(); next++) {
       room -= effects.get(next).length() + 3;
       if (room < 0) {
-        parts.add(messages.text("step.more-effects", Integer.toString(effects.size() - next)));
+        parts.add(
+            Text.of("chat.step.more-effects", Integer.toString(effects.size() - next))
+                .in(language));
         break;
       }
       parts.add(effects.get(next));
@@ -67,7 +71,8 @@ record StepLines(Messages messages) {
     if (!change.tellingInput().isEmpty()) {
       lines.add(
           INDENT
-              + messages.text("step.input", new InputLines(messages).brief(change.tellingInput())));
+              + Text.of("chat.step.input", new InputLines(language).brief(change.tellingInput()))
+                  .in(language));
     }
     return lines;
   }
@@ -77,15 +82,15 @@ record StepLines(Messages messages) {
     List<String> lines = new ArrayList<>();
     lines.add("*" + safe(change.title()) + "* — " + safe(change.riskAndUndo()));
     List<String> effects = change.effects().stream().map(it -> "• " + safe(it)).toList();
-    lines.addAll(Lines.first(effects, MOST_EFFECTS_IN_WINDOW, messages));
+    lines.addAll(Lines.first(effects, MOST_EFFECTS_IN_WINDOW, language));
     lines.addAll(CardLines.of(change.details()));
-    InputLines values = new InputLines(messages);
+    InputLines values = new InputLines(language);
     values
         .whole(change.step().input())
-        .forEach(line -> lines.add(messages.text("step.input", line)));
+        .forEach(line -> lines.add(Text.of("chat.step.input", line).in(language)));
     values
         .whole(change.step().facts())
-        .forEach(line -> lines.add(messages.text("step.facts", line)));
+        .forEach(line -> lines.add(Text.of("chat.step.facts", line).in(language)));
     return lines;
   }
 

@@ -13,7 +13,7 @@ import dev.tasuki.slack.blockkit.Lines;
 import dev.tasuki.slack.blockkit.SlackMessage;
 import dev.tasuki.slack.blockkit.SlackText;
 import dev.tasuki.values.json.Json;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -23,12 +23,10 @@ import java.util.function.UnaryOperator;
 public final class WaitMessage {
   private static final int LONGEST = 300;
 
-  private final Messages messages;
   private final Locale language;
   private final MessageContext around;
 
-  public WaitMessage(Messages messages, Locale language, MessageContext around) {
-    this.messages = messages;
+  public WaitMessage(Locale language, MessageContext around) {
     this.language = language;
     this.around = around;
   }
@@ -43,18 +41,20 @@ public final class WaitMessage {
     List<String> lines = new ArrayList<>();
     String called = called(view, wait);
     String title =
-        messages.text(
-            "wait." + kind(wait),
-            SlackText.line(view.title(), LONGEST),
-            SlackText.line(view.target().name() + " · " + view.target().environment(), LONGEST));
+        Text.of(
+                "chat.wait." + kind(wait),
+                SlackText.line(view.title(), LONGEST),
+                SlackText.line(view.target().name() + " · " + view.target().environment(), LONGEST))
+            .in(language);
     if (reminder > 0) {
       wait.since()
-          .ifPresent(since -> lines.add(messages.text("wait.still", SlackText.date(since))));
+          .ifPresent(
+              since -> lines.add(Text.of("chat.wait.still", SlackText.date(since)).in(language)));
     }
     lines.add(called.isEmpty() ? title : title + " " + called);
     lines.addAll(why(view, wait, false));
     if (wait instanceof Wait.Order) {
-      lines.addAll(RunMessage.changes(view, messages, RunMessage.MOST_CHANGES));
+      lines.addAll(RunMessage.changes(view, language, RunMessage.MOST_CHANGES));
     }
     if (!paged.isEmpty()) {
       lines.add(paged);
@@ -83,42 +83,45 @@ public final class WaitMessage {
           case Wait.Answer(var form) ->
               List.of(
                   Block.Button.of(
-                          messages.text("button.answer"),
+                          Text.of("chat.button.answer").in(language),
                           RunButtons.ANSWER,
                           StepReference.text(view, form.path(), form.revision()))
                       .primary());
           case Wait.Resume _ ->
               List.of(
-                  Block.Button.of(messages.text("button.resume"), RunButtons.RESUME, view.id()));
+                  Block.Button.of(
+                      Text.of("chat.button.resume").in(language), RunButtons.RESUME, view.id()));
         };
     if (!buttons.isEmpty()) {
       blocks.add(new Block.Actions(Json.digestOfText(wait.key()), buttons));
     }
     blocks.add(
         Block.Context.of(
-            messages.text(
-                "question.elsewhere", SlackText.code("tasuki show " + view.id(), LONGEST)),
-            SlackText.link(around.pages().apply(view), messages.text("run.open"))));
+            Text.of("chat.question.elsewhere", SlackText.code("tasuki show " + view.id(), LONGEST))
+                .in(language),
+            SlackText.link(around.pages().apply(view), Text.of("chat.run.open").in(language))));
     return blocks;
   }
 
   /** What remains of the message once nobody is waited for there. */
   public SlackMessage over(RunView view, WaitKey key) {
     String text =
-        messages.text(
-            "wait.over",
-            SlackText.line(view.title(), LONGEST),
-            SlackText.line(view.target().name(), LONGEST));
+        Text.of(
+                "chat.wait.over",
+                SlackText.line(view.title(), LONGEST),
+                SlackText.line(view.target().name(), LONGEST))
+            .in(language);
     List<String> lines = new ArrayList<>(List.of(text));
     view.answers().stream()
         .filter(answer -> !answer.atGate() && key.about().equals(keyOf(answer)))
         .forEach(
             answer ->
                 lines.add(
-                    messages.text(
-                            "wait.by." + answer.what(),
-                            SlackText.line(answer.person(), 100),
-                            SlackText.date(answer.at()))
+                    Text.of(
+                                "chat.wait.by." + answer.what(),
+                                SlackText.line(answer.person(), 100),
+                                SlackText.date(answer.at()))
+                            .in(language)
                         + (answer.reason().isEmpty()
                             ? ""
                             : ": " + SlackText.line(answer.reason(), LONGEST))));
@@ -155,18 +158,20 @@ public final class WaitMessage {
         yield withRows(
             card,
             whole,
-            messages.text("wait.step", SlackText.line(card.headline(), LONGEST)),
-            messages.text("wait.why", SlackText.said(card.why(), 2 * LONGEST)));
+            Text.of("chat.wait.step", SlackText.line(card.headline(), LONGEST)).in(language),
+            Text.of("chat.wait.why", SlackText.said(card.why(), 2 * LONGEST)).in(language));
       }
       case Wait.Answer(var form) -> {
         FormCard card = FormCard.of(form, language, UnaryOperator.identity());
         yield withRows(
             card,
             whole,
-            messages.text("wait.asked", SlackText.lines(card.headline(), 4 * LONGEST)));
+            Text.of("chat.wait.asked", SlackText.lines(card.headline(), 4 * LONGEST)).in(language));
       }
       case Wait.Resume _ ->
-          List.of(messages.text("wait.why", SlackText.said(NowText.of(view, language), LONGEST)));
+          List.of(
+              Text.of("chat.wait.why", SlackText.said(NowText.of(view, language), LONGEST))
+                  .in(language));
     };
   }
 

@@ -7,18 +7,18 @@ import dev.tasuki.protocol.notice.Paged;
 import dev.tasuki.runs.view.Reminders;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.slack.blockkit.SlackMessage;
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
 import java.util.List;
+import java.util.Locale;
 
 /** Which messages are due about what a run waits for, and who is woken. */
 public final class Waits {
-  private final Messages messages;
+  private final Locale language;
   private final WaitMessage texts;
   private final MessageContext around;
 
-  public Waits(Messages messages, WaitMessage texts, MessageContext around) {
-    this.messages = messages;
+  public Waits(Locale language, WaitMessage texts, MessageContext around) {
+    this.language = language;
     this.texts = texts;
     this.around = around;
   }
@@ -58,7 +58,7 @@ public final class Waits {
             .filter(last -> last.reminder() >= Reminders.ESCALATES)
             .isPresent();
     if (known) {
-      return messages.text("wait.escalated", called);
+      return Text.of("chat.wait.escalated", called).in(language);
     }
     try {
       Paged paged =
@@ -71,13 +71,19 @@ public final class Waits {
                       behind,
                       Text.literal(
                           DrillMark.on(
-                              messages.text(
-                                  "wait.page", view.title(), view.target().name(), view.id()),
+                              Text.of(
+                                      "chat.wait.page",
+                                      view.title(),
+                                      view.target().name(),
+                                      view.id())
+                                  .in(language),
                               announcement.occasion(),
-                              messages.language()))));
-      return messages.text(paged.complete() ? "wait.escalated" : "wait.escalated.unpaged", called);
+                              language))));
+      return Text.of(
+              paged.complete() ? "chat.wait.escalated" : "chat.wait.escalated.unpaged", called)
+          .in(language);
     } catch (RunbookException e) {
-      return messages.text("wait.escalated.unpaged", called);
+      return Text.of("chat.wait.escalated.unpaged", called).in(language);
     }
   }
 }

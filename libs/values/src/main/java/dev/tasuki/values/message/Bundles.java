@@ -1,6 +1,5 @@
 package dev.tasuki.values.message;
 
-import com.google.common.base.Suppliers;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
@@ -11,22 +10,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeSet;
-import java.util.function.IntFunction;
-import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
  * The sentences of {@link Text}, in {@code NAME_en.properties} and {@code NAME_ja.properties} of
- * the module {@code texts}. A key stands in one pair of files only. {@code {0}} is an argument. In
- * Japanese, {@code {+0}} is an argument that is a text itself, and loses the spaces around it if it
- * is Japanese.
+ * the module {@code texts}. A key stands in one pair of files only. {@link Placeholders} describes
+ * their syntax.
  */
 final class Bundles {
   static final String FOLDER = "/dev/tasuki/texts/message/";
 
   static final String PROBLEM_FOLDER = "/dev/tasuki/texts/problem/";
+
+  private static final String LABEL_FOLDER = "/dev/tasuki/texts/label/";
 
   /** The bundles of messages about problems in files. */
   private static final List<String> PROBLEMS =
@@ -99,25 +96,48 @@ final class Bundles {
           "incidents",
           "steps");
 
-  private static final String WIDE = "[\\u3000-\\u30FF\\u4E00-\\u9FFF\\uFF00-\\uFF60]";
+  /**
+   * What front ends show at once. The keys of a file begin with its name, so a command reads only
+   * the files that it needs.
+   */
+  static final List<String> LABELS =
+      List.of(
+          "alerting",
+          "asked",
+          "chat",
+          "checkup",
+          "cli",
+          "customise",
+          "demo",
+          "diagnose",
+          "dialog",
+          "draft",
+          "evidence-page",
+          "gap",
+          "incidents",
+          "log",
+          "notices",
+          "planned",
+          "problem",
+          "readiness",
+          "ring",
+          "schedules",
+          "temporal-ui",
+          "tested",
+          "tools",
+          "view",
+          "web");
 
-  /** Matches a placeholder, with the spaces that separate it from Japanese text. */
-  private static final Pattern HOLE =
-      Pattern.compile("((?<=" + WIDE + ") )?\\{([+#]?)([0-9])}( (?=" + WIDE + "))?");
-
-  private static final Pattern BEGINS_WIDE = Pattern.compile("^" + WIDE);
-  private static final Pattern ENDS_WIDE = Pattern.compile(WIDE + "$");
+  private static final List<String> MESSAGES =
+      Stream.of(MATCHED, MATCHED_PARTS, KEYED).flatMap(List::stream).toList();
 
   private static final Language ENGLISH = new Language("_en.properties");
   private static final Language JAPANESE = new Language("_ja.properties");
 
-  private static final Supplier<Map<String, String>> CATALOGUE =
-      Suppliers.memoize(Bundles::catalogueKeys);
-
   private Bundles() {}
 
   static Optional<String> keyInCatalogue(String english) {
-    return Optional.ofNullable(CATALOGUE.get().get(english));
+    return Optional.ofNullable(Catalogue.KEYS.get(english));
   }
 
   private static Map<String, String> catalogueKeys() {
@@ -133,30 +153,13 @@ final class Bundles {
 
   /** Empty if there is no such key, or its sentence needs more arguments. */
   static Optional<String> fill(String key, List<String> arguments, Locale language) {
-    Optional<String> found = (isJapanese(language) ? JAPANESE : ENGLISH).sentence(key);
-    if (found.isEmpty() || found.get().indexOf('{') < 0) {
-      return found;
-    }
-    return found
-        .filter(
-            sentence ->
-                HOLE.matcher(sentence)
-                    .results()
-                    .allMatch(hole -> Integer.parseInt(hole.group(3)) < arguments.size()))
-        .map(sentence -> fill(sentence, arguments::get, arguments::get));
+    return (isJapanese(language) ? JAPANESE : ENGLISH)
+        .sentence(key)
+        .flatMap(sentence -> Placeholders.fill(sentence, arguments));
   }
 
-  /** Puts {@code data} into the holes {@code {0}}, and {@code texts} into {@code {+0}}. */
-  static String fill(String sentence, IntFunction<String> data, IntFunction<String> texts) {
-    return HOLE.matcher(sentence)
-        .replaceAll(
-            hole -> {
-              boolean words = hole.group(2).equals("+");
-              String said = (words ? texts : data).apply(Integer.parseInt(hole.group(3)));
-              boolean before = hole.start(1) >= 0 && !(words && BEGINS_WIDE.matcher(said).find());
-              boolean behind = hole.start(4) >= 0 && !(words && ENDS_WIDE.matcher(said).find());
-              return Matcher.quoteReplacement((before ? " " : "") + said + (behind ? " " : ""));
-            });
+  static boolean has(String key) {
+    return ENGLISH.sentence(key).isPresent();
   }
 
   /** A file beside a class. */
@@ -170,31 +173,39 @@ final class Bundles {
     return properties;
   }
 
-  private static Properties readAll(String folder, Stream<String> names, String ending) {
-    Properties all = new Properties();
-    names.forEach(name -> all.putAll(read(Bundles.class, folder + name + ending)));
-    return all;
+  /** Read on first use. */
+  private static final class Catalogue {
+    static final Map<String, String> KEYS = catalogueKeys();
   }
 
-  /** Each folder is read when it is first needed, so checking a file waits for no texts of runs. */
+  /** Files are read when they are first needed, so checking a file waits for no texts of runs. */
   private static final class Language {
-    private final Supplier<Properties> problems;
-    private final Supplier<Properties> messages;
+    private final Map<String, Properties> loaded = new ConcurrentHashMap<>();
+    private final String ending;
 
     Language(String ending) {
-      problems = Suppliers.memoize(() -> readAll(PROBLEM_FOLDER, PROBLEMS.stream(), ending));
-      messages =
-          Suppliers.memoize(
-              () ->
-                  readAll(
-                      FOLDER,
-                      Stream.of(MATCHED, MATCHED_PARTS, KEYED).flatMap(List::stream),
-                      ending));
+      this.ending = ending;
     }
 
     Optional<String> sentence(String key) {
-      String sentence = problems.get().getProperty(key);
-      return Optional.ofNullable(sentence == null ? messages.get().getProperty(key) : sentence);
+      String first = key.substring(0, Math.max(0, key.indexOf('.')));
+      String sentence =
+          LABELS.contains(first) ? files(LABEL_FOLDER, List.of(first)).getProperty(key) : null;
+      if (sentence == null) {
+        sentence = files(PROBLEM_FOLDER, PROBLEMS).getProperty(key);
+      }
+      return Optional.ofNullable(
+          sentence == null ? files(FOLDER, MESSAGES).getProperty(key) : sentence);
+    }
+
+    private Properties files(String folder, List<String> names) {
+      return loaded.computeIfAbsent(
+          folder + names.getFirst(),
+          _ -> {
+            Properties all = new Properties();
+            names.forEach(name -> all.putAll(read(Bundles.class, folder + name + ending)));
+            return all;
+          });
     }
   }
 }

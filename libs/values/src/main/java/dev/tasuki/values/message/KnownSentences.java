@@ -106,7 +106,7 @@ public final class KnownSentences {
   }
 
   private String filled(Found found, int depth) {
-    return Bundles.fill(
+    return Placeholders.fill(
         found.sentence().japanese(),
         found::part,
         hole -> japanese(found.part(hole), depth + 1).orElse(found.part(hole)));

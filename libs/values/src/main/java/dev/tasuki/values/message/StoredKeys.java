@@ -1,26 +1,27 @@
 package dev.tasuki.values.message;
 
-import com.google.common.collect.ImmutableBiMap;
-import com.google.common.collect.Maps;
-import java.util.Objects;
+import java.util.Map;
+import java.util.Properties;
+import java.util.stream.Collectors;
 
 /**
  * The names under which keys are stored and sent. A key that was renamed keeps its released name
  * there, so that every release reads what the others write.
  */
 final class StoredKeys {
-  private static final ImmutableBiMap<String, String> RENAMED =
-      ImmutableBiMap.copyOf(
-          Maps.fromProperties(
-              Bundles.read(StoredKeys.class, "/dev/tasuki/texts/stored-keys.properties")));
+  private static final Properties RENAMED =
+      Bundles.read(StoredKeys.class, "/dev/tasuki/texts/stored-keys.properties");
+  private static final Map<String, String> BY_STORED_NAME =
+      RENAMED.stringPropertyNames().stream()
+          .collect(Collectors.toMap(RENAMED::getProperty, key -> key));
 
   private StoredKeys() {}
 
   static String storedName(String key) {
-    return Objects.requireNonNullElse(RENAMED.get(key), key);
+    return RENAMED.getProperty(key, key);
   }
 
   static String key(String storedName) {
-    return Objects.requireNonNullElse(RENAMED.inverse().get(storedName), storedName);
+    return BY_STORED_NAME.getOrDefault(storedName, storedName);
   }
 }

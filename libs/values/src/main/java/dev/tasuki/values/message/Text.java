@@ -24,9 +24,9 @@ import org.jspecify.annotations.Nullable;
  * Text.join("; ", effects)
  * }</pre>
  *
- * <p>A key stands in one pair of the files that {@link Bundles} lists. Write it as a string
- * literal, so that {@code TextKeysTest} can check it. Keys are stored in histories: reword a
- * sentence freely, but use a new key if its arguments change.
+ * <p>A key stands in one pair of the files that {@link Bundles} lists. Write it, or at least its
+ * beginning, as a string literal, so that {@code TextKeysTest} can check it. Keys are stored in
+ * histories: reword a sentence freely, but use a new key if its arguments change.
  *
  * <p>A stored record keeps its English field, which older builds and programs read, and has the
  * text {@link Beside} it:
@@ -70,6 +70,11 @@ public final class Text {
                     new IllegalArgumentException(
                         "no text \"%s\" with %d arguments".formatted(key, parts.size())));
     return new Text(form(StoredKeys.storedName(key), parts), english);
+  }
+
+  /** Whether a key has a sentence. This is for keys that end in a word from an open set. */
+  public static boolean exists(String key) {
+    return Bundles.has(key);
   }
 
   /** What an author, a user or another system wrote. It is the same in every language. */

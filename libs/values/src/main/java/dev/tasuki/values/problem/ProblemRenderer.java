@@ -1,7 +1,7 @@
 package dev.tasuki.values.problem;
 
 import dev.tasuki.values.json.Json;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -31,35 +31,36 @@ public final class ProblemRenderer {
 
   /** The same in the reader's language; places, codes and source lines stay as they are. */
   public static String text(List<Problem> problems, Lines lines, Locale language) {
-    Messages words = Messages.of(ProblemRenderer.class, language);
     StringBuilder text = new StringBuilder();
     for (Problem problem : problems) {
       if (!text.isEmpty()) {
         text.append('\n');
       }
-      append(text, problem, lines, words);
+      append(text, problem, lines, language);
     }
     return text.toString();
   }
 
-  private static void append(StringBuilder text, Problem problem, Lines lines, Messages words) {
+  private static void append(StringBuilder text, Problem problem, Lines lines, Locale language) {
     Place place = problem.place();
     text.append(printable(place.file()));
     if (place.line() > 0) {
       text.append(':').append(place.line()).append(':').append(place.column());
     }
     text.append(": ")
-        .append(words.text(severity(problem)))
+        .append(Text.of("problem." + severity(problem)).in(language))
         .append('[')
         .append(problem.code().id())
         .append("]: ")
-        .append(printable(problem.text().in(words.language())))
+        .append(printable(problem.text().in(language)))
         .append('\n');
     lines.line(place.file(), place.line()).ifPresent(line -> appendLine(text, place, line));
     problem
         .hintText()
-        .map(hint -> printable(hint.in(words.language())))
-        .ifPresent(hint -> text.append("  ").append(words.text("hint", hint)).append('\n'));
+        .map(hint -> printable(hint.in(language)))
+        .ifPresent(
+            hint ->
+                text.append("  ").append(Text.of("problem.hint", hint).in(language)).append('\n'));
   }
 
   private static void appendLine(StringBuilder text, Place place, String line) {

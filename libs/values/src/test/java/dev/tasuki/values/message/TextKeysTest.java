@@ -30,7 +30,9 @@ import org.junit.jupiter.api.Test;
 
 /** Reads the sources of all modules. */
 class TextKeysTest {
-  private static final Pattern KEY = Pattern.compile("\"([a-z0-9.-]+)\"");
+  private static final Pattern KEY = Pattern.compile("\"([\\w.-]+)\"");
+  private static final Pattern PASSES_KEY_ON =
+      Pattern.compile("\\b(text|tell|told|usage|wrongUsage)$");
   private static final Path BUNDLES =
       Path.of("../../libs/texts/src/main/resources/dev/tasuki/texts");
 
@@ -50,7 +52,7 @@ class TextKeysTest {
   @Test
   void everySentenceIsUsed() throws IOException {
     Set<String> named = new HashSet<>();
-    for (Path source : sources()) {
+    for (Path source : Stream.concat(sources().stream(), templates().stream()).toList()) {
       KEY.matcher(Files.readString(source)).results().forEach(key -> named.add(key.group(1)));
     }
 
@@ -58,8 +60,45 @@ class TextKeysTest {
         .filteredOn(file -> !file.getFileName().toString().matches("(error|released|catalogue).*"))
         .flatMap(file -> read(file).stringPropertyNames())
         .isNotEmpty()
-        .filteredOn(key -> !named.contains(key))
+        .filteredOn(key -> !isNamed(key, named))
         .isEmpty();
+  }
+
+  /** A label may be named by the beginning of its key. */
+  private static boolean isNamed(String key, Set<String> named) {
+    return named.contains(key)
+        || (isLabel(key)
+            && IntStream.range(key.indexOf('.'), key.length())
+                .filter(at -> key.charAt(at) == '.')
+                .anyMatch(
+                    at ->
+                        named.contains(key.substring(0, at + 1))
+                            || (at > key.indexOf('.') && named.contains(key.substring(0, at)))));
+  }
+
+  private static boolean isLabel(String key) {
+    return Bundles.LABELS.stream().anyMatch(file -> key.startsWith(file + "."));
+  }
+
+  @Test
+  void everySentenceIsFoundByItsKey() throws IOException {
+    assertThat(keys("_en.properties")).filteredOn(key -> !Text.exists(key)).isEmpty();
+  }
+
+  @Test
+  void everyKeyInATemplateExists() throws IOException {
+    Pattern key = Pattern.compile("(?:\\.text\\(\"|\"(?=web\\.))([\\w.-]*\\w)\"");
+    assertThat(templates())
+        .flatMap(
+            file ->
+                key.matcher(Files.readString(file)).results().map(found -> found.group(1)).toList())
+        .isNotEmpty()
+        .filteredOn(found -> !Text.exists(found))
+        .isEmpty();
+  }
+
+  private static List<Path> templates() throws IOException {
+    return files(Path.of("../../starter/src/main/jte"), ".jte");
   }
 
   @Test
@@ -81,7 +120,9 @@ class TextKeysTest {
         Files.find(Path.of("../.."), 2, (path, attributes) -> attributes.isDirectory())) {
       for (Path root : modules.map(module -> module.resolve("src/main/java")).toList()) {
         for (Path file : Files.isDirectory(root) ? files(root, ".java") : List.<Path>of()) {
-          if (Files.readString(file).matches("(?s).*\\bText\\.of\\(.*")) {
+          String code = Files.readString(file);
+          if (code.contains("Text.of(")
+              || KEY.matcher(code).results().anyMatch(key -> isLabel(key.group(1)))) {
             sources.add(file);
           }
         }
@@ -112,8 +153,16 @@ class TextKeysTest {
   private static final class WrongCalls extends TreeScanner<List<String>, List<String>> {
     @Override
     public List<String> visitMethodInvocation(MethodInvocationTree call, List<String> wrong) {
-      if (call.getMethodSelect().toString().equals("Text.of")
-          && !fits(call.getArguments().getFirst(), call.getArguments().size() - 1)) {
+      String method = call.getMethodSelect().toString();
+      List<? extends ExpressionTree> given = call.getArguments();
+      boolean takesKey =
+          !given.isEmpty()
+              && (method.equals("Text.of")
+                  || (PASSES_KEY_ON.matcher(method).find()
+                      && KEY.matcher(given.getFirst().toString())
+                          .results()
+                          .anyMatch(key -> isLabel(key.group(1)))));
+      if (takesKey && !fits(given.getFirst(), given.size() - 1)) {
         wrong.add(call.toString());
       }
       return super.visitMethodInvocation(call, wrong);
@@ -125,10 +174,12 @@ class TextKeysTest {
     if (key instanceof ConditionalExpressionTree either) {
       return fits(either.getTrueExpression(), count) && fits(either.getFalseExpression(), count);
     }
-    if (!(key instanceof LiteralTree literal)) {
-      return false;
+    if (!(key
+        instanceof
+        LiteralTree literal)) { // BuiltKeysTest checks the keys that are put together at run time.
+      return true;
     }
-    List<String> arguments = IntStream.range(0, count).mapToObj(at -> "<<" + at + ">>").toList();
+    List<String> arguments = IntStream.range(0, count).mapToObj(at -> "97" + at).toList();
     List<Optional<List<String>>> shown =
         Stream.of(Locale.ENGLISH, Locale.JAPANESE)
             .map(language -> Bundles.fill(literal.getValue().toString(), arguments, language))

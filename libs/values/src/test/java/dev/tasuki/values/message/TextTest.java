@@ -21,6 +21,16 @@ class TextTest {
   }
 
   @Test
+  void anIntegerChoosesItsWordsAndIsGroupedWhereTheSentenceSaysSo() {
+    assertThat(Text.of("tested.cases", 0).english()).isEqualTo("no cases");
+    assertThat(Text.of("tested.cases", 1).english()).isEqualTo("1 case");
+    assertThat(Text.of("tested.cases", 1234567).in(Locale.JAPANESE)).isEqualTo("ケース 1,234,567 件");
+    assertThat(Placeholders.fill("{0,choice,1#it's {1}|1<no} { {2} }", List.of("1", "{0}", "8080")))
+        .contains("it's {0} { 8080 }");
+    assertThat(Placeholders.fill("{0,choice,1#one|1<more}", List.of("many"))).isEmpty();
+  }
+
+  @Test
   void aKeyIsRenderedInBothLanguagesWithTheTextsInIt() {
     Text text = Text.of("undo.none-because", Text.join("; ", Text.of("drain.evicts", 2), "{0} $1"));
     assertThat(text.english()).isEqualTo("none: evicts 2 pods; {0} $1");

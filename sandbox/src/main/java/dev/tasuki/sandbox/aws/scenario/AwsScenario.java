@@ -5,7 +5,6 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.sandbox.aws.wire.WireModels;
 import dev.tasuki.sandbox.aws.wire.WireOperation;
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.ProblemRenderer;
@@ -84,7 +83,7 @@ public final class AwsScenario {
     return new RunbookException(
         RunbookError.FILE_NOT_SOUND,
         Text.literal(
-            Messages.of(AwsScenario.class, language).text("unsound")
+            Text.of("demo.aws.unsound").in(language)
                 + "\n"
                 + ProblemRenderer.text(problems.sorted(), new SourceTexts(sources), language)));
   }

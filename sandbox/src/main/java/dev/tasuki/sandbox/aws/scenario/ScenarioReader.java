@@ -12,7 +12,6 @@ import dev.tasuki.sandbox.aws.wire.WireModels;
 import dev.tasuki.sandbox.aws.wire.WireOperation;
 import dev.tasuki.sandbox.aws.wire.WireShape;
 import dev.tasuki.sandbox.fake.Moment;
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problems;
 import dev.tasuki.values.yaml.MappingReader;
@@ -38,21 +37,19 @@ final class ScenarioReader {
   private final WireModels models;
   private final Problems problems;
   private final Locale language;
-  private final Messages words;
   private final ScenarioValues untyped;
 
   ScenarioReader(WireModels models, Problems problems, Locale language) {
     this.models = models;
     this.problems = problems;
     this.language = language;
-    this.words = Messages.of(AwsScenario.class, language);
     this.untyped = new ScenarioValues(problems, language, Optional.empty());
   }
 
   Optional<AwsScenario> read(YamlNode root) {
     return mapping(
         root,
-        words.text("scenario"),
+        Text.of("demo.aws.scenario").in(language),
         file ->
             Optional.of(
                 new AwsScenario(
@@ -76,7 +73,7 @@ final class ScenarioReader {
   private <T> List<T> entries(
       MappingReader parent, String key, Function<MappingReader, Optional<T>> read) {
     return parent.list(key).stream()
-        .flatMap(node -> mapping(node, words.text("entry", key), read).stream())
+        .flatMap(node -> mapping(node, Text.of("demo.aws.entry", key).in(language), read).stream())
         .toList();
   }
 
@@ -127,7 +124,7 @@ final class ScenarioReader {
                   problems.error(
                       RunbookError.KEY_MISPLACED,
                       entry.keyPlace("page-size"),
-                      Text.literal(words.text("pages", operation.fullName()))));
+                      Text.literal(Text.of("demo.aws.pages", operation.fullName()).in(language))));
     }
     if (entry.find("status").isPresent() || entry.find("message").isPresent()) {
       entry.require("error");
@@ -250,11 +247,17 @@ final class ScenarioReader {
     String service = name.split(":", 2)[0];
     if (models.serviceNames().stream().noneMatch(pattern(service).asMatchPredicate())) {
       untyped.unknown(
-          written.place(), words.text("service", service), service, models.serviceNames());
+          written.place(),
+          Text.of("demo.aws.service", service).in(language),
+          service,
+          models.serviceNames());
     } else if (!service.contains("*")
         && models.namesBeside(name).stream().noneMatch(pattern(name).asMatchPredicate())) {
       untyped.unknown(
-          written.place(), words.text("operation", name), name, models.namesBeside(name));
+          written.place(),
+          Text.of("demo.aws.operation", name).in(language),
+          name,
+          models.namesBeside(name));
     }
     return models.operation(name);
   }
@@ -268,7 +271,7 @@ final class ScenarioReader {
                 problems.error(
                     RunbookError.NAME_INVALID,
                     name.place(),
-                    Text.literal(words.text("one.operation", name.text()))));
+                    Text.literal(Text.of("demo.aws.one.operation", name.text()).in(language))));
   }
 
   private Optional<String> resourceName(MappingReader entry, String key, ScenarioValues values) {
@@ -280,7 +283,7 @@ final class ScenarioReader {
                 problems.error(
                     RunbookError.NAME_INVALID,
                     name.place(),
-                    Text.literal(words.text("resource", name.text())));
+                    Text.literal(Text.of("demo.aws.resource", name.text()).in(language)));
               }
               return values.read(key, name, Optional.empty()).asText();
             });
@@ -292,7 +295,7 @@ final class ScenarioReader {
       problems.error(
           RunbookError.KEY_MISPLACED,
           entry.keyPlace(given.get(1)),
-          Text.literal(words.text("both", given.get(0), given.get(1))));
+          Text.literal(Text.of("demo.aws.both", given.get(0), given.get(1)).in(language)));
     }
   }
 }

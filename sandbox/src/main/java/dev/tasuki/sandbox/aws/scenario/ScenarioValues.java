@@ -9,7 +9,6 @@ import dev.tasuki.sandbox.aws.wire.MemberTrees;
 import dev.tasuki.sandbox.aws.wire.WireOperation;
 import dev.tasuki.sandbox.aws.wire.WireShape;
 import dev.tasuki.values.json.Json;
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import dev.tasuki.values.problem.Place;
@@ -28,13 +27,13 @@ import java.util.regex.MatchResult;
 /** Turns values of a scenario into JSON, and holds them against the model. */
 final class ScenarioValues {
   private final Problems problems;
-  private final Messages words;
+  private final Locale language;
   private final Optional<WireOperation> operation;
 
   /** The operation is empty for an entry that applies to several. */
   ScenarioValues(Problems problems, Locale language, Optional<WireOperation> operation) {
     this.problems = problems;
-    this.words = Messages.of(AwsScenario.class, language);
+    this.language = language;
     this.operation = operation;
   }
 
@@ -101,7 +100,11 @@ final class ScenarioValues {
     }
     Optional<WireShape> member = parent.member(name);
     if (member.isEmpty()) {
-      unknown(place, words.text("member", what, name), name, parent.members().keySet());
+      unknown(
+          place,
+          Text.of("demo.aws.member", what, name).in(language),
+          name,
+          parent.members().keySet());
     }
     return member;
   }
@@ -110,7 +113,9 @@ final class ScenarioValues {
     Problem problem = Problem.error(RunbookError.REFERENCE_UNKNOWN, place, Text.literal(message));
     problems.add(
         NearestName.of(name, known)
-            .map(near -> problem.withHint(Text.literal(words.text("nearest", near))))
+            .map(
+                near ->
+                    problem.withHint(Text.literal(Text.of("demo.aws.nearest", near).in(language))))
             .orElse(problem));
   }
 
@@ -124,7 +129,11 @@ final class ScenarioValues {
       if (!ScenarioTemplates.NAMES.contains(found.group(1))) {
         unknown(
             place,
-            words.text("placeholder", found.group(1), String.join(", ", ScenarioTemplates.NAMES)),
+            Text.of(
+                    "demo.aws.placeholder",
+                    found.group(1),
+                    String.join(", ", ScenarioTemplates.NAMES))
+                .in(language),
             found.group(1),
             ScenarioTemplates.NAMES);
       } else if (found.group(1).equals("request")) {
@@ -153,6 +162,6 @@ final class ScenarioValues {
     problems.error(
         RunbookError.VALUE_WRONG_KIND,
         node.place(),
-        Text.literal(words.text("type", name, shape.type())));
+        Text.literal(Text.of("demo.aws.type", name, shape.type()).in(language)));
   }
 }

@@ -5,7 +5,6 @@ import dev.tasuki.runs.view.NowText;
 import dev.tasuki.runs.view.RunText;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.testing.RunbookTestFile;
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.ProblemRenderer;
@@ -23,16 +22,14 @@ public final class RunbookTestText {
 
   private final Locale language;
   private final boolean color;
-  private final Messages messages;
 
   public RunbookTestText(Locale language, boolean color) {
     this.language = language;
     this.color = color;
-    this.messages = Messages.of(RunbookTestText.class, language);
   }
 
-  public Messages messages() {
-    return messages;
+  public Locale language() {
+    return language;
   }
 
   public String head(RunbookTestFile file) {
@@ -50,7 +47,7 @@ public final class RunbookTestText {
   /** One case in one line, and what differed below it. */
   public String result(CaseResult result) {
     String name = TerminalText.line(result.test().name());
-    String took = faint(messages.text("took", seconds(result.took())));
+    String took = faint(Text.of("tested.took", seconds(result.took())).in(language));
     if (result.passed()) {
       return INDENT + ink("32", "✓") + " " + name + "  " + took + "\n";
     }
@@ -71,16 +68,16 @@ public final class RunbookTestText {
           .difference()
           .forEach(
               line ->
-                  lines.add(
-                      INDENT.repeat(2)
-                          + at
-                          + ": "
-                          + TerminalText.line(line.in(messages.language()))));
+                  lines.add(INDENT.repeat(2) + at + ": " + TerminalText.line(line.in(language))));
       return lines;
     }
     lines.add(INDENT.repeat(2) + at + ": " + finding.what());
-    lines.add(INDENT.repeat(3) + messages.text("expected", TerminalText.line(finding.expected())));
-    lines.add(INDENT.repeat(3) + messages.text("actual", TerminalText.line(finding.actual())));
+    lines.add(
+        INDENT.repeat(3)
+            + Text.of("tested.expected", TerminalText.line(finding.expected())).in(language));
+    lines.add(
+        INDENT.repeat(3)
+            + Text.of("tested.actual", TerminalText.line(finding.actual())).in(language));
     for (String line : Text.inEnglish(finding.difference())) {
       String code = line.startsWith("-") ? "31" : line.startsWith("+") ? "32" : "";
       lines.add(INDENT.repeat(4) + ink(code, line));
@@ -92,7 +89,7 @@ public final class RunbookTestText {
     List<String> lines = new ArrayList<>();
     lines.add(
         INDENT.repeat(2)
-            + messages.text("tree", TerminalText.line(NowText.of(view, messages.language()))));
+            + Text.of("tested.tree", TerminalText.line(NowText.of(view, language))).in(language));
     Instant end = view.progress().ended().orElse(view.start().at());
     new RunText(new RunText.Style(language, color, ZoneOffset.UTC, Integer.MAX_VALUE, true))
         .tree(view, end)
@@ -107,10 +104,10 @@ public final class RunbookTestText {
     }
     Coverage coverage = result.coverage().get();
     List<String> missing = coverage.missing();
-    String line = INDENT + messages.text("coverage", coverage.percent());
+    String line = INDENT + Text.of("tested.coverage", coverage.percent()).in(language);
     return missing.isEmpty()
         ? line + "\n"
-        : line + ": " + messages.text("unreached", String.join(", ", missing)) + "\n";
+        : line + ": " + Text.of("tested.unreached", String.join(", ", missing)).in(language) + "\n";
   }
 
   public String summary(List<FileResult> results, Duration took) {
@@ -118,17 +115,20 @@ public final class RunbookTestText {
     long failed = results.stream().mapToLong(FileResult::failed).sum();
     long broken = results.stream().filter(RunbookTestText::broken).count();
     List<String> parts = new ArrayList<>();
-    parts.add(messages.text("cases", cases));
+    parts.add(Text.of("tested.cases", cases).in(language));
     if (failed > 0) {
-      parts.add(ink("31", messages.text("failed", failed)));
+      parts.add(ink("31", Text.of("tested.failed", failed).in(language)));
     }
     if (broken > 0) {
-      parts.add(ink("31", messages.text("broken", broken)));
+      parts.add(ink("31", Text.of("tested.broken", broken).in(language)));
     }
     if (failed == 0 && broken == 0 && cases > 0) {
-      parts.add(ink("32", messages.text("good")));
+      parts.add(ink("32", Text.of("tested.good").in(language)));
     }
-    return String.join(", ", parts) + "  " + faint(messages.text("took", seconds(took))) + "\n";
+    return String.join(", ", parts)
+        + "  "
+        + faint(Text.of("tested.took", seconds(took)).in(language))
+        + "\n";
   }
 
   public static boolean broken(FileResult result) {
@@ -142,11 +142,12 @@ public final class RunbookTestText {
             .filter(one -> one.coverage().filter(all -> all.percent() < percent).isPresent())
             .map(
                 one ->
-                    messages.text(
-                        "too.little",
-                        one.runbook(),
-                        one.coverage().orElseThrow().percent(),
-                        percent))
+                    Text.of(
+                            "tested.too.little",
+                            one.runbook(),
+                            one.coverage().orElseThrow().percent(),
+                            percent)
+                        .in(language))
             .toList();
     return lines.isEmpty() ? Optional.empty() : Optional.of(String.join("\n", lines) + "\n");
   }

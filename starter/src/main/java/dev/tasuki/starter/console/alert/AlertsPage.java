@@ -21,10 +21,10 @@ public record AlertsPage(List<AlertEntry> entries, boolean more) {
   public static String outcomeKey(AlertEntry entry) {
     String outcome = entry.what().outcome();
     if (outcome.startsWith("held-back")) {
-      return "alerts.held-back";
+      return "web.alerts.held-back";
     }
     return HANDLED.contains(outcome) || outcome.equals("unmatched")
-        ? "alerts." + outcome
-        : "alerts.unstarted";
+        ? "web.alerts." + outcome
+        : "web.alerts.unstarted";
   }
 }

@@ -43,7 +43,10 @@ public final class ParameterInputs {
     } else if (parameter.type() == ParameterType.BOOL) {
       input =
           Input.select(
-              name, parameter.name(), List.of("true", "false"), word -> words.text("bool." + word));
+              name,
+              parameter.name(),
+              List.of("true", "false"),
+              word -> words.text("web.bool." + word));
     } else if (choices.isEmpty()) {
       input = Input.line(name, parameter.name());
     } else {

@@ -257,21 +257,21 @@ final class HistoryRoutes {
     List<String> states = Stream.of(RunState.values()).map(RunState::word).toList();
     Stream<Input> days =
         Stream.of(
-            Input.of("date", "from", words.text("history.from"))
+            Input.of("date", "from", words.text("web.history.from"))
                 .holding(LocalDate.ofInstant(from, words.zone()).toString()),
-            Input.of("date", "to", words.text("history.to"))
+            Input.of("date", "to", words.text("web.history.to"))
                 .holding(LocalDate.ofInstant(lastDay, words.zone()).toString()));
     Stream<Input> others =
         Stream.of(
-                Input.line("q", words.text("history.words")),
+                Input.line("q", words.text("web.history.words")),
                 Input.select(
                     "target",
-                    words.text("target"),
+                    words.text("web.target"),
                     targets.all().stream().map(Target::name).toList(),
                     name -> name),
-                Input.line("member", words.text("member")),
-                Input.line("incident", words.text("incident")),
-                Input.select("state", words.text("state"), states, words::state))
+                Input.line("member", words.text("web.member")),
+                Input.line("incident", words.text("web.incident")),
+                Input.select("state", words.text("web.state"), states, words::state))
             .map(input -> input.holding(visit.query().get(input.name())));
     return Stream.concat(days, others).map(Input::optional).toList();
   }

@@ -27,6 +27,6 @@ public final class FixClicks {
             () ->
                 new PageReply.Moved(
                     PagePaths.offer(start.request().runbook(), run, offer),
-                    visit.words().text("fix.needs-plan")));
+                    visit.words().text("web.fix.needs-plan")));
   }
 }

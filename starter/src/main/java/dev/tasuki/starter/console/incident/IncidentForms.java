@@ -31,7 +31,7 @@ record IncidentForms(
   List<ActionForm> first() {
     List<ActionForm> forms = new ArrayList<>();
     if (incident.calls().stream().anyMatch(call -> meansReader(call.to()))) {
-      forms.add(form("acknowledge").primary().saying(text("acknowledge.about")));
+      forms.add(form("acknowledge").primary().saying(text("web.incident.acknowledge.about")));
     }
     if (incident.commander().isEmpty()
         || incident.handOver().filter(offer -> meansReader(offer.to())).isPresent()) {
@@ -39,7 +39,9 @@ record IncidentForms(
     }
     forms.add(
         form("news")
-            .asking(note(), Input.of("checkbox", "outside", text("news.outside")).optional()));
+            .asking(
+                note(),
+                Input.of("checkbox", "outside", text("web.incident.news.outside")).optional()));
     List<String> phases =
         Stream.of(IncidentPhase.values())
             .filter(it -> it != IncidentPhase.CLOSED)
@@ -50,7 +52,7 @@ record IncidentForms(
             .asking(
                 Input.radio(
                         "phase",
-                        text("phase.label"),
+                        text("web.incident.phase.label"),
                         phases,
                         word ->
                             IncidentWords.phase(
@@ -64,24 +66,29 @@ record IncidentForms(
     List<String> everybody =
         Stream.concat(people.groups().keySet().stream(), people.members().keySet().stream())
             .toList();
-    Input who = Input.select("who", text("who"), everybody, name -> name);
+    Input who = Input.select("who", text("web.incident.who"), everybody, name -> name);
     List<ActionForm> forms = new ArrayList<>();
     forms.add(
         form("severity")
             .asking(
-                Input.radio("severity", text("severity.label"), SEVERITIES, word -> word)
+                Input.radio(
+                        "severity", text("web.incident.severity.label"), SEVERITIES, word -> word)
                     .holding(incident.severity().word()),
                 reason().optional()));
-    forms.add(form("call").asking(who, Input.line("text", text("text")).optional()));
+    forms.add(form("call").asking(who, Input.line("text", text("web.incident.text")).optional()));
     forms.add(form("fact").asking(note()));
     forms.addAll(references());
     if (incident.commandedBy(visit.person().name())) {
-      forms.add(form("hand-over").asking(who, Input.area("text", text("situation"))));
+      forms.add(form("hand-over").asking(who, Input.area("text", text("web.incident.situation"))));
       forms.add(
-          ActionForm.of("deputy", text("deputy.name"))
-              .saying(text("deputy.about"))
+          ActionForm.of("deputy", text("web.incident.deputy.name"))
+              .saying(text("web.incident.deputy.about"))
               .asking(
-                  Input.select("who", text("deputy"), people.members().keySet(), name -> name)));
+                  Input.select(
+                      "who",
+                      text("web.incident.deputy"),
+                      people.members().keySet(),
+                      name -> name)));
     }
     if (!triggers.isEmpty()) {
       forms.add(aware());
@@ -89,31 +96,37 @@ record IncidentForms(
     forms.add(
         form("todo")
             .asking(
-                Input.line("text", text("todo.what")),
+                Input.line("text", text("web.incident.todo.what")),
                 who,
-                Input.of("date", "due", text("todo.due"))));
+                Input.of("date", "due", text("web.incident.todo.due"))));
     forms.add(form("close").danger().asking(reason().requiredIf(incident.phase().active())));
     return whileOpen(forms);
   }
 
   private List<ActionForm> references() {
-    Input address = Input.line("address", text("address"));
+    Input address = Input.line("address", text("web.incident.address"));
     return List.of(
         form("attach")
             .asking(
-                Input.line("text", text("attach.title")), address.withHint(text("attach.hint"))),
+                Input.line("text", text("web.incident.attach.title")),
+                address.withHint(text("web.incident.attach.hint"))),
         form("link")
-            .asking(Input.line("name", text("link.name")).withHint(text("link.hint")), address),
-        form("join").saying(text("join.about")).asking(Input.line("run", text("join.run"))));
+            .asking(
+                Input.line("name", text("web.incident.link.name"))
+                    .withHint(text("web.incident.link.hint")),
+                address),
+        form("join")
+            .saying(text("web.incident.join.about"))
+            .asking(Input.line("run", text("web.incident.join.run"))));
   }
 
   private ActionForm aware() {
     return form("aware")
-        .saying(text("aware.about"))
+        .saying(text("web.incident.aware.about"))
         .asking(
-            Input.select("trigger", text("aware.trigger"), triggers, name -> name),
-            Input.of("datetime-local", "since", text("aware.since"))
-                .withHint(text("aware.hint", visit.words().zoneName()))
+            Input.select("trigger", text("web.incident.aware.trigger"), triggers, name -> name),
+            Input.of("datetime-local", "since", text("web.incident.aware.since"))
+                .withHint(text("web.incident.aware.hint", visit.words().zoneName()))
                 .optional(),
             note().optional());
   }
@@ -145,7 +158,7 @@ record IncidentForms(
       ActionForm ticket =
           form("todo-ticket")
               .carrying("about", actionItem.number())
-              .asking(Input.line("ticket", text("todo-ticket.label")));
+              .asking(Input.line("ticket", text("web.incident.todo-ticket.label")));
       items.add(
           item(
               "todo",
@@ -163,7 +176,7 @@ record IncidentForms(
       forms.add(
           form("sign")
               .primary()
-              .saying(text("sign.about"))
+              .saying(text("web.incident.sign.about"))
               .carrying("revision", incident.revision()));
     }
     IncidentView.FIELDS.stream().map(this::field).forEach(forms::add);
@@ -171,7 +184,7 @@ record IncidentForms(
   }
 
   private ActionForm field(String name) {
-    String label = text("field." + name);
+    String label = text("web.incident.field." + name);
     String value = incident.fields().getOrDefault(name, "");
     Input input =
         TIMES.contains(name)
@@ -179,13 +192,16 @@ record IncidentForms(
                 .holding(MomentText.parse(value).map(visit.words()::local).orElse(""))
                 .withHint(visit.words().zoneName())
             : Input.area("text", label).holding(value);
-    return ActionForm.of("field", text(value.isEmpty() ? "field.add" : "field.edit", label))
+    return ActionForm.of(
+            "field",
+            text(value.isEmpty() ? "web.incident.field.add" : "web.incident.field.edit", label))
         .carrying("about", name)
         .asking(input);
   }
 
   private Item item(String kind, String what, boolean done, List<ActionForm> forms) {
-    return new Item(text("item." + kind), what, done, may && !done ? forms : List.of());
+    return new Item(
+        text("web.incident.item." + kind), what, done, may && !done ? forms : List.of());
   }
 
   private List<ActionForm> whileOpen(List<ActionForm> forms) {
@@ -197,22 +213,22 @@ record IncidentForms(
   }
 
   private ActionForm form(String order) {
-    return ActionForm.of(order, text(order));
+    return ActionForm.of(order, text("web.incident." + order));
   }
 
   private Input note() {
-    return Input.area("text", text("text"));
+    return Input.area("text", text("web.incident.text"));
   }
 
   private Input reason() {
-    return Input.area("text", visit.words().text("reason"));
+    return Input.area("text", visit.words().text("web.reason"));
   }
 
   private Input proof() {
-    return Input.line("text", visit.words().text("proof"));
+    return Input.line("text", visit.words().text("web.proof"));
   }
 
   private String text(String key, Object... arguments) {
-    return visit.words().text("incident." + key, arguments);
+    return visit.words().text(key, arguments);
   }
 }

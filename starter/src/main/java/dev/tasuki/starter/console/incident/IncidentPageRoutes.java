@@ -90,7 +90,8 @@ final class IncidentPageRoutes {
               incidents.open(
                   visit.person(), FormCommands.opening(visit.form()), visit.form().clickId());
           return new PageReply.Moved(
-              PagePaths.incident(opened.id()), visit.words().text("incident.opened", opened.id()));
+              PagePaths.incident(opened.id()),
+              visit.words().text("web.incident.opened", opened.id()));
         },
         this::listing);
   }
@@ -181,29 +182,29 @@ final class IncidentPageRoutes {
 
   private ActionForm opening(Visit visit) {
     PageWords words = visit.words();
-    return ActionForm.of("open", words.text("incident.open"))
+    return ActionForm.of("open", words.text("web.incident.open"))
         .primary()
         .asking(
-            Input.line("title", words.text("incident.title")),
+            Input.line("title", words.text("web.incident.title")),
             Input.radio(
                 "severity",
-                words.text("incident.severity.label"),
+                words.text("web.incident.severity.label"),
                 IncidentForms.SEVERITIES,
                 word -> word),
             Input.select(
                     "target",
-                    words.text("target"),
+                    words.text("web.target"),
                     targets.all().stream().map(Target::name).toList(),
                     name -> name)
                 .optional(),
-            Input.line("service", words.text("incident.service")).optional(),
+            Input.line("service", words.text("web.incident.service")).optional(),
             Input.select(
                     "restricted",
-                    words.text("incident.restricted.label"),
+                    words.text("web.incident.restricted.label"),
                     visit.person().groups(),
                     name -> name)
                 .optional(),
-            Input.of("checkbox", "security", words.text("incident.security")).optional());
+            Input.of("checkbox", "security", words.text("web.incident.security")).optional());
   }
 
   private PageReply page(Visit visit, String id) {

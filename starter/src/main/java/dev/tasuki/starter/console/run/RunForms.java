@@ -40,24 +40,26 @@ record RunForms(Visit visit, RunView run, Allowances allowances, Optional<BreakG
     List<ActionForm> forms = new ArrayList<>();
     if (yours) {
       ActionForm approve =
-          ActionForm.of(UserCommand.APPROVE, text("approve"))
+          ActionForm.of(UserCommand.APPROVE, text("web.approve"))
               .primary()
               .saying(
                   request.ask()
                       + " "
-                      + text("approve.about", run.target().name(), run.target().environment()));
+                      + text("web.approve.about", run.target().name(), run.target().environment()));
       forms.add(
           request.confirm().isEmpty()
               ? approve
-              : approve.asking(Input.line("confirm", text("approve.type", request.confirm()))));
+              : approve.asking(Input.line("confirm", text("web.approve.type", request.confirm()))));
       forms.add(
-          ActionForm.of(UserCommand.DENY, text("deny")).danger().asking(reason(UserCommand.DENY)));
+          ActionForm.of(UserCommand.DENY, text("web.deny"))
+              .danger()
+              .asking(reason(UserCommand.DENY)));
     }
     if (request.confirm().isEmpty()
         && breakGlass.filter(it -> visit.person().groups().contains(it.group())).isPresent()) {
       forms.add(
-          ActionForm.of(UserCommand.BREAK_GLASS, text("glass"))
-              .saying(text("glass.about"))
+          ActionForm.of(UserCommand.BREAK_GLASS, text("web.glass"))
+              .saying(text("web.glass.about"))
               .asking(reason(UserCommand.BREAK_GLASS)));
     }
     return forms.stream()
@@ -88,7 +90,7 @@ record RunForms(Visit visit, RunView run, Allowances allowances, Optional<BreakG
             .mapToObj(at -> Input.of("checkbox", TICK + (at + 1), form.checklist().get(at)))
             .toList();
     return List.of(
-        about(ActionForm.of(UserCommand.ANSWER, text("answer")), form.path(), form.revision())
+        about(ActionForm.of(UserCommand.ANSWER, text("web.answer")), form.path(), form.revision())
             .primary()
             .asking(checklist)
             .asking(
@@ -105,9 +107,9 @@ record RunForms(Visit visit, RunView run, Allowances allowances, Optional<BreakG
                 .anyMatch(gate -> visit.person().groups().contains(gate.review()));
     return yours
         ? List.of(
-            ActionForm.of(UserCommand.REVIEW, text("review.do"))
+            ActionForm.of(UserCommand.REVIEW, text("web.review.do"))
                 .primary()
-                .asking(Input.area("reason", text("review.note"))))
+                .asking(Input.area("reason", text("web.review.note"))))
         : List.of();
   }
 
@@ -116,17 +118,17 @@ record RunForms(Visit visit, RunView run, Allowances allowances, Optional<BreakG
     if (may(Verb.EXECUTE) || may(Verb.ofMode(run.start().mode().word()))) {
       forms.add(
           run.state() == RunState.PAUSED
-              ? ActionForm.of(UserCommand.RESUME, text("resume"))
-                  .saying(text("resume.about"))
+              ? ActionForm.of(UserCommand.RESUME, text("web.resume"))
+                  .saying(text("web.resume.about"))
                   .asking(reason(UserCommand.RESUME))
-              : ActionForm.of(UserCommand.PAUSE, text("pause"))
-                  .saying(text("pause.about"))
+              : ActionForm.of(UserCommand.PAUSE, text("web.pause"))
+                  .saying(text("web.pause.about"))
                   .asking(reason(UserCommand.PAUSE)));
     }
     if (mayCommand()) {
       forms.add(
           about(
-              abort(ActionForm.of(UserCommand.ABORT, text("stop")))
+              abort(ActionForm.of(UserCommand.ABORT, text("web.stop")))
                   .asking(reason(UserCommand.ABORT)),
               "",
               0));
@@ -144,7 +146,8 @@ record RunForms(Visit visit, RunView run, Allowances allowances, Optional<BreakG
           case DONE ->
               form.asking(
                       held.needed().stream().map(name -> Input.line(FIELD + name, name)).toList())
-                  .asking(held.proof() ? List.of(Input.line("proof", text("proof"))) : List.of());
+                  .asking(
+                      held.proof() ? List.of(Input.line("proof", text("web.proof"))) : List.of());
           case ABORT -> abort(form);
           case SKIP, UNDO, PASS, CLOSE -> form;
         };
@@ -153,7 +156,7 @@ record RunForms(Visit visit, RunView run, Allowances allowances, Optional<BreakG
 
   private Input changeable(HeldStep held, String name) {
     String now = visit.words().value(held.input().getOrDefault(name, "–"));
-    return Input.line(FIELD + name, name).optional().withHint(text("held.input", now));
+    return Input.line(FIELD + name, name).optional().withHint(text("web.held.input", now));
   }
 
   /**
@@ -165,9 +168,9 @@ record RunForms(Visit visit, RunView run, Allowances allowances, Optional<BreakG
         .asking(
             Input.radio(
                 "changes",
-                text("stop.changes"),
+                text("web.stop.changes"),
                 List.of("undo", "leave"),
-                word -> text("stop." + word)));
+                word -> text("web.stop." + word)));
   }
 
   private ActionForm about(ActionForm form, String step, int revision) {
@@ -177,7 +180,7 @@ record RunForms(Visit visit, RunView run, Allowances allowances, Optional<BreakG
   }
 
   private Input reason(UserCommand command) {
-    return Input.area("reason", text("reason")).requiredIf(command.needsReason());
+    return Input.area("reason", text("web.reason")).requiredIf(command.needsReason());
   }
 
   private boolean mayCommand() {

@@ -113,10 +113,10 @@ final class StartRoutes {
     List<String> places = places(runbook.target());
     List<String> modes = Stream.of(Mode.values()).map(Mode::word).toList();
     Input target =
-        Input.select("target", words.text("target"), places, name -> name)
+        Input.select("target", words.text("web.target"), places, name -> name)
             .holding(given.target().orElse(places.size() == 1 ? places.getFirst() : ""));
     ActionForm form =
-        ActionForm.of("plan", words.text("plan.show"))
+        ActionForm.of("plan", words.text("web.plan.show"))
             .primary()
             .asking(runbook.target() == TargetKind.NONE ? List.of() : List.of(target))
             .asking(
@@ -127,14 +127,14 @@ final class StartRoutes {
             .asking(
                 Input.radio(
                         "mode",
-                        words.text("mode"),
+                        words.text("web.mode"),
                         modes,
-                        word -> words.text("mode." + word + ".about"))
+                        word -> words.text("web.mode." + word + ".about"))
                     .holding(given.mode().orElse(Mode.DRY_RUN.word())),
-                Input.line("reason", words.text("reason"))
+                Input.line("reason", words.text("web.reason"))
                     .optional()
                     .holding(given.reason().orElse("")),
-                Input.line("incident", words.text("incident"))
+                Input.line("incident", words.text("web.incident"))
                     .optional()
                     .holding(given.incident().orElse("")));
     PinnedRunbook pinned =
@@ -159,7 +159,8 @@ final class StartRoutes {
     PlanAnswer plan = runs.plan(visit.person(), request);
     ActionForm start =
         carrying(
-                ActionForm.of("start", words.text("plan.start." + request.mode().orElseThrow())),
+                ActionForm.of(
+                    "start", words.text("web.plan.start." + request.mode().orElseThrow())),
                 visit.form())
             .primary()
             .carrying("definition", plan.definitionDigest());
@@ -170,9 +171,10 @@ final class StartRoutes {
             plan,
             request,
             needsTyping(request, plan)
-                ? start.asking(Input.line("confirm", words.text("plan.type", plan.target().name())))
+                ? start.asking(
+                    Input.line("confirm", words.text("web.plan.type", plan.target().name())))
                 : start,
-            carrying(ActionForm.of("edit", words.text("plan.edit")), visit.form())));
+            carrying(ActionForm.of("edit", words.text("web.plan.edit")), visit.form())));
   }
 
   private PageReply start(Visit visit, String id) {
@@ -187,7 +189,7 @@ final class StartRoutes {
     StartAnswer answer = runs.start(visit.person(), request, Optional.of(visit.form().clickId()));
     return new PageReply.Moved(
         PagePaths.run(answer.id()),
-        visit.words().text(answer.joined() ? "plan.joined" : "plan.started"));
+        visit.words().text(answer.joined() ? "web.plan.joined" : "web.plan.started"));
   }
 
   private static boolean needsTyping(StartRequest request, PlanAnswer plan) {

@@ -20,9 +20,9 @@ import java.util.List;
 public record StatusForms(Visit visit, boolean executes, List<String> targets) {
   public List<ActionForm> killSwitch() {
     return offered(
-        form(UserCommand.PAUSE, "status.kill")
+        form(UserCommand.PAUSE, "web.status.kill")
             .danger()
-            .saying(text("status.kill.about"))
+            .saying(text("web.status.kill.about"))
             .carrying("scope", SwitchScope.EVERYTHING.word()));
   }
 
@@ -30,26 +30,28 @@ public record StatusForms(Visit visit, boolean executes, List<String> targets) {
     return offered(
         form(
                 UserCommand.PAUSE,
-                "status.pause-target",
-                Input.select("name", text("target"), targets, name -> name))
+                "web.status.pause-target",
+                Input.select("name", text("web.target"), targets, name -> name))
             .carrying("scope", SwitchScope.TARGET.word()));
   }
 
   public List<ActionForm> resume(SwitchScope scope, String name) {
     return offered(
-        form(UserCommand.RESUME, "resume").carrying("scope", scope.word()).carrying("name", name));
+        form(UserCommand.RESUME, "web.resume")
+            .carrying("scope", scope.word())
+            .carrying("name", name));
   }
 
   public List<ActionForm> declareFreeze() {
     return offered(
         form(
             UserCommand.DECLARE_FREEZE,
-            "status.freeze",
-            Input.line("name", text("status.freeze.name"))
-                .withHint(text("status.freeze.name.hint")),
-            Input.select("target", text("target"), targets, name -> name)
+            "web.status.freeze",
+            Input.line("name", text("web.status.freeze.name"))
+                .withHint(text("web.status.freeze.name.hint")),
+            Input.select("target", text("web.target"), targets, name -> name)
                 .optional()
-                .withHint(text("status.freeze.target.hint")),
+                .withHint(text("web.status.freeze.target.hint")),
             until()));
   }
 
@@ -57,12 +59,12 @@ public record StatusForms(Visit visit, boolean executes, List<String> targets) {
   public List<ActionForm> lift(FreezeView freeze) {
     return freeze.by().isEmpty()
         ? List.of()
-        : List.of(form(UserCommand.LIFT_FREEZE, "status.lift").carrying("name", freeze.name()));
+        : List.of(form(UserCommand.LIFT_FREEZE, "web.status.lift").carrying("name", freeze.name()));
   }
 
   public List<ActionForm> close(Breaker breaker) {
     return offered(
-        form(UserCommand.CLOSE_BREAKER, "status.close")
+        form(UserCommand.CLOSE_BREAKER, "web.status.close")
             .carrying("runbook", breaker.runbook())
             .carrying("target", breaker.target()));
   }
@@ -71,21 +73,21 @@ public record StatusForms(Visit visit, boolean executes, List<String> targets) {
     return lock.queue().isEmpty()
         ? List.of()
         : offered(
-            form(UserCommand.TAKE_LOCK, "status.take")
+            form(UserCommand.TAKE_LOCK, "web.status.take")
                 .danger()
-                .saying(text("status.take.about"))
+                .saying(text("web.status.take.about"))
                 .carrying("name", lock.key()));
   }
 
   /** Whoever is on call may have no other rights, so the schedule alone says who may take over. */
   public List<ActionForm> shifts(OnCallView schedule) {
     ActionForm take =
-        form(UserCommand.TAKE_SHIFT, "status.shift.take", until())
-            .saying(text("status.shift.take.about"))
+        form(UserCommand.TAKE_SHIFT, "web.status.shift.take", until())
+            .saying(text("web.status.shift.take.about"))
             .carrying("name", schedule.schedule());
     ActionForm giveBack =
-        form(UserCommand.GIVE_BACK_SHIFT, "status.shift.give-back")
-            .saying(text("status.shift.give-back.about"))
+        form(UserCommand.GIVE_BACK_SHIFT, "web.status.shift.give-back")
+            .saying(text("web.status.shift.give-back.about"))
             .carrying("name", schedule.schedule());
     return schedule.takeovers().isEmpty() ? List.of(take) : List.of(take, giveBack);
   }
@@ -94,11 +96,11 @@ public record StatusForms(Visit visit, boolean executes, List<String> targets) {
     return switch (schedule.state()) {
       case ACTIVE ->
           offered(
-              form(UserCommand.PAUSE_SCHEDULE, "pause")
-                  .saying(text("status.schedule.pause.about"))
+              form(UserCommand.PAUSE_SCHEDULE, "web.pause")
+                  .saying(text("web.status.schedule.pause.about"))
                   .carrying("name", schedule.id()));
       case PAUSED ->
-          offered(form(UserCommand.RESUME_SCHEDULE, "resume").carrying("name", schedule.id()));
+          offered(form(UserCommand.RESUME_SCHEDULE, "web.resume").carrying("name", schedule.id()));
       case PENDING, REFUSED -> List.of();
     };
   }
@@ -110,11 +112,11 @@ public record StatusForms(Visit visit, boolean executes, List<String> targets) {
   private ActionForm form(UserCommand command, String label, Input... inputs) {
     return ActionForm.of(command, text(label))
         .asking(inputs)
-        .asking(Input.area("reason", text("reason")).requiredIf(command.needsReason()));
+        .asking(Input.area("reason", text("web.reason")).requiredIf(command.needsReason()));
   }
 
   private Input until() {
-    return Input.of("datetime-local", "until", text("status.freeze.until"))
+    return Input.of("datetime-local", "until", text("web.status.freeze.until"))
         .optional()
         .withHint(visit.words().zoneName());
   }

@@ -38,12 +38,12 @@ record AnswerDialog(RunService service) {
               item + ". " + form.checklist().get(item - 1),
               InputElement.among(
                   "checkboxes",
-                  List.of(InputElement.Option.of(visit.text("answer.tick"), "done")),
+                  List.of(InputElement.Option.of(visit.text("dialog.answer.tick"), "done")),
                   List.of())));
     }
     ParameterText.of(form, visit.language())
         .forEach(field -> blocks.add(ParameterFields.of(visit, field, Optional.empty(), false)));
-    return visit.form("answer", RunButtons.ANSWER, visit.request().value(), blocks);
+    return visit.form("dialog.answer", RunButtons.ANSWER, visit.request().value(), blocks);
   }
 
   SlackReply sent(PersonRequest visit) {

@@ -55,7 +55,7 @@ record BrokenNow(
   /** A part that cannot be read in time says so, and never looks like an empty one. */
   private static CompletableFuture<List<Block>> read(
       PersonRequest visit, String name, Supplier<List<Block>> part) {
-    List<Block> unknown = List.of(Block.Section.of(visit.text("home." + name + ".unknown")));
+    List<Block> unknown = List.of(Block.Section.of(visit.text("dialog.home." + name + ".unknown")));
     return CompletableFuture.supplyAsync(
             () -> {
               try {
@@ -73,7 +73,8 @@ record BrokenNow(
     OpenFailures.Found found = service.failures(visit.person(), visit.language());
     List<OpenFailure> all = found.failures();
     List<Block> blocks = new ArrayList<>();
-    blocks.add(Block.Header.of(visit.text("home.failures", all.size() + (found.cut() ? "+" : ""))));
+    blocks.add(
+        Block.Header.of(visit.text("dialog.home.failures", all.size() + (found.cut() ? "+" : ""))));
     found.unheard().stream()
         .limit(MOST_FAILURES)
         .forEach(why -> blocks.add(Block.Context.of(SlackText.said(why, LONGEST))));
@@ -93,7 +94,8 @@ record BrokenNow(
     }
     if (all.size() > MOST_FAILURES) {
       blocks.add(
-          Block.Context.of(visit.text("more", Integer.toString(all.size() - MOST_FAILURES))));
+          Block.Context.of(
+              visit.text("dialog.more", Integer.toString(all.size() - MOST_FAILURES))));
     }
     return blocks;
   }
@@ -107,7 +109,7 @@ record BrokenNow(
     List<String> lines = new ArrayList<>();
     lines.add(
         visit.text(
-            "home.since",
+            "dialog.home.since",
             SlackText.line(what, LONGEST),
             SlackText.line(failure.run().target(), 100),
             SlackText.date(failure.since())));
@@ -115,11 +117,11 @@ record BrokenNow(
         .filter(it -> !it.isEmpty())
         .forEach(it -> lines.add(SlackText.said(it, LONGEST)));
     if (failure.fixRun().isPresent()) {
-      lines.add(visit.text("home.fix", HomeDialog.state(visit, failure.fixRun().get())));
+      lines.add(visit.text("dialog.home.fix", HomeDialog.state(visit, failure.fixRun().get())));
     } else if (failure.run().ended().isEmpty()) {
       lines.add(
           visit.text(
-              "home.run",
+              "dialog.home.run",
               SlackText.line(failure.title(), LONGEST),
               HomeDialog.state(visit, failure.run())));
     }
@@ -134,13 +136,13 @@ record BrokenNow(
           IncidentText.of(view, clock.instant(), visit.language(), configuration.zone()).headline();
       rows.add(Block.Row.of(SlackText.line(headline, LONGEST), messages.button(view, "show")));
     }
-    return part(visit, "home.incidents", rows);
+    return part(visit, "dialog.home.incidents", rows);
   }
 
   private List<Block> pauses(PersonRequest visit) {
     return part(
         visit,
-        "home.pauses",
+        "dialog.home.pauses",
         service.pauses(visit.person()).stream()
             .sorted(Comparator.comparing(pause -> pause.scope() == SwitchScope.RUN))
             .map(
@@ -162,19 +164,19 @@ record BrokenNow(
                           visit,
                           summary.id(),
                           visit.text(
-                              "home.since",
+                              "dialog.home.since",
                               SlackText.line(what, LONGEST),
                               SlackText.line(summary.target(), 100),
                               SlackText.date(summary.started())))));
     }
-    return part(visit, "home.measures", rows);
+    return part(visit, "dialog.home.measures", rows);
   }
 
   private static List<Block> part(PersonRequest visit, String heading, List<Block> rows) {
     List<Block> blocks = new ArrayList<>();
     if (!rows.isEmpty()) {
       blocks.add(Block.Header.of(visit.text(heading, Integer.toString(rows.size()))));
-      blocks.addAll(Lines.firstBlocks(rows, MOST_ROWS, visit.texts()));
+      blocks.addAll(Lines.firstBlocks(rows, MOST_ROWS, visit.language()));
     }
     return blocks;
   }

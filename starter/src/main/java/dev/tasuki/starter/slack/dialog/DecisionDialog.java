@@ -64,16 +64,16 @@ record DecisionDialog(RunService service) {
         throw e;
       }
       return new SlackReply.Refused(
-          Declined.markup(e, visit.texts()) + "\n" + visit.text("listed-only"));
+          Declined.markup(e, visit.language()) + "\n" + visit.text("dialog.listed-only"));
     }
   }
 
   SlackReply askName(PersonRequest visit) {
-    return ask(visit, "typed", InputElement.line("").with("max_length", 255));
+    return ask(visit, "dialog.typed", InputElement.line("").with("max_length", 255));
   }
 
   SlackReply named(PersonRequest visit) {
-    return given(visit, "typed", name -> approve(visit, TypedCommand.narrow(name)));
+    return given(visit, "dialog.typed", name -> approve(visit, TypedCommand.narrow(name)));
   }
 
   SlackReply askReason(PersonRequest visit) {
@@ -83,23 +83,26 @@ record DecisionDialog(RunService service) {
   static SlackReply reasonForm(
       PersonRequest visit, ApprovalReference request, Asked asked, String reason) {
     return visit.form(
-        "deny",
+        "dialog.deny",
         ApprovalReference.DENY,
         request.text(),
-        blocks(visit, "deny", request, asked, InputElement.reason(reason)));
+        blocks(visit, "dialog.deny", request, asked, InputElement.reason(reason)));
   }
 
   SlackReply denied(PersonRequest visit) {
-    return given(visit, "deny", reason -> decide(visit, visit.person(), Verdict.DENY, reason, ""));
+    return given(
+        visit, "dialog.deny", reason -> decide(visit, visit.person(), Verdict.DENY, reason, ""));
   }
 
   SlackReply askBreakGlass(PersonRequest visit) {
-    return ask(visit, "glass", InputElement.reason(""));
+    return ask(visit, "dialog.glass", InputElement.reason(""));
   }
 
   SlackReply breakGlass(PersonRequest visit) {
     return given(
-        visit, "glass", reason -> decide(visit, visit.listed(), Verdict.APPROVE, reason, ""));
+        visit,
+        "dialog.glass",
+        reason -> decide(visit, visit.listed(), Verdict.APPROVE, reason, ""));
   }
 
   /**
@@ -109,32 +112,35 @@ record DecisionDialog(RunService service) {
     typed.allow();
     ReviewView view =
         service.toReview(
-            visit.person(), typed.subject().orElseThrow(() -> Declined.usage("typed.review")));
+            visit.person(),
+            typed.subject().orElseThrow(() -> Declined.usage("dialog.typed.review")));
     List<String> lines =
-        new ArrayList<>(List.of(visit.text("review.about", SlackText.code(view.run(), 300))));
+        new ArrayList<>(
+            List.of(visit.text("dialog.review.about", SlackText.code(view.run(), 300))));
     lines.addAll(
         Lines.first(
             view.gates().stream().map(gate -> reviewLine(visit, gate)).toList(),
             MOST_GATES,
-            visit.texts()));
+            visit.language()));
     if (view.review().isPresent()) {
       ReviewRecord done = view.review().get();
       lines.add(
           visit.text(
-              "review.done",
+              "dialog.review.done",
               SlackText.line(done.person().name(), 100),
               SlackText.line(done.note(), 600)));
-      return visit.window("review", Lines.sections(lines));
+      return visit.window("dialog.review", Lines.sections(lines));
     }
     List<Block> blocks = new ArrayList<>(Lines.sections(lines));
     blocks.add(
-        Block.Input.of(FIELD, visit.text("review.label"), InputElement.reason(typed.reason(1))));
-    return visit.form("review", REVIEW, view.run(), blocks);
+        Block.Input.of(
+            FIELD, visit.text("dialog.review.label"), InputElement.reason(typed.reason(1))));
+    return visit.form("dialog.review", REVIEW, view.run(), blocks);
   }
 
   private static String reviewLine(PersonRequest visit, BrokenGate gate) {
     return visit.text(
-        "review.gate",
+        "dialog.review.gate",
         SlackText.line(gate.ask(), 600),
         SlackText.line(gate.person(), 100),
         SlackText.date(gate.at()),
@@ -146,7 +152,7 @@ record DecisionDialog(RunService service) {
     SlackRequest form = visit.request();
     return given(
         visit,
-        "review",
+        "dialog.review",
         note ->
             visit.said(
                 service.review(
@@ -236,6 +242,6 @@ record DecisionDialog(RunService service) {
 
   private static ApprovalReference approvalRequest(PersonRequest visit) {
     return ApprovalReference.parse(visit.request().value())
-        .orElseThrow(() -> Declined.usage("not-ours"));
+        .orElseThrow(() -> Declined.usage("dialog.not-ours"));
   }
 }

@@ -3,13 +3,12 @@ package dev.tasuki.starter.slack.dialog;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.slack.blockkit.SlackText;
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.ErrorText;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** A refusal whose text, with its markup, is among the messages of this package. */
+/** A refusal whose text, with its markup, is in the bundle {@code dialog}. */
 public final class Declined extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -28,23 +27,23 @@ public final class Declined extends RuntimeException {
     return new Declined(RunbookError.USAGE_WRONG, key, data);
   }
 
-  public String markup(Messages texts) {
-    return texts.text("refused", why(texts), error.id());
+  public String markup(Locale language) {
+    return Text.of("dialog.refused", why(language), error.id()).in(language);
   }
 
   /** Any other refusal, in the same form. */
-  public static String markup(RunbookException refusal, Messages texts) {
-    String why = ErrorText.of(refusal, texts.language());
-    return texts.text("refused", SlackText.lines(why, 2000), refusal.error().id());
+  public static String markup(RunbookException refusal, Locale language) {
+    String why = ErrorText.of(refusal, language);
+    return Text.of("dialog.refused", SlackText.lines(why, 2000), refusal.error().id()).in(language);
   }
 
   /** The refusal in English, for the audit log. */
   public RunbookException inEnglish() {
-    return new RunbookException(
-        error, Text.literal(SlackText.shown(why(Messages.of(Declined.class, Locale.ENGLISH)))));
+    return new RunbookException(error, Text.literal(SlackText.shown(why(Locale.ENGLISH))));
   }
 
-  private String why(Messages texts) {
-    return texts.text(key, Stream.of(data).map(text -> SlackText.line(text, 200)).toArray());
+  private String why(Locale language) {
+    return Text.of(key, Stream.of(data).map(text -> SlackText.line(text, 200)).toArray())
+        .in(language);
   }
 }

@@ -77,7 +77,7 @@ public final class Dialogs {
     PauseDialog pause = new PauseDialog(service);
 
     alias((visit, _) -> home.home(visit), "");
-    alias((visit, _) -> SlackReply.Said.of(visit.text("help")), "help", "--help");
+    alias((visit, _) -> SlackReply.Said.of(visit.text("dialog.help")), "help", "--help");
     alias((visit, _) -> home.mine(visit), "mine");
     word(UserCommand.LIST_FAILURES, (visit, _) -> home.home(visit));
     word(UserCommand.LIST_TEMPORARY, (visit, _) -> home.home(visit));
@@ -210,7 +210,7 @@ public final class Dialogs {
     String firstTwo = firstTwo(line);
     Optional<CommandGap> gap = UserCommand.named(firstTwo).flatMap(FrontEnd.SLACK::gap);
     if (gap.isPresent()) {
-      throw Declined.usage("typed.gap", firstTwo, gap.get().why(visit.language()));
+      throw Declined.usage("dialog.typed.gap", firstTwo, gap.get().why(visit.language()));
     }
     if (TypedCommand.narrow(line[0]).matches("(?i)incidents?")) {
       return incident.typed(visit, line.length > 1 ? line[1] : "");
@@ -220,7 +220,7 @@ public final class Dialogs {
         words.getOrDefault(firstTwo, words.get(typed.verb()));
     if (handler == null) {
       throw Declined.usage(
-          "typed.verb",
+          "dialog.typed.verb",
           typed.verb(),
           NearestName.of(typed.verb(), words.keySet()).orElse("search " + typed.text()));
     }
@@ -233,7 +233,7 @@ public final class Dialogs {
   }
 
   private static SlackReply unknown(PersonRequest visit) {
-    return new SlackReply.Refused(Declined.usage("not-ours").markup(visit.texts()));
+    return new SlackReply.Refused(Declined.usage("dialog.not-ours").markup(visit.language()));
   }
 
   private void word(

@@ -49,11 +49,11 @@ record HeldDialog(RunService service) {
               .withHint(
                   way == WayOn.RETRY
                       ? visit.text(
-                          "held.input", String.valueOf(held.input().getOrDefault(name, "–")))
+                          "dialog.held.input", String.valueOf(held.input().getOrDefault(name, "–")))
                       : ""));
     }
     if (way == WayOn.DONE && held.proof()) {
-      blocks.add(Block.Input.of(PROOF, visit.text("held.proof"), InputElement.line("")));
+      blocks.add(Block.Input.of(PROOF, visit.text("dialog.held.proof"), InputElement.line("")));
     }
     if (way == WayOn.ABORT || way == WayOn.UNDO || way == WayOn.CLOSE) {
       blocks.add(Block.Section.of(changed(visit, view)));
@@ -62,7 +62,7 @@ record HeldDialog(RunService service) {
       blocks.add(changes(visit, List.of()));
     }
     blocks.add(visit.reason(UserCommand.of(way), ""));
-    return visit.form("held", RunButtons.way(way.word()), visit.request().value(), blocks);
+    return visit.form("dialog.held", RunButtons.way(way.word()), visit.request().value(), blocks);
   }
 
   SlackReply ordered(PersonRequest visit, WayOn way) {
@@ -93,7 +93,9 @@ record HeldDialog(RunService service) {
     typed.allow("reason", UNDO, LEAVE);
     RunView view =
         service
-            .page(visit.person(), typed.subject().orElseThrow(() -> Declined.usage("typed.stop")))
+            .page(
+                visit.person(),
+                typed.subject().orElseThrow(() -> Declined.usage("dialog.typed.stop")))
             .view();
     List<String> said = Stream.of(UNDO, LEAVE).filter(typed::flag).toList();
     return said.size() == 1 && !typed.reason(1).isEmpty()
@@ -128,7 +130,7 @@ record HeldDialog(RunService service) {
       throw outdated(visit, view);
     }
     return visit.form(
-        "stop",
+        "dialog.stop",
         RunButtons.STOP,
         Json.write(new StepReference(view.id(), view.start().firstRunId(), "", 0)),
         List.of(
@@ -139,17 +141,17 @@ record HeldDialog(RunService service) {
 
   /** Lists the run's changes for the user who decides whether to undo them. */
   private static String changed(PersonRequest visit, RunView view) {
-    return String.join("\n", RunMessage.changes(view, visit.runTexts(), MOST_CHANGES));
+    return String.join("\n", RunMessage.changes(view, visit.language(), MOST_CHANGES));
   }
 
   private static Block changes(PersonRequest visit, List<String> chosen) {
     return Block.Input.of(
         CHANGES,
-        visit.text("stop.changes"),
+        visit.text("dialog.stop.changes"),
         InputElement.among(
             "radio_buttons",
             Stream.of(UNDO, LEAVE)
-                .map(word -> InputElement.Option.of(visit.text("stop." + word), word))
+                .map(word -> InputElement.Option.of(visit.text("dialog.stop." + word), word))
                 .toList(),
             chosen));
   }
@@ -164,7 +166,7 @@ record HeldDialog(RunService service) {
 
   static Declined outdated(PersonRequest visit, RunView view) {
     return new Declined(
-        RunbookError.QUESTION_CLOSED, "outdated", NowText.of(view, visit.language()));
+        RunbookError.QUESTION_CLOSED, "dialog.outdated", NowText.of(view, visit.language()));
   }
 
   private static List<String> fields(HeldStep held, WayOn way) {

@@ -56,21 +56,21 @@ record HomeDialog(RunService service, TargetLookup targets, BrokenNow broken) {
     blocks.addAll(top.get());
     blocks.addAll(waiting);
     blocks.addAll(list(visit, ListPage.first(Kind.TEAM), () -> open));
-    blocks.add(Block.Context.of(visit.text("home.help")));
-    return visit.form("home", SearchDialog.FORM, "", blocks);
+    blocks.add(Block.Context.of(visit.text("dialog.home.help")));
+    return visit.form("dialog.home", SearchDialog.FORM, "", blocks);
   }
 
   SlackReply mine(PersonRequest visit) {
     List<OpenRun> open = service.open(visit.person());
     List<Block> blocks = new ArrayList<>(list(visit, ListPage.first(Kind.WAITING), () -> open));
     blocks.addAll(list(visit, ListPage.first(Kind.STARTED), () -> open));
-    return visit.window("home", blocks);
+    return visit.window("dialog.home", blocks);
   }
 
   SlackReply open(PersonRequest visit) {
     List<OpenRun> open = service.open(visit.person());
     return new SlackReply.Said(
-        visit.text("status.open", Integer.toString(open.size())),
+        visit.text("dialog.status.open", Integer.toString(open.size())),
         list(visit, ListPage.first(Kind.OPEN), () -> open));
   }
 
@@ -84,17 +84,23 @@ record HomeDialog(RunService service, TargetLookup targets, BrokenNow broken) {
   /** A later page of any list, in a window of its own. */
   SlackReply next(PersonRequest visit) {
     return visit.window(
-        "home", list(visit, visit.carried(ListPage.class), () -> service.open(visit.person())));
+        "dialog.home",
+        list(visit, visit.carried(ListPage.class), () -> service.open(visit.person())));
   }
 
   private List<Block> list(PersonRequest visit, ListPage page, Supplier<List<OpenRun>> open) {
     String reader = visit.person().name();
     return switch (page.list()) {
       case WAITING -> waiting(visit, page, open.get());
-      case TEAM -> listed(visit, page, "home.team", open.get(), ofTeam(visit.person()));
+      case TEAM -> listed(visit, page, "dialog.home.team", open.get(), ofTeam(visit.person()));
       case STARTED ->
-          listed(visit, page, "home.started", open.get(), run -> run.accountable().equals(reader));
-      case OPEN -> listed(visit, page, "status.open", open.get(), _ -> true);
+          listed(
+              visit,
+              page,
+              "dialog.home.started",
+              open.get(),
+              run -> run.accountable().equals(reader));
+      case OPEN -> listed(visit, page, "dialog.status.open", open.get(), _ -> true);
       case LOCKS -> locks(visit, page).blocks();
     };
   }
@@ -113,15 +119,15 @@ record HomeDialog(RunService service, TargetLookup targets, BrokenNow broken) {
                           visit,
                           holder.run(),
                           visit.text(
-                              "locks.held",
+                              "dialog.locks.held",
                               key,
                               SlackText.code(holder.run(), 200),
                               SlackText.date(holder.since()),
                               queue)))
-              .orElseGet(() -> Block.Section.of(visit.text("locks.settles", key, queue))));
+              .orElseGet(() -> Block.Section.of(visit.text("dialog.locks.settles", key, queue))));
     }
     String heading =
-        visit.text("locks", Integer.toString(page.before() + rows.size() + found.more()));
+        visit.text("dialog.locks", Integer.toString(page.before() + rows.size() + found.more()));
     return new SlackReply.Said(heading, part(visit, page, heading, rows, found.more()));
   }
 
@@ -161,13 +167,18 @@ record HomeDialog(RunService service, TargetLookup targets, BrokenNow broken) {
     long all = rows.size() + likely(candidates) - likely(asked.subList(0, answered.size()));
     List<Candidate> later = page.after(candidates);
     List<Block> blocks =
-        part(visit, page, visit.text("home.waiting", Long.toString(all)), rows, likely(later));
+        part(
+            visit,
+            page,
+            visit.text("dialog.home.waiting", Long.toString(all)),
+            rows,
+            likely(later));
     if (answered.size() < asked.size()) {
       String unasked = Integer.toString(asked.size() - answered.size());
-      blocks.add(Block.Context.of(visit.text("home.unasked", unasked)));
+      blocks.add(Block.Context.of(visit.text("dialog.home.unasked", unasked)));
     }
     if (likely(later) == 0 && !later.isEmpty()) {
-      blocks.add(page.next(visit, visit.text("home.later", Integer.toString(later.size()))));
+      blocks.add(page.next(visit, visit.text("dialog.home.later", Integer.toString(later.size()))));
     }
     return blocks;
   }
@@ -201,7 +212,7 @@ record HomeDialog(RunService service, TargetLookup targets, BrokenNow broken) {
     } catch (RunbookException e) {
       return e.error() == RunbookError.NO_WORKER
           ? Optional.empty()
-          : Optional.of(List.of(row(visit, run, Declined.markup(e, visit.texts()))));
+          : Optional.of(List.of(row(visit, run, Declined.markup(e, visit.language()))));
     }
     RunView view = page.view();
     List<String> needs = new ArrayList<>();
@@ -211,23 +222,24 @@ record HomeDialog(RunService service, TargetLookup targets, BrokenNow broken) {
             request ->
                 needs.add(
                     visit.text(
-                        "home.question",
+                        "dialog.home.question",
                         SlackText.line(request.ask(), 200),
                         SlackText.date(request.expires()))));
     view.open().forms().stream()
         .filter(form -> Quorum.inAny(visit.person(), form.who()))
-        .forEach(form -> needs.add(visit.text("home.form", SlackText.line(form.text(), 200))));
+        .forEach(
+            form -> needs.add(visit.text("dialog.home.form", SlackText.line(form.text(), 200))));
     view.open().held().stream()
         .filter(held -> ours && !Stopped.frozen(held))
         .forEach(
             held ->
                 needs.add(
                     visit.text(
-                        "home.held",
+                        "dialog.home.held",
                         SlackText.line(
                             StepTitles.of(view).in(held.whyText()).in(visit.language()), 200))));
     String title = "*" + SlackText.line(view.title() + " · " + view.target().name(), 200) + "*\n";
-    String lines = String.join("\n", Lines.first(needs, MOST_NEEDS, visit.texts()));
+    String lines = String.join("\n", Lines.first(needs, MOST_NEEDS, visit.language()));
     return Optional.of(needs.isEmpty() ? List.of() : List.of(row(visit, view.id(), title + lines)));
   }
 
@@ -275,7 +287,8 @@ record HomeDialog(RunService service, TargetLookup targets, BrokenNow broken) {
   }
 
   static Block row(PersonRequest visit, String run, String markup) {
-    return Block.Row.of(markup, Block.Button.of(visit.text("open"), RunButtons.DETAILS, run));
+    return Block.Row.of(
+        markup, Block.Button.of(visit.text("dialog.open"), RunButtons.DETAILS, run));
   }
 
   private static List<Block> part(
@@ -284,7 +297,7 @@ record HomeDialog(RunService service, TargetLookup targets, BrokenNow broken) {
     blocks.add(Block.Header.of(heading));
     blocks.addAll(rows);
     if (more > 0) {
-      blocks.add(page.next(visit, visit.text("more", Long.toString(more))));
+      blocks.add(page.next(visit, visit.text("dialog.more", Long.toString(more))));
     }
     return blocks;
   }

@@ -205,7 +205,7 @@ final class IncidentCommands {
     return choices(
         IncidentView.FIELDS.stream(),
         name -> name,
-        name -> at.asked().text("incident.report." + name));
+        name -> at.asked().text("dialog.incident.report." + name));
   }
 
   private static SequencedMap<String, String> actionItems(Scene at) {

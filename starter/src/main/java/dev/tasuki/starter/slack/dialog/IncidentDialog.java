@@ -52,7 +52,7 @@ record IncidentDialog(
     }
     return switch (word) {
       case "" -> here(asked).map(id -> show(asked, id)).orElseGet(() -> list(asked));
-      case "help" -> SlackReply.Said.of(asked.text("incident.help"));
+      case "help" -> SlackReply.Said.of(asked.text("dialog.incident.help"));
       case "summary" -> summary(asked, about(asked, rest, false).id());
       default -> command(asked, form(word), rest);
     };
@@ -110,7 +110,7 @@ record IncidentDialog(
     return here(asked)
         .map(id -> new About(id, line.strip()))
         .or(() -> Optional.of(named).filter(_ -> number))
-        .orElseThrow(() -> Declined.usage("incident.which"));
+        .orElseThrow(() -> Declined.usage("dialog.incident.which"));
   }
 
   private static Form form(String word) {
@@ -120,7 +120,7 @@ record IncidentDialog(
         .orElseThrow(
             () ->
                 Declined.usage(
-                    "typed.verb",
+                    "dialog.typed.verb",
                     "incident " + word,
                     "incident "
                         + NearestName.of(
@@ -148,12 +148,12 @@ record IncidentDialog(
   SlackReply sent(PersonRequest asked, Form form) {
     String[] note = firstWord(asked.request().note());
     if (note.length < 2 || !NUMBER.matcher(note[1]).matches()) {
-      throw Declined.usage("not-ours");
+      throw Declined.usage("dialog.not-ours");
     }
     IncidentForm fields = fields(asked, form, note[0]);
     Map<String, String> values = fields.sent();
     if (!fields.complete(values)) {
-      throw Declined.usage("incident.empty");
+      throw Declined.usage("dialog.incident.empty");
     }
     return order(fields, values, Integer.parseInt(note[1]));
   }
@@ -190,25 +190,28 @@ record IncidentDialog(
     }
     blocks.add(Block.Header.of(messages.label(word).replace("…", "")));
     if (word.equals(SIGN)) {
-      blocks.add(Block.Section.of(asked.text("incident.sign")));
+      blocks.add(Block.Section.of(asked.text("dialog.incident.sign")));
     }
     blocks.addAll(fields.inputs(values));
     return asked.form(
-        "incident", IncidentButtons.of(word), view.id() + " " + view.revision(), blocks);
+        "dialog.incident", IncidentButtons.of(word), view.id() + " " + view.revision(), blocks);
   }
 
   SlackReply show(PersonRequest asked, String id) {
     return asked.window(
-        "incident", messages(asked).details(service.view(asked.person(), id), clock.instant()));
+        "dialog.incident",
+        messages(asked).details(service.view(asked.person(), id), clock.instant()));
   }
 
   SlackReply summary(PersonRequest asked, String id) {
     return asked.window(
-        "incident", messages(asked).summary(service.view(asked.person(), id), clock.instant()));
+        "dialog.incident",
+        messages(asked).summary(service.view(asked.person(), id), clock.instant()));
   }
 
   SlackReply report(PersonRequest asked, String id) {
-    return asked.window("incident", messages(asked).report(service.view(asked.person(), id)));
+    return asked.window(
+        "dialog.incident", messages(asked).report(service.view(asked.person(), id)));
   }
 
   /** A button for every command. */
@@ -216,7 +219,7 @@ record IncidentDialog(
     IncidentView view = service.view(asked.person(), asked.request().value());
     IncidentMessages messages = messages(asked);
     return asked.window(
-        "incident",
+        "dialog.incident",
         List.of(
             Block.Context.of(SlackText.line(messages.topic(view), 300)),
             new Block.Actions(
@@ -233,19 +236,21 @@ record IncidentDialog(
     List<Block> blocks =
         new ArrayList<>(
             List.of(
-                Block.Section.of(asked.text("incident.listed", Integer.toString(open.size())))));
+                Block.Section.of(
+                    asked.text("dialog.incident.listed", Integer.toString(open.size())))));
     for (IncidentView view : open.stream().limit(MOST_LISTED).toList()) {
       String headline =
           IncidentText.of(view, clock.instant(), asked.language(), configuration.zone()).headline();
       blocks.add(Block.Row.of(SlackText.line(headline, 300), messages.button(view, "show")));
     }
     if (open.size() > MOST_LISTED) {
-      blocks.add(Block.Context.of(asked.text("more", Integer.toString(open.size() - MOST_LISTED))));
+      blocks.add(
+          Block.Context.of(asked.text("dialog.more", Integer.toString(open.size() - MOST_LISTED))));
     }
     blocks.add(
         new Block.Actions(
             "open", List.of(Block.Button.of(messages.label("open"), OpeningDialog.FORM, "open"))));
-    return asked.window("incident", blocks);
+    return asked.window("dialog.incident", blocks);
   }
 
   private IncidentMessages messages(PersonRequest asked) {

@@ -34,7 +34,7 @@ record IncidentForm(Form form, Scene scene) {
       rest = parts.length > 1 ? parts[1] : "";
     }
     if (!rest.isEmpty()) {
-      throw Declined.usage("incident.too-much", form.name(), rest);
+      throw Declined.usage("dialog.incident.too-much", form.name(), rest);
     }
     return values;
   }
@@ -62,7 +62,7 @@ record IncidentForm(Form form, Scene scene) {
             field ->
                 Block.Input.of(
                         field.name(),
-                        scene.asked().text("incident.field." + field.name()),
+                        scene.asked().text("dialog.incident.field." + field.name()),
                         element(field, values.getOrDefault(field.name(), "")))
                     .optionalIf(!field.required()))
         .toList();
@@ -108,7 +108,7 @@ record IncidentForm(Form form, Scene scene) {
   private SequencedMap<String, String> choices(Field field) {
     SequencedMap<String, String> choices = field.choices().apply(scene);
     if (choices.isEmpty()) {
-      throw Declined.usage("incident.nothing", scene.view().id(), form.name());
+      throw Declined.usage("dialog.incident.nothing", scene.view().id(), form.name());
     }
     return choices;
   }
@@ -123,7 +123,7 @@ record IncidentForm(Form form, Scene scene) {
             .filter(one -> one.equalsIgnoreCase(word) || one.equals("SEV" + word))
             .findFirst()
             .orElseThrow(
-                () -> Declined.usage("incident.choice", typed, String.join(", ", choices)));
+                () -> Declined.usage("dialog.incident.choice", typed, String.join(", ", choices)));
       }
       // In Slack users write an @ before a person too.
       case PERSON, ADDRESSEE -> {

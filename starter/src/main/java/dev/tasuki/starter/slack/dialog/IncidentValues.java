@@ -62,7 +62,7 @@ record IncidentValues(Map<String, String> byField, int revision, ZoneId zone, In
           ? LocalDateTime.parse(time).atZone(zone).toInstant()
           : OffsetDateTime.parse(time).toInstant();
     } catch (DateTimeParseException e) {
-      throw Declined.usage("incident.time", typed, zone.getId());
+      throw Declined.usage("dialog.incident.time", typed, zone.getId());
     }
   }
 }

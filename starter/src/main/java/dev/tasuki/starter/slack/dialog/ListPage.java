@@ -48,6 +48,6 @@ record ListPage(Kind list, int number) {
   /** Says what follows, beside the button that shows it. */
   Block next(PersonRequest visit, String markup) {
     String page = Json.write(new ListPage(list, number + 1));
-    return Block.Row.of(markup, Block.Button.of(visit.text("next-page"), NEXT, page));
+    return Block.Row.of(markup, Block.Button.of(visit.text("dialog.next-page"), NEXT, page));
   }
 }

@@ -22,7 +22,7 @@ record OnCallDialog(RunService service, InstantSource clock) {
     }
     if (typed.words().size() < 2
         || (typed.option("for").isPresent() && typed.option("until").isPresent())) {
-      throw Declined.usage("typed.on-call");
+      throw Declined.usage("dialog.typed.on-call");
     }
     Optional<Instant> from = typed.option("from").map(OnCallDialog::moment);
     Optional<Instant> until =
@@ -47,13 +47,13 @@ record OnCallDialog(RunService service, InstantSource clock) {
   }
 
   private static Instant moment(String typed) {
-    return MomentText.parse(typed).orElseThrow(() -> Declined.usage("typed.on-call"));
+    return MomentText.parse(typed).orElseThrow(() -> Declined.usage("dialog.typed.on-call"));
   }
 
   private static Duration length(String typed) {
     return DurationText.parse(typed)
         .filter(length -> length.toDays() < 1_000)
-        .orElseThrow(() -> Declined.usage("typed.on-call"));
+        .orElseThrow(() -> Declined.usage("dialog.typed.on-call"));
   }
 
   private static SlackReply shown(PersonRequest visit, List<OnCallView> schedules) {

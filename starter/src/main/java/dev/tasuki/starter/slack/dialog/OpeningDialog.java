@@ -35,7 +35,7 @@ record OpeningDialog(IncidentService service, TasukiConfiguration configuration)
                 configuration.accounts().keySet().stream())
             .toList();
     return asked.form(
-        "incident",
+        "dialog.incident",
         FORM,
         "",
         List.of(
@@ -50,7 +50,7 @@ record OpeningDialog(IncidentService service, TasukiConfiguration configuration)
                     IncidentForm.menu(
                         IncidentCommands.severities(),
                         severity.orElse(IncidentSeverity.SEV2).word()))
-                .withHint(asked.text("incident.severity.hint")),
+                .withHint(asked.text("dialog.incident.severity.hint")),
             input(asked, "target", IncidentForm.menu(IncidentCommands.plain(targets), ""))
                 .optionalIf(true),
             input(asked, "service", InputElement.line("").with("max_length", 100)).optionalIf(true),
@@ -58,7 +58,7 @@ record OpeningDialog(IncidentService service, TasukiConfiguration configuration)
                     asked,
                     "restricted",
                     IncidentForm.menu(IncidentCommands.plain(asked.listed().groups()), ""))
-                .withHint(asked.text("incident.restricted.hint"))
+                .withHint(asked.text("dialog.incident.restricted.hint"))
                 .optionalIf(true),
             input(
                     asked,
@@ -69,7 +69,7 @@ record OpeningDialog(IncidentService service, TasukiConfiguration configuration)
                             .map(
                                 mark ->
                                     InputElement.Option.of(
-                                        asked.text("incident.mark." + mark), mark))
+                                        asked.text("dialog.incident.mark." + mark), mark))
                             .toList(),
                         List.of()))
                 .optionalIf(true)));
@@ -85,7 +85,7 @@ record OpeningDialog(IncidentService service, TasukiConfiguration configuration)
                 form.field("service"),
                 form.values("target"),
                 IncidentSeverity.of(form.field("severity"))
-                    .orElseThrow(() -> Declined.usage("incident.empty")),
+                    .orElseThrow(() -> Declined.usage("dialog.incident.empty")),
                 "",
                 form.values("marks").contains("security"),
                 form.field("restricted"),
@@ -93,7 +93,7 @@ record OpeningDialog(IncidentService service, TasukiConfiguration configuration)
                 Optional.empty()),
             form.clickId());
     return SlackReply.Said.of(
-        List.of(asked.text("incident.opened", SlackText.code(view.id(), 100))),
+        List.of(asked.text("dialog.incident.opened", SlackText.code(view.id(), 100))),
         List.of(
             new Block.Actions(
                 "opened",
@@ -102,6 +102,6 @@ record OpeningDialog(IncidentService service, TasukiConfiguration configuration)
   }
 
   private static Block.Input input(PersonRequest asked, String name, InputElement element) {
-    return Block.Input.of(name, asked.text("incident.field." + name), element);
+    return Block.Input.of(name, asked.text("dialog.incident.field." + name), element);
   }
 }

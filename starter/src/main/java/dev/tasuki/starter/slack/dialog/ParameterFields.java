@@ -91,7 +91,7 @@ final class ParameterFields {
     }
     String text = String.join("\n", initial);
     if (text.length() > LONGEST) {
-      throw Declined.usage("too-long");
+      throw Declined.usage("dialog.too-long");
     }
     boolean fits =
         text.isEmpty() || ParameterReading.of(parameter, text) instanceof ParameterReading.Good;
@@ -100,7 +100,9 @@ final class ParameterFields {
       case BOOL ->
           InputElement.among(
               "radio_buttons",
-              List.of(Option.of(visit.text("yes"), "true"), Option.of(visit.text("no"), "false")),
+              List.of(
+                  Option.of(visit.text("dialog.yes"), "true"),
+                  Option.of(visit.text("dialog.no"), "false")),
               List.of(text.toLowerCase(Locale.ROOT)));
       case INT, NUMBER -> number(parameter).holding(text);
       case TIMESTAMP ->

@@ -36,7 +36,7 @@ record PauseDialog(RunService service) {
             .filter(line -> line.startsWith("resume"))
             .orElseThrow(() -> HeldDialog.outdated(visit, view));
     return visit.form(
-        "resume",
+        "dialog.resume",
         RunButtons.RESUME,
         command,
         List.of(
@@ -57,7 +57,7 @@ record PauseDialog(RunService service) {
 
   private static SlackReply pauseForm(PersonRequest visit, String command) {
     return visit.form(
-        PAUSE,
+        "dialog.pause",
         RunButtons.PAUSE,
         command,
         List.of(scope(visit, command), visit.reason(UserCommand.PAUSE, "")));
@@ -68,14 +68,16 @@ record PauseDialog(RunService service) {
     String what =
         request
             .run()
-            .map(run -> visit.text("scope.run", SlackText.code(run, 300)))
+            .map(run -> visit.text("dialog.scope.run", SlackText.code(run, 300)))
             .or(
                 () ->
                     request
                         .target()
-                        .map(target -> visit.text("scope.target", SlackText.code(target, 300))))
-            .orElse(visit.text("scope.all"));
-    return Block.Section.of(visit.text(request.action() + ".about", what));
+                        .map(
+                            target ->
+                                visit.text("dialog.scope.target", SlackText.code(target, 300))))
+            .orElse(visit.text("dialog.scope.all"));
+    return Block.Section.of(visit.text("dialog." + request.action() + ".about", what));
   }
 
   private static boolean wide(TypedCommand typed) {
@@ -85,7 +87,7 @@ record PauseDialog(RunService service) {
   private static SwitchRequest request(PersonRequest visit, TypedCommand typed, String reason) {
     // A run beside a target must not be taken for a reason: far more would be resumed.
     if (wide(typed) == typed.subject().isPresent()) {
-      throw Declined.usage("typed.pause", typed.verb());
+      throw Declined.usage("dialog.typed.pause", typed.verb());
     }
     return new SwitchRequest(
         typed.verb(),

@@ -6,9 +6,8 @@ import dev.tasuki.runs.signed.Person;
 import dev.tasuki.slack.blockkit.Block;
 import dev.tasuki.slack.blockkit.InputElement;
 import dev.tasuki.slack.blockkit.SlackText;
-import dev.tasuki.slack.run.RunMessage;
 import dev.tasuki.values.json.Json;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -18,20 +17,10 @@ import java.util.Map;
  *
  * @param person with the groups that Slack's user groups give
  * @param listed with only the groups that list the person in {@code tasuki.yml}
- * @param texts in the person's language
  */
-public record PersonRequest(SlackRequest request, Person person, Person listed, Messages texts) {
+public record PersonRequest(SlackRequest request, Person person, Person listed, Locale language) {
   String text(String key, Object... arguments) {
-    return texts.text(key, arguments);
-  }
-
-  Locale language() {
-    return texts.language();
-  }
-
-  /** The texts of the messages of runs. */
-  Messages runTexts() {
-    return Messages.of(RunMessage.class, language());
+    return Text.of(key, arguments).in(language);
   }
 
   /** What the button or the form carries. */
@@ -39,13 +28,13 @@ public record PersonRequest(SlackRequest request, Person person, Person listed, 
     try {
       return Json.read(request.value(), type);
     } catch (IllegalArgumentException e) {
-      throw Declined.usage("not-ours");
+      throw Declined.usage("dialog.not-ours");
     }
   }
 
   Block.Input reason(String initial) {
-    return Block.Input.of("reason", text("reason"), InputElement.reason(initial))
-        .withHint(text("reason.hint"));
+    return Block.Input.of("reason", text("dialog.reason"), InputElement.reason(initial))
+        .withHint(text("dialog.reason.hint"));
   }
 
   /** The field for the reason of a command, which is optional unless the command needs one. */
@@ -56,7 +45,8 @@ public record PersonRequest(SlackRequest request, Person person, Person listed, 
   /** What a run answered. */
   SlackReply.Said said(Answer answer) {
     String said = SlackText.said(answer.messageText().in(language()), 1000);
-    return SlackReply.Said.of(text(answer.counted() ? "counted" : "counted-before", said));
+    return SlackReply.Said.of(
+        text(answer.counted() ? "dialog.counted" : "dialog.counted-before", said));
   }
 
   SlackReply mistake(String field, String key, Object... arguments) {
@@ -74,6 +64,6 @@ public record PersonRequest(SlackRequest request, Person person, Person listed, 
    * @param note comes back with it
    */
   SlackReply form(String name, String form, String note, List<Block> blocks) {
-    return SlackReply.Modal.of(request, texts, name, form, note, blocks);
+    return SlackReply.Modal.of(request, language, name, form, note, blocks);
   }
 }

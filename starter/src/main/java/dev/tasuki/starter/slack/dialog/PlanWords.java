@@ -6,9 +6,10 @@ import dev.tasuki.protocol.plan.ChangeRow;
 import dev.tasuki.protocol.plan.PlanCard;
 import dev.tasuki.slack.blockkit.Lines;
 import dev.tasuki.slack.blockkit.SlackText;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -18,16 +19,16 @@ final class PlanWords {
   private static final int MOST = 15;
   private static final int LONGEST = 300;
 
-  private final Messages messages;
+  private final Locale language;
   private final List<String> lines = new ArrayList<>();
 
-  private PlanWords(Messages messages) {
-    this.messages = messages;
+  private PlanWords(Locale language) {
+    this.language = language;
   }
 
-  static List<String> of(PlanAnswer plan, String title, StartRequest request, Messages messages) {
-    PlanWords words = new PlanWords(messages);
-    PlanCard card = PlanCard.of(plan, messages.language());
+  static List<String> of(PlanAnswer plan, String title, StartRequest request, Locale language) {
+    PlanWords words = new PlanWords(language);
+    PlanCard card = PlanCard.of(plan, language);
     words.lines.add("*%s* (%s)".formatted(shown(title), SlackText.code(plan.runbook(), LONGEST)));
     words.lines.add("*" + shown(card.where()) + "*");
     card.parameters()
@@ -48,10 +49,12 @@ final class PlanWords {
     request
         .reason()
         .filter(text -> !text.isBlank())
-        .ifPresent(text -> lines.add(messages.text("plan.reason", shown(text))));
-    request.incident().ifPresent(id -> lines.add(messages.text("plan.incident", shown(id))));
+        .ifPresent(text -> lines.add(Text.of("dialog.plan.reason", shown(text)).in(language)));
+    request
+        .incident()
+        .ifPresent(id -> lines.add(Text.of("dialog.plan.incident", shown(id)).in(language)));
     if (request.drill().orElse(false)) {
-      lines.add(messages.text("plan.drill"));
+      lines.add(Text.of("dialog.plan.drill").in(language));
     }
   }
 
@@ -79,7 +82,7 @@ final class PlanWords {
   }
 
   private void bullets(Stream<String> items) {
-    lines.addAll(Lines.first(items.distinct().map(item -> "• " + item).toList(), MOST, messages));
+    lines.addAll(Lines.first(items.distinct().map(item -> "• " + item).toList(), MOST, language));
   }
 
   private static String below(Stream<String> details) {

@@ -77,16 +77,16 @@ record RunDialog(
   SlackReply opened(PersonRequest visit, StartAnswer started) {
     Optional<RunPage> asking = service.asking(visit.person(), started.id());
     if (asking.isEmpty()) {
-      return told(visit, "fix.later", started.id());
+      return told(visit, "dialog.fix.later", started.id());
     }
     RunView view = asking.get().view();
     OpenApproval approval = view.open().approvals().getFirst();
     if (!asking.get().yours().contains(approval.gate())) {
-      return told(visit, "fix.others", view.id());
+      return told(visit, "dialog.fix.others", view.id());
     }
     List<Block> request =
-        new ApprovalRequestMessage(visit.runTexts(), around()).brief(view, approval);
-    return visit.window("run", DrillMark.on(request, view, visit.language()));
+        new ApprovalRequestMessage(visit.language(), around()).brief(view, approval);
+    return visit.window("dialog.run", DrillMark.on(request, view, visit.language()));
   }
 
   private static SlackReply told(PersonRequest visit, String key, String run) {
@@ -94,7 +94,8 @@ record RunDialog(
         List.of(visit.text(key, SlackText.code(run, 300))),
         List.of(
             new Block.Actions(
-                "started", List.of(Block.Button.of(visit.text("open"), RunButtons.DETAILS, run)))));
+                "started",
+                List.of(Block.Button.of(visit.text("dialog.open"), RunButtons.DETAILS, run)))));
   }
 
   private MessageContext around() {
@@ -110,19 +111,19 @@ record RunDialog(
     for (OpenApproval approval : view.open().approvals()) {
       List<Block> asked =
           new ArrayList<>(
-              new ApprovalRequestMessage(visit.runTexts(), around).details(view, approval));
+              new ApprovalRequestMessage(visit.language(), around).details(view, approval));
       if (configuration.policy().breakGlass().isPresent() && approval.confirm().isEmpty()) {
         asked.add(
             Block.Row.of(
-                visit.text("glass.offer"),
+                visit.text("dialog.glass.offer"),
                 Block.Button.of(
-                    visit.text("glass.title"),
+                    visit.text("dialog.glass.title"),
                     DecisionDialog.BREAK_GLASS,
                     reference(view, approval).text())));
       }
       needs.add(asked);
     }
-    WaitMessage waits = new WaitMessage(visit.runTexts(), visit.language(), around);
+    WaitMessage waits = new WaitMessage(visit.language(), around);
     Wait.of(view, Optional.empty()).forEach(wait -> needs.add(waits.details(view, wait)));
     List<Block> run = message(visit).details(view);
     List<Block> blocks = new ArrayList<>();
@@ -130,10 +131,10 @@ record RunDialog(
       blocks.addAll(needs.removeFirst());
     }
     if (!needs.isEmpty()) {
-      blocks.add(Block.Context.of(visit.text("more", Integer.toString(needs.size()))));
+      blocks.add(Block.Context.of(visit.text("dialog.more", Integer.toString(needs.size()))));
     }
     blocks.addAll(run);
-    return visit.window("run", DrillMark.on(blocks, view, visit.language()));
+    return visit.window("dialog.run", DrillMark.on(blocks, view, visit.language()));
   }
 
   private static ApprovalReference reference(RunView view, OpenApproval approval) {
@@ -142,6 +143,6 @@ record RunDialog(
   }
 
   private RunMessage message(PersonRequest visit) {
-    return new RunMessage(visit.runTexts(), visit.language(), RunPageLinks.of(configuration)::page);
+    return new RunMessage(visit.language(), RunPageLinks.of(configuration)::page);
   }
 }

@@ -10,6 +10,7 @@ import dev.tasuki.slack.blockkit.InputElement;
 import dev.tasuki.slack.blockkit.SlackText;
 import dev.tasuki.slack.blockkit.StartOffer;
 import dev.tasuki.values.message.ShortText;
+import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,9 +35,9 @@ record SearchDialog(RunService service) {
   static Block field(PersonRequest visit, String typed) {
     return Block.Input.of(
             "words",
-            visit.text("search.label"),
+            visit.text("dialog.search.label"),
             InputElement.line(ShortText.of(typed, 200)).with("max_length", 200))
-        .withHint(visit.text("search.hint"));
+        .withHint(visit.text("dialog.search.hint"));
   }
 
   SlackReply typed(PersonRequest visit, TypedCommand typed) {
@@ -75,7 +76,7 @@ record SearchDialog(RunService service) {
                             labels,
                             text.strip().lines().findFirst().orElse("")))
                 .toList();
-    return results(visit, "", rows.isEmpty() ? "search.none" : "search.about", rows);
+    return results(visit, "", rows.isEmpty() ? "dialog.search.none" : "dialog.search.about", rows);
   }
 
   private SlackReply search(PersonRequest visit, String typed) {
@@ -88,18 +89,18 @@ record SearchDialog(RunService service) {
       return results(
           visit,
           "",
-          "search.found",
+          "dialog.search.found",
           service.runbooks().stream()
               .map(runbook -> row(visit, runbook, "", Map.of(), ""))
               .toList());
     }
     RunbookSearch.Found found = new RunbookSearch(service.runbooks()).search(words);
     List<Ranked> shown = found.fitting().isEmpty() ? found.nearest() : found.fitting();
-    String otherwise = shown.isEmpty() ? "search.none" : "search.nearest";
+    String otherwise = shown.isEmpty() ? "dialog.search.none" : "dialog.search.nearest";
     return results(
         visit,
         typed,
-        found.fitting().isEmpty() ? otherwise : "search.found",
+        found.fitting().isEmpty() ? otherwise : "dialog.search.found",
         shown.stream()
             .map(one -> row(visit, one.runbook(), one.because(visit.language()), Map.of(), ""))
             .toList());
@@ -114,9 +115,10 @@ record SearchDialog(RunService service) {
                 Block.Context.of(visit.text(heading, Integer.toString(rows.size())))));
     rows.stream().limit(MOST_ROWS).forEach(blocks::add);
     if (rows.size() > MOST_ROWS) {
-      blocks.add(Block.Context.of(visit.text("more", Integer.toString(rows.size() - MOST_ROWS))));
+      blocks.add(
+          Block.Context.of(visit.text("dialog.more", Integer.toString(rows.size() - MOST_ROWS))));
     }
-    return visit.form("home", FORM, "", blocks);
+    return visit.form("dialog.home", FORM, "", blocks);
   }
 
   private static Block row(
@@ -146,7 +148,7 @@ record SearchDialog(RunService service) {
                     .filter(InputElement.Option::fits),
                 given,
                 reason)
-            .button(visit.runTexts().text("button.start")));
+            .button(Text.of("chat.button.start").in(visit.language())));
   }
 
   /** Senders of alerts put their words into text, blocks or attachments. */

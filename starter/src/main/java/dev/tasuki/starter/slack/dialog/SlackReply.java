@@ -8,8 +8,9 @@ import dev.tasuki.slack.blockkit.InputElement;
 import dev.tasuki.slack.blockkit.Lines;
 import dev.tasuki.slack.blockkit.SlackText;
 import dev.tasuki.values.json.Json;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -49,21 +50,21 @@ public sealed interface SlackReply {
 
     public static Modal of(
         SlackRequest request,
-        Messages texts,
+        Locale language,
         String name,
         String form,
         String note,
         List<Block> blocks) {
       if (note.length() > LONGEST_NOTE || blocks.size() > MOST_BLOCKS) {
-        throw Declined.usage("too-long");
+        throw Declined.usage("dialog.too-long");
       }
       ObjectNode view = Json.mapper().createObjectNode().put("type", "modal");
       view.put("private_metadata", String.join(" ", request.channel(), request.message(), note));
-      view.putPOJO("title", Block.Text.plain(texts.text(name + ".title"), 24));
-      view.putPOJO("close", Block.Text.plain(texts.text("close"), 24));
+      view.putPOJO("title", Block.Text.plain(Text.of(name + ".title").in(language), 24));
+      view.putPOJO("close", Block.Text.plain(Text.of("dialog.close").in(language), 24));
       if (!form.isEmpty()) {
         view.put("callback_id", form)
-            .putPOJO("submit", Block.Text.plain(texts.text(name + ".submit"), 24));
+            .putPOJO("submit", Block.Text.plain(Text.of(name + ".submit").in(language), 24));
       }
       return new Modal(view.putPOJO("blocks", blocks));
     }

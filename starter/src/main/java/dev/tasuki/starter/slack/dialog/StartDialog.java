@@ -22,6 +22,7 @@ import dev.tasuki.starter.failure.FixStarts;
 import dev.tasuki.starter.plan.Plans;
 import dev.tasuki.starter.text.ParameterText;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -77,16 +78,19 @@ record StartDialog(
         visit.text(
             typed
                 .confirmation()
-                .map(given -> given.isOf(plan) ? "plan.mistyped" : "plan.other")
-                .orElse("plan.first")));
+                .map(given -> given.isOf(plan) ? "dialog.plan.mistyped" : "dialog.plan.other")
+                .orElse("dialog.plan.first")));
     lines.addAll(words(visit, plan, request));
     String again =
         SlackText.code(
             SlackApp.COMMAND + " " + typed.text() + " " + Confirmation.asked(plan), 2_800);
     lines.add(
         Plans.needsTypedTarget(plan)
-            ? visit.text("plan.confirm.name", visit.text("kind." + plan.target().kind()), again)
-            : visit.text("plan.confirm.yes", again));
+            ? visit.text(
+                "dialog.plan.confirm.name",
+                visit.text("dialog.kind." + plan.target().kind()),
+                again)
+            : visit.text("dialog.plan.confirm.yes", again));
     String value = Json.write(asked);
     return SlackReply.Said.of(
         lines,
@@ -96,7 +100,8 @@ record StartDialog(
                 new Block.Actions(
                     PLAN,
                     List.of(
-                        Block.Button.of(visit.runTexts().text("button.start"), PLAN, value)
+                        Block.Button.of(
+                                Text.of("chat.button.start").in(visit.language()), PLAN, value)
                             .primary()))));
   }
 
@@ -157,15 +162,17 @@ record StartDialog(
     List<Block> blocks = new ArrayList<>();
     blocks.add(
         Block.Row.of(
-            "*" + visit.text("mode." + asked.request().mode().orElse(Mode.DRY_RUN.word())) + "*",
-            Block.Button.of(visit.text("plan.edit"), StartForm.FORM, "edit")));
+            "*"
+                + visit.text("dialog.mode." + asked.request().mode().orElse(Mode.DRY_RUN.word()))
+                + "*",
+            Block.Button.of(visit.text("dialog.plan.edit"), StartForm.FORM, "edit")));
     blocks.addAll(Lines.sections(words(visit, plan, asked.request())));
     if (executes(asked.request()) && Plans.needsTypedTarget(plan)) {
       blocks.add(
           Block.Input.of(
-              NAME, visit.text("plan.name", plan.target().name()), InputElement.line("")));
+              NAME, visit.text("dialog.plan.name", plan.target().name()), InputElement.line("")));
     }
-    return visit.form("plan", PLAN, Json.write(pinned(asked, plan)), blocks);
+    return visit.form("dialog.plan", PLAN, Json.write(pinned(asked, plan)), blocks);
   }
 
   SlackReply confirmed(PersonRequest visit) {
@@ -174,14 +181,15 @@ record StartDialog(
       PlanAnswer plan = service.plan(visit.person(), shown.request());
       if (Plans.needsTypedTarget(plan)
           && !TypedCommand.narrow(visit.request().field(NAME)).equals(plan.target().name())) {
-        return visit.mistake(NAME, "plan.name.wrong", plan.target().name());
+        return visit.mistake(NAME, "dialog.plan.name.wrong", plan.target().name());
       }
     }
     return start(visit, shown);
   }
 
   private List<String> words(PersonRequest visit, PlanAnswer plan, StartRequest request) {
-    return PlanWords.of(plan, form.runbook(visit, plan.runbook()).title(), request, visit.texts());
+    return PlanWords.of(
+        plan, form.runbook(visit, plan.runbook()).title(), request, visit.language());
   }
 
   private SlackReply start(PersonRequest visit, Shown shown) {
@@ -190,24 +198,26 @@ record StartDialog(
     List<String> lines = new ArrayList<>(List.of("*" + SlackText.line(title, 300) + "*"));
     lines.add(
         visit.text(
-            answer.joined() ? "start.joined" : "start.started", SlackText.code(answer.id(), 300)));
+            answer.joined() ? "dialog.start.joined" : "dialog.start.started",
+            SlackText.code(answer.id(), 300)));
     if (!answer.open().isEmpty()) {
-      lines.add(visit.text("start.open"));
+      lines.add(visit.text("dialog.start.open"));
     }
-    Locale language = visit.texts().language();
+    Locale language = visit.language();
     lines.addAll(
         Lines.first(
             answer.open().stream()
                 .map(open -> "• " + SlackText.line(PlanCard.openRun(open, language), 300))
                 .toList(),
             5,
-            visit.texts()));
+            visit.language()));
     return SlackReply.Said.of(
         lines,
         List.of(
             new Block.Actions(
                 "started",
-                List.of(Block.Button.of(visit.text("open"), RunButtons.DETAILS, answer.id())))));
+                List.of(
+                    Block.Button.of(visit.text("dialog.open"), RunButtons.DETAILS, answer.id())))));
   }
 
   /** What is started in the channel of an incident belongs to it. */
@@ -239,7 +249,7 @@ record StartDialog(
 
   private static StartRequest request(RunbookDefinition runbook, TypedCommand typed) {
     if (typed.words().size() > 1) {
-      throw Declined.usage("typed.parameter", typed.words().get(1));
+      throw Declined.usage("dialog.typed.parameter", typed.words().get(1));
     }
     SortedMap<String, String> rest = new TreeMap<>(typed.named());
     Function<String, Optional<String>> take = name -> Optional.ofNullable(rest.remove(name));
@@ -256,11 +266,11 @@ record StartDialog(
     Optional<String> incident = take.apply("run.incident").or(() -> take.apply("incident"));
     Optional<String> drill = take.apply("run.drill").or(() -> take.apply("drill"));
     if (drill.isPresent() && !drill.get().matches("(?i)true|false")) {
-      throw Declined.usage("typed.drill", drill.get());
+      throw Declined.usage("dialog.typed.drill", drill.get());
     }
     if (!rest.isEmpty()) {
       throw new Declined(
-          RunbookError.PARAMETER_INVALID, "start.parameter", runbook.id(), rest.firstKey());
+          RunbookError.PARAMETER_INVALID, "dialog.start.parameter", runbook.id(), rest.firstKey());
     }
     return new StartRequest(
         runbook.id(),

@@ -56,7 +56,7 @@ record StartForm(RunService service, LoadedChoices choices) {
             () ->
                 new Declined(
                     RunbookError.RUNBOOK_UNKNOWN,
-                    "start.unknown",
+                    "dialog.start.unknown",
                     id,
                     NearestName.of(id, all.keySet())
                         .map(near -> "start " + near)
@@ -109,7 +109,7 @@ record StartForm(RunService service, LoadedChoices choices) {
       blocks.add(
           Block.Input.of(
                   kind,
-                  visit.text("form." + kind),
+                  visit.text("dialog.form." + kind),
                   InputElement.loading(TARGET, false, target.stream().toList()))
               .reporting());
     }
@@ -122,18 +122,19 @@ record StartForm(RunService service, LoadedChoices choices) {
     blocks.add(
         Block.Input.of(
             "mode",
-            visit.text("form.mode"),
+            visit.text("dialog.form.mode"),
             InputElement.among(
                 "radio_buttons",
                 Stream.of(Mode.values())
                     .map(
                         mode ->
-                            InputElement.Option.of(visit.text("mode." + mode.word()), mode.word()))
+                            InputElement.Option.of(
+                                visit.text("dialog.mode." + mode.word()), mode.word()))
                     .toList(),
                 List.of(given.mode().orElse(Mode.DRY_RUN.word())))));
     blocks.add(visit.reason(given.reason().orElse("")).optionalIf(true));
     return visit.form(
-        "form",
+        "dialog.form",
         FORM,
         Json.write(
             new StartRequest(

@@ -132,7 +132,7 @@ record StatusDialog(StatusService service) {
       throw usage(typed);
     }
     return SlackReply.Said.of(
-        Lines.first(lines.apply(new StatusLines(visit.language())), MOST_LINES, visit.texts()),
+        Lines.first(lines.apply(new StatusLines(visit.language())), MOST_LINES, visit.language()),
         List.of());
   }
 
@@ -157,6 +157,6 @@ record StatusDialog(StatusService service) {
   }
 
   static Declined usage(TypedCommand typed) {
-    return Declined.usage("typed." + typed.verb());
+    return Declined.usage("dialog.typed." + typed.verb());
   }
 }

@@ -57,7 +57,7 @@ record TypedCommand(
               option.group(2),
               Objects.requireNonNullElseGet(option.group(3), () -> valueOf(option.group(2), all)))
           != null) {
-        throw Declined.usage("typed.twice", option.group(2));
+        throw Declined.usage("dialog.typed.twice", option.group(2));
       }
     }
     return new TypedCommand(verb, words, named, split.command(), split.confirmation());
@@ -96,7 +96,7 @@ record TypedCommand(
   void allow(String... names) {
     for (String name : named.keySet()) {
       if (Stream.of(names).noneMatch(name::equalsIgnoreCase)) {
-        throw Declined.usage("typed.option", verb, name);
+        throw Declined.usage("dialog.typed.option", verb, name);
       }
     }
   }
@@ -106,7 +106,7 @@ record TypedCommand(
       return "true";
     }
     if (!rest.hasNext()) {
-      throw Declined.usage("typed.value", name);
+      throw Declined.usage("dialog.typed.value", name);
     }
     return rest.next();
   }
@@ -124,7 +124,7 @@ record TypedCommand(
       } else if (piece.group(6) == null) {
         word.append(piece.group(), 1, piece.group().length() - 1);
       } else if ("\"“”＂".contains(piece.group())) {
-        throw Declined.usage("typed.quote");
+        throw Declined.usage("dialog.typed.quote");
       } else {
         word.append(narrow(piece.group()));
       }

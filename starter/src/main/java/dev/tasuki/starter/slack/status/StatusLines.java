@@ -7,9 +7,7 @@ import dev.tasuki.protocol.api.ScheduleSummary;
 import dev.tasuki.protocol.api.SwitchesAnswer;
 import dev.tasuki.runs.breaker.Breaker;
 import dev.tasuki.slack.blockkit.SlackText;
-import dev.tasuki.starter.console.PageWords;
 import dev.tasuki.starter.console.alert.AlertsPage;
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,48 +23,49 @@ public final class StatusLines {
   private static final int NAME = 200;
   private static final int SENTENCE = 300;
 
-  private final Messages words;
+  private final Locale language;
 
   public StatusLines(Locale language) {
-    this.words = Messages.of(PageWords.class, language);
+    this.language = language;
   }
 
   public List<String> switches(SwitchesAnswer switches) {
     List<String> lines = new ArrayList<>();
     if (switches.lost()) {
-      lines.add(words.text("status.lost"));
+      lines.add(Text.of("web.status.lost").in(language));
     }
-    switches.paused().forEach(pause -> lines.add(said(pause.inWords().in(words.language()))));
-    lines.addAll(rows(switches.freezes(), this::freeze, "status.freezes.none"));
+    switches.paused().forEach(pause -> lines.add(said(pause.inWords().in(language))));
+    lines.addAll(rows(switches.freezes(), this::freeze, "web.status.freezes.none"));
     return lines;
   }
 
   public List<String> breakers(List<Breaker> breakers) {
-    return rows(breakers, this::breaker, "status.breakers.none");
+    return rows(breakers, this::breaker, "web.status.breakers.none");
   }
 
   public List<String> schedules(List<ScheduleSummary> schedules) {
-    return rows(schedules, this::schedule, "status.schedules.none");
+    return rows(schedules, this::schedule, "web.status.schedules.none");
   }
 
   public List<String> alerts(List<AlertEntry> alerts) {
-    return rows(alerts, this::alert, "alerts.none");
+    return rows(alerts, this::alert, "web.alerts.none");
   }
 
   public List<String> readiness(Optional<ReadinessReport> night) {
     if (night.isEmpty()) {
-      return List.of(words.text("status.readiness.none"));
+      return List.of(Text.of("web.status.readiness.none").in(language));
     }
     ReadinessReport report = night.get();
     List<String> lines = new ArrayList<>();
     lines.add(
-        words.text(
-            "status.readiness.summary",
-            SlackText.date(report.night()),
-            report.checked(),
-            report.planned(),
-            report.tried(),
-            report.failing()));
+        Text.of(
+                "web.status.readiness.summary",
+                SlackText.date(report.night()),
+                report.checked(),
+                report.planned(),
+                report.tried(),
+                report.failing())
+            .in(language));
     report
         .findings()
         .forEach(found -> lines.add(row(found.runbook(), said(found.target()), said(found.why()))));
@@ -76,9 +75,9 @@ public final class StatusLines {
   private String freeze(FreezeView freeze) {
     return row(
         freeze.name(),
-        words.text(freeze.on() ? "status.freeze.on" : "status.freeze.off"),
+        Text.of(freeze.on() ? "web.status.freeze.on" : "web.status.freeze.off").in(language),
         freeze.places().isEmpty()
-            ? words.text("status.everywhere")
+            ? Text.of("web.status.everywhere").in(language)
             : said(String.join(", ", freeze.places())),
         freeze.until().map(this::until).orElseGet(() -> said(freeze.when())),
         said(freeze.by().orElse("tasuki.yml")),
@@ -90,17 +89,18 @@ public final class StatusLines {
         breaker.runbook(),
         said(breaker.target()),
         breaker.until().map(this::until).orElse(""),
-        words.text("status.breaker." + breaker.cause(), breaker.count()));
+        Text.of("web.status.breaker." + breaker.cause(), breaker.count()).in(language));
   }
 
   private String schedule(ScheduleSummary schedule) {
     return row(
         schedule.id(),
-        words.text("status.schedule." + schedule.state().name().toLowerCase(Locale.ROOT)),
+        Text.of("web.status.schedule." + schedule.state().name().toLowerCase(Locale.ROOT))
+            .in(language),
         SlackText.code(schedule.cron(), NAME) + " " + said(schedule.zone()),
         schedule
             .next()
-            .map(at -> words.text("status.schedule.next", SlackText.date(at)))
+            .map(at -> Text.of("web.status.schedule.next", SlackText.date(at)).in(language))
             .orElse(""),
         sentence(schedule.noteText()));
   }
@@ -109,26 +109,28 @@ public final class StatusLines {
     AlertEntry.Case what = entry.what();
     return row(
         what.alert().isEmpty() ? what.integration() : what.alert(),
-        words.text(AlertsPage.outcomeKey(entry)),
+        Text.of(AlertsPage.outcomeKey(entry)).in(language),
         said(what.runbook()),
         said(what.target()),
         SlackText.date(entry.last()),
-        entry.count() > 1 ? words.text("alerts.times", entry.count()) : "",
-        what.outcome().equals("unmatched") ? words.text("alerts.unmatched.about") : "",
+        entry.count() > 1 ? Text.of("web.alerts.times", entry.count()).in(language) : "",
+        what.outcome().equals("unmatched")
+            ? Text.of("web.alerts.unmatched.about").in(language)
+            : "",
         sentence(entry.messageText()));
   }
 
   private String until(Instant end) {
-    return words.text("until", SlackText.date(end));
+    return Text.of("web.until", SlackText.date(end)).in(language);
   }
 
   /** Renders a sentence from the starter's services in the reader's language. */
   private String sentence(Text text) {
-    return said(text.in(words.language()));
+    return said(text.in(language));
   }
 
   private <T> List<String> rows(List<T> all, Function<T, String> row, String none) {
-    return all.isEmpty() ? List.of(words.text(none)) : all.stream().map(row).toList();
+    return all.isEmpty() ? List.of(Text.of(none).in(language)) : all.stream().map(row).toList();
   }
 
   private static String row(String name, String... facts) {

@@ -12,7 +12,6 @@ import dev.tasuki.protocol.doctor.PollReport;
 import dev.tasuki.runbook.copy.Origin;
 import dev.tasuki.runs.payload.PayloadFolder;
 import dev.tasuki.values.json.Json;
-import dev.tasuki.values.message.Messages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -93,7 +92,7 @@ final class StoredFilesTest {
 
   private static Object throughFile(Snapshot snapshot, Path path) {
     Class<?> type = named("SnapshotFile");
-    Object file = RecordSamples.create(type, path, Messages.of(type, Locale.ENGLISH));
+    Object file = RecordSamples.create(type, path, Locale.ENGLISH);
     ReflectionSupport.invokeMethod(
         ReflectionSupport.findMethod(type, "write", Snapshot.class).orElseThrow(), file, snapshot);
     return ReflectionSupport.invokeMethod(

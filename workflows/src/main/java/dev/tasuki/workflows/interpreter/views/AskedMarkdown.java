@@ -15,17 +15,18 @@ import dev.tasuki.runs.view.asked.HeldCard;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.parts.OpenForm;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.Run;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Lays out what a run waits for as Markdown, with the commands that answer it. */
-record AskedMarkdown(RunView view, Messages messages, ZoneId zone) {
+record AskedMarkdown(RunView view, Locale language, ZoneId zone) {
   private static final int INPUT = 200;
   private static final int ABOUT_A_FIELD = 300;
 
@@ -42,7 +43,7 @@ record AskedMarkdown(RunView view, Messages messages, ZoneId zone) {
 
   /** The commands stand before the changes, since a page that is too long is cut at its end. */
   private List<String> request(OpenApproval approval) {
-    ApprovalCard card = ApprovalCard.of(view, approval, messages.language(), this::local);
+    ApprovalCard card = ApprovalCard.of(view, approval, language, this::local);
     List<String> changes = new ArrayList<>();
     for (AskedChange change : card.changes()) {
       changes.add(item(0) + escape(change.title() + " · " + change.riskAndUndo()));
@@ -57,7 +58,7 @@ record AskedMarkdown(RunView view, Messages messages, ZoneId zone) {
     }
     String answered = view.id() + ' ' + approval.gate();
     return List.of(
-        messages.text("question", escape(card.headline())),
+        Text.of("temporal-ui.run.question", escape(card.headline())).in(language),
         rows(card),
         commands(List.of("tasuki approve " + answered, "tasuki deny " + answered + " --reason …")),
         "**" + card.lead() + "**",
@@ -65,7 +66,7 @@ record AskedMarkdown(RunView view, Messages messages, ZoneId zone) {
   }
 
   private List<String> form(OpenForm form) {
-    FormCard card = FormCard.of(form, messages.language(), this::local);
+    FormCard card = FormCard.of(form, language, this::local);
     List<String> items = new ArrayList<>();
     for (FormCard.FieldLine field : card.fields()) {
       String about = field.about().isEmpty() ? "" : " · " + Run.cut(field.about(), ABOUT_A_FIELD);
@@ -74,7 +75,7 @@ record AskedMarkdown(RunView view, Messages messages, ZoneId zone) {
     card.checklist().forEach(one -> items.add(item(0) + "☐ " + escape(one)));
     String checked = form.checklist().isEmpty() ? "" : " --checked";
     return List.of(
-        messages.text("form", escape(card.headline())),
+        Text.of("temporal-ui.run.form", escape(card.headline())).in(language),
         String.join("\n", items),
         rows(card),
         commands(
@@ -83,16 +84,16 @@ record AskedMarkdown(RunView view, Messages messages, ZoneId zone) {
   }
 
   private List<String> held(HeldStep held) {
-    HeldCard card = HeldCard.of(view, held, messages.language(), this::local);
+    HeldCard card = HeldCard.of(view, held, language, this::local);
     String ways =
         card.ways().stream()
             .map(way -> item(0) + code(command(held, way.word())) + ' ' + way.meaning())
             .collect(Collectors.joining("\n"));
     return List.of(
-        messages.text("held", escape(card.headline())),
+        Text.of("temporal-ui.run.held", escape(card.headline())).in(language),
         view.progress().wrong().contains(held.why()) ? "" : escape(card.why()),
         rows(card),
-        messages.text("answer"),
+        Text.of("temporal-ui.run.answer").in(language),
         ways);
   }
 
@@ -110,7 +111,7 @@ record AskedMarkdown(RunView view, Messages messages, ZoneId zone) {
   }
 
   private String commands(List<String> commands) {
-    return messages.text("answer")
+    return Text.of("temporal-ui.run.answer").in(language)
         + "\n\n"
         + commands.stream()
             .map(command -> item(0) + code(command))

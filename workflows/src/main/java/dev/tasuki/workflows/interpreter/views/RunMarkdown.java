@@ -18,7 +18,6 @@ import dev.tasuki.runs.view.parts.StoredEvidence;
 import dev.tasuki.runs.view.run.ChangeLine;
 import dev.tasuki.runs.view.run.RunCard;
 import dev.tasuki.runs.view.run.StepTitles;
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
@@ -41,14 +40,12 @@ public final class RunMarkdown {
   private static final int NOW = 200;
   private static final int LINES_OF_A_ROW = 3;
 
-  private final Messages messages;
-  private final Messages ofRuns;
+  private final Locale language;
   private final ZoneId zone;
 
   private RunMarkdown(Locale language, ZoneId zone) {
     this.zone = zone;
-    this.ofRuns = Messages.of(RunView.class, language);
-    this.messages = Messages.of(RunMarkdown.class, language);
+    this.language = language;
   }
 
   /** All of a run, as far as it fits, in English and with times in UTC. */
@@ -68,21 +65,23 @@ public final class RunMarkdown {
 
   private String text(RunExcerpt excerpt) {
     RunView view = excerpt.view();
-    RunCard card = RunCard.of(view, messages.language(), this::local);
+    RunCard card = RunCard.of(view, language, this::local);
     StringBuilder text = new StringBuilder();
     text.append(
-        messages.text(
-            "head",
-            card.status().words(),
-            escape(card.title()),
-            escape(card.target()),
-            view.start().mode().word(),
-            escape(String.join(" · ", card.startedBy()))));
+        Text.of(
+                "temporal-ui.run.head",
+                card.status().words(),
+                escape(card.title()),
+                escape(card.target()),
+                view.start().mode().word(),
+                escape(String.join(" · ", card.startedBy())))
+            .in(language));
     text.append("\n\n");
     if (!card.problems().isEmpty()) {
-      text.append(messages.text("wrong", escape(card.wrong()))).append("\n\n");
+      text.append(Text.of("temporal-ui.run.wrong", escape(card.wrong())).in(language))
+          .append("\n\n");
     }
-    List<FindingRows.Row> finding = FindingRows.of(view, messages.language());
+    List<FindingRows.Row> finding = FindingRows.of(view, language);
     finding.forEach(row -> finding(row, text));
     changed(excerpt, card, text);
     boolean told = !finding.isEmpty() && FindingCard.tellsResult(view);
@@ -90,20 +89,23 @@ public final class RunMarkdown {
         && view.open().approvals().isEmpty()
         && view.open().forms().isEmpty()
         && view.open().held().isEmpty()) {
-      text.append(messages.text("now", escape(now(view, card)))).append("\n\n");
+      text.append(Text.of("temporal-ui.run.now", escape(now(view, card))).in(language))
+          .append("\n\n");
     }
-    text.append(new AskedMarkdown(view, messages, zone).text());
-    text.append(messages.text("steps")).append("\n\n");
+    text.append(new AskedMarkdown(view, language, zone).text());
+    text.append(Text.of("temporal-ui.run.steps").in(language)).append("\n\n");
     if (excerpt.before() > 0) {
       text.append("- ")
-          .append(messages.text("steps.before", number(excerpt.before())))
+          .append(Text.of("temporal-ui.run.steps.before", number(excerpt.before())).in(language))
           .append('\n');
     }
-    StepHeading.of(view.steps().stream().limit(STEPS).toList(), messages.language())
+    StepHeading.of(view.steps().stream().limit(STEPS).toList(), language)
         .forEach(heading -> step(view, heading, text));
     int more = excerpt.after() + Math.max(0, view.steps().size() - STEPS);
     if (more > 0) {
-      text.append("- ").append(messages.text("steps.more", number(more))).append('\n');
+      text.append("- ")
+          .append(Text.of("temporal-ui.run.steps.more", number(more)).in(language))
+          .append('\n');
     }
     beside(view, card, text);
     return ShortText.of(text.toString(), CHARACTERS);
@@ -118,10 +120,7 @@ public final class RunMarkdown {
     text.append("\n\n");
     ShortList.ofTexts(row.lines().stream().map(Text::literal).toList(), LINES_OF_A_ROW)
         .forEach(
-            line ->
-                text.append("- ")
-                    .append(escape(Run.cut(line.in(messages.language()), NOW)))
-                    .append('\n'));
+            line -> text.append("- ").append(escape(Run.cut(line.in(language), NOW))).append('\n'));
     text.append('\n');
   }
 
@@ -131,14 +130,16 @@ public final class RunMarkdown {
   }
 
   private void changed(RunExcerpt excerpt, RunCard card, StringBuilder text) {
-    text.append(messages.text("changed")).append(' ');
+    text.append(Text.of("temporal-ui.run.changed").in(language)).append(' ');
     if (card.changes().isEmpty() && !excerpt.earlierChanges()) {
-      text.append(messages.text("changed.nothing")).append("\n\n");
+      text.append(Text.of("temporal-ui.run.changed.nothing").in(language)).append("\n\n");
       return;
     }
     text.append("\n\n");
     if (excerpt.earlierChanges()) {
-      text.append("- ").append(messages.text("changed.earlier")).append('\n');
+      text.append("- ")
+          .append(Text.of("temporal-ui.run.changed.earlier").in(language))
+          .append('\n');
     }
     for (ChangeLine change : card.changes()) {
       text.append("- ").append(escape(change.what()));
@@ -154,20 +155,17 @@ public final class RunMarkdown {
     text.append(item(heading.depth())).append(mark(step.state())).append(' ');
     text.append(escape(heading.text()));
     if (step.state() != StepState.DONE && step.state() != StepState.PENDING) {
-      text.append(" · ").append(ofRuns.text("step." + step.state().word()));
+      text.append(" · ").append(Text.of("view.step." + step.state().word()).in(language));
     }
     if (step.attempts() > 1) {
-      text.append(" · ").append(ofRuns.text("step.attempts", step.attempts()));
+      text.append(" · ").append(Text.of("view.step.attempts", step.attempts()).in(language));
     }
     if (!step.detail().isBlank() && !said(view, step)) {
       text.append(" · ")
           .append(
               escape(
                   Run.cut(
-                      StepTitles.of(view)
-                          .in(step.detailText())
-                          .in(messages.language(), this::local),
-                      200)));
+                      StepTitles.of(view).in(step.detailText()).in(language, this::local), 200)));
     }
     text.append('\n');
   }
@@ -183,15 +181,18 @@ public final class RunMarkdown {
     List<String> lines = new ArrayList<>();
     view.results()
         .proposals()
-        .forEach(one -> lines.add(messages.text("next", code(one.command()))));
+        .forEach(
+            one -> lines.add(Text.of("temporal-ui.run.next", code(one.command())).in(language)));
     card.notes().forEach(note -> lines.add(escape(note)));
     view.open().locks().forEach(lock -> lines.add(lock(lock)));
     for (StoredEvidence one : view.results().evidence()) {
-      lines.add(messages.text("evidence", escape(one.title()), code(one.digest())));
+      lines.add(
+          Text.of("temporal-ui.run.evidence", escape(one.title()), code(one.digest()))
+              .in(language));
     }
     if (!lines.isEmpty()) {
       text.append('\n')
-          .append(messages.text("beside"))
+          .append(Text.of("temporal-ui.run.beside").in(language))
           .append("\n\n- ")
           .append(String.join("\n- ", lines))
           .append('\n');
@@ -201,15 +202,19 @@ public final class RunMarkdown {
   private String lock(RunLock lock) {
     String key = code(lock.key());
     if (lock.held()) {
-      return messages.text("lock.held", key)
-          + lock.holder().map(h -> messages.text("lock.shared", code(h))).orElse("");
+      return Text.of("temporal-ui.run.lock.held", key).in(language)
+          + lock.holder()
+              .map(h -> Text.of("temporal-ui.run.lock.shared", code(h)).in(language))
+              .orElse("");
     }
-    String waits = messages.text("lock.waits", key);
+    String waits = Text.of("temporal-ui.run.lock.waits", key).in(language);
     return lock.place() == 0
         ? waits
         : waits
-            + messages.text("lock.place", number(lock.place()))
-            + lock.holder().map(h -> messages.text("lock.holder", code(h))).orElse("");
+            + Text.of("temporal-ui.run.lock.place", number(lock.place())).in(language)
+            + lock.holder()
+                .map(h -> Text.of("temporal-ui.run.lock.holder", code(h)).in(language))
+                .orElse("");
   }
 
   private static String number(int number) {

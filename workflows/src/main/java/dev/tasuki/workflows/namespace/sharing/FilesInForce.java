@@ -5,10 +5,11 @@ import dev.tasuki.configuration.LiveSettings;
 import dev.tasuki.protocol.doctor.ConfigurationHealth;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.protocol.doctor.Sharing;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -40,7 +41,7 @@ record FilesInForce(LiveSettings live) implements Sharing {
   List<Diagnosis> of(
       Collection<ProcessReport> reports,
       Function<Collection<String>, String> names,
-      Messages messages) {
+      Locale language) {
     SortedMap<String, List<String>> byFile = new TreeMap<>();
     for (ProcessReport report : reports) {
       String file = report.uses().get(SharedSetting.FILE);
@@ -49,22 +50,27 @@ record FilesInForce(LiveSettings live) implements Sharing {
       }
     }
     return byFile.entrySet().stream()
-        .map(one -> finding(one.getKey(), names.apply(one.getValue()), messages))
+        .map(one -> finding(one.getKey(), names.apply(one.getValue()), language))
         .toList();
   }
 
-  private Diagnosis finding(String file, String processes, Messages messages) {
+  private Diagnosis finding(String file, String processes, Locale language) {
     String digest = file.replaceFirst("[.].*", "");
     if (!digest.equals(file)) {
-      String key = file.endsWith(REFUSED) ? "file.refused" : "file.restart";
+      String key = file.endsWith(REFUSED) ? "checkup.file.refused" : "checkup.file.restart";
       return Diagnosis.degraded(
           ConfigurationHealth.PART,
-          messages.text(key, digest, processes),
-          messages.text(key + ".fix"));
+          Text.of(key, digest, processes).in(language),
+          Text.of(key + ".fix").in(language));
     }
     String own = live.state().shortDigest(DIGITS);
     return Diagnosis.good(
         ConfigurationHealth.PART,
-        messages.text(digest.equals(own) ? "file.same" : "file.other", digest, processes, own));
+        Text.of(
+                digest.equals(own) ? "checkup.file.same" : "checkup.file.other",
+                digest,
+                processes,
+                own)
+            .in(language));
   }
 }

@@ -8,7 +8,7 @@ import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.protocol.doctor.Sharing;
 import dev.tasuki.runs.payload.SharedStore;
 import dev.tasuki.runs.signature.HistoryKeys;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import io.grpc.StatusRuntimeException;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import java.io.IOException;
@@ -33,7 +33,7 @@ public final class SharingCheckup implements Checkup {
   private final Optional<String> process;
   private final Map<SharedSetting, Sharing> settings = new EnumMap<>(SharedSetting.class);
   private final ProcessReports reports;
-  private final Messages messages;
+  private final Locale language;
   private final FilesInForce files;
 
   /** A running worker or starter. */
@@ -54,7 +54,7 @@ public final class SharingCheckup implements Checkup {
     this.process = member.map(it -> ProcessReport.name(it.role(), it.host(), it.managementPort()));
     this.reports = reports;
     this.files = new FilesInForce(configuration.live());
-    this.messages = Messages.of(SharingCheckup.class, language);
+    this.language = language;
     boolean signs = member.filter(it -> it.role().equals(Member.STARTER)).isPresent();
     for (SharedSetting setting : SharedSetting.values()) {
       settings.put(
@@ -149,8 +149,8 @@ public final class SharingCheckup implements Checkup {
       return List.of(
           Diagnosis.unknown(
               PART,
-              messages.text("shared.unknown", e.getStatus().getCode()),
-              messages.text("shared.unknown.fix")));
+              Text.of("checkup.shared.unknown", e.getStatus().getCode()).in(language),
+              Text.of("checkup.shared.unknown.fix").in(language)));
     }
     process.ifPresent(others::remove);
     Map<SharedSetting, String> uses = new EnumMap<>(SharedSetting.class);
@@ -167,19 +167,21 @@ public final class SharingCheckup implements Checkup {
             found.add(
                 Diagnosis.unknown(
                     PART,
-                    messages.text("shared.unread", setting.key),
-                    messages.text("shared.unread.fix")));
+                    Text.of("checkup.shared.unread", setting.key).in(language),
+                    Text.of("checkup.shared.unread.fix").in(language)));
           }
         });
     process.ifPresent(name -> reports.post(new ProcessReport(name, uses, lacks).text()));
     if (others.isEmpty()) {
-      return List.of(Diagnosis.leftOut(PART, messages.text("shared.alone")));
+      return List.of(Diagnosis.leftOut(PART, Text.of("checkup.shared.alone").in(language)));
     }
     if (found.isEmpty()) {
-      found.add(Diagnosis.good(PART, messages.text("shared.good", names(others.keySet()))));
+      found.add(
+          Diagnosis.good(
+              PART, Text.of("checkup.shared.good", names(others.keySet())).in(language)));
     }
     if (process.isEmpty()) {
-      found.addAll(files.of(others.values(), this::names, messages));
+      found.addAll(files.of(others.values(), this::names, language));
     }
     return found;
   }
@@ -206,16 +208,20 @@ public final class SharingCheckup implements Checkup {
         (setting.kind == SharedSetting.Kind.KEY ? lacking : using).add(other.process());
       }
     }
-    String fix = messages.text("shared.fix." + setting.kind.name().toLowerCase(Locale.ROOT));
+    String fix =
+        Text.of("checkup.shared.fix." + setting.kind.name().toLowerCase(Locale.ROOT)).in(language);
     List<Diagnosis> found = new ArrayList<>();
     if (!using.isEmpty()) {
       found.add(
           Diagnosis.degraded(
-              setting.key, messages.text("shared." + setting.key, names(using)), fix));
+              setting.key,
+              Text.of("checkup.shared." + setting.key, names(using)).in(language),
+              fix));
     }
     if (!lacking.isEmpty()) {
       found.add(
-          Diagnosis.degraded(setting.key, messages.text("shared.lacking", names(lacking)), fix));
+          Diagnosis.degraded(
+              setting.key, Text.of("checkup.shared.lacking", names(lacking)).in(language), fix));
     }
     return found;
   }
@@ -223,7 +229,7 @@ public final class SharingCheckup implements Checkup {
   private String names(Collection<String> processes) {
     String first = String.join(", ", processes.stream().limit(NAMED).toList());
     return processes.size() > NAMED
-        ? messages.text("shared.more", first, processes.size() - NAMED)
+        ? Text.of("checkup.shared.more", first, processes.size() - NAMED).in(language)
         : first;
   }
 }

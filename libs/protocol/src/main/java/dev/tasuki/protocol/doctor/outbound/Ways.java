@@ -8,7 +8,6 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.doctor.Checkup;
 import dev.tasuki.protocol.doctor.Diagnosis;
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.values.problem.ProxyRefusal;
@@ -38,7 +37,6 @@ public final class Ways {
   private final TasukiConfiguration configuration;
   private final Outbound outbound;
   private final Locale language;
-  private final Messages messages;
 
   /** Sends a request that changes nothing, with the client that the product uses. */
   @FunctionalInterface
@@ -58,7 +56,6 @@ public final class Ways {
     this.configuration = configuration;
     this.outbound = outbound;
     this.language = language;
-    this.messages = Messages.of(Ways.class, language);
   }
 
   /** Of the settings themselves; none where nothing is set. */
@@ -81,7 +78,8 @@ public final class Ways {
             refusal ->
                 Diagnosis.degraded(
                     PROXY,
-                    messages.text("with-way", refusal.text().in(language), settings),
+                    Text.of("checkup.outbound.with-way", refusal.text().in(language), settings)
+                        .in(language),
                     refusal.advice().in(language)))
         .orElseGet(() -> Diagnosis.good(PROXY, settings));
   }
@@ -92,17 +90,21 @@ public final class Ways {
 
   private Diagnosis authorities(Path file) {
     var _ = Authorities.read(file);
-    return Diagnosis.good(AUTHORITY, messages.text("authority", file));
+    return Diagnosis.good(AUTHORITY, Text.of("checkup.outbound.authority", file).in(language));
   }
 
   private String proxy() {
     return switch (outbound.settings().proxy()) {
-      case OutboundSettings.Unset _, OutboundSettings.Direct _ -> messages.text("proxy.none");
+      case OutboundSettings.Unset _, OutboundSettings.Direct _ ->
+          Text.of("checkup.outbound.proxy.none").in(language);
       case OutboundSettings.Through through ->
-          messages.text(
-              outbound.proxyLogin().isPresent() ? "proxy.login" : "proxy.open",
-              through.proxy(),
-              through.written() ? "tasuki.yml" : "HTTPS_PROXY");
+          Text.of(
+                  outbound.proxyLogin().isPresent()
+                      ? "checkup.outbound.proxy.login"
+                      : "checkup.outbound.proxy.open",
+                  through.proxy(),
+                  through.written() ? "tasuki.yml" : "HTTPS_PROXY")
+              .in(language);
       case OutboundSettings.Unusable(String variable) ->
           throw new RunbookException(
               RunbookError.CONFIGURATION_INVALID, Text.of("proxy.unusable", variable));
@@ -143,7 +145,8 @@ public final class Ways {
                     ? new Diagnosis(
                         one.part(),
                         one.condition(),
-                        messages.text("with-way", one.text(), route.in(language)),
+                        Text.of("checkup.outbound.with-way", one.text(), route.in(language))
+                            .in(language),
                         fixOfProxy.filter(_ -> one.wrong()).or(one::fix),
                         one.timedOut())
                     : one)
@@ -169,7 +172,8 @@ public final class Ways {
       boolean ofProxy =
           status == 403 && url.getScheme().equals("http") && outbound.proxyFor(url).isPresent();
       if (!ofProxy && (status < 500 || status == 501)) {
-        return Diagnosis.good(part, messages.text("reached", url.getAuthority(), way));
+        return Diagnosis.good(
+            part, Text.of("checkup.outbound.reached", url.getAuthority(), way).in(language));
       }
       cause = "HTTP " + status;
     } catch (IOException e) {
@@ -177,8 +181,12 @@ public final class Ways {
     }
     return Diagnosis.degraded(
         part,
-        messages.text("unreached", url.getAuthority(), way, cause),
-        messages.text(outbound.proxyFor(url).isPresent() ? "fix.proxy" : "fix.direct"));
+        Text.of("checkup.outbound.unreached", url.getAuthority(), way, cause).in(language),
+        Text.of(
+                outbound.proxyFor(url).isPresent()
+                    ? "checkup.outbound.fix.proxy"
+                    : "checkup.outbound.fix.direct")
+            .in(language));
   }
 
   private int head(URI url) throws IOException {

@@ -11,7 +11,7 @@ import dev.tasuki.runs.view.parts.CleanupStep;
 import dev.tasuki.runs.view.parts.ExcludedApprover;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.run.StepTitles;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -51,11 +51,10 @@ public record ApprovalCard(
    */
   public static ApprovalCard of(
       RunView run, OpenApproval request, Locale language, UnaryOperator<String> times) {
-    Messages messages = Messages.of(ApprovalCard.class, language);
-    boolean sameDryRun = dryRuns(request, messages).size() == 1;
+    boolean sameDryRun = dryRuns(request, language).size() == 1;
     return new ApprovalCard(
         request.ask(),
-        messages.text(request.steps().isEmpty() ? "lead.none" : "lead"),
+        Text.of(request.steps().isEmpty() ? "asked.lead.none" : "asked.lead").in(language),
         request.steps().stream()
             .map(
                 step ->
@@ -63,18 +62,17 @@ public record ApprovalCard(
                         step,
                         title(run, step.path(), step.action(), language),
                         sameDryRun,
-                        messages,
+                        language,
                         times))
             .toList(),
-        request.asides().stream().map(aside -> cleanup(run, aside, messages)).toList(),
-        rowsOf(run, request, messages, times));
+        request.asides().stream().map(aside -> cleanup(run, aside, language)).toList(),
+        rowsOf(run, request, language, times));
   }
 
   /** A new field of an approval request gets its row here. */
   private static List<CardRow> rowsOf(
-      RunView run, OpenApproval request, Messages messages, UnaryOperator<String> times) {
-    Locale language = messages.language();
-    CardRows rows = new CardRows(messages, times);
+      RunView run, OpenApproval request, Locale language, UnaryOperator<String> times) {
+    CardRows rows = new CardRows(language, times);
     rows.add(
         WARNING,
         "differences",
@@ -84,29 +82,33 @@ public record ApprovalCard(
             .toList());
     rows.add(SUBJECT, "target", run.target().name() + " · " + run.target().environment());
     rows.add(SUBJECT, "risk", ChangeWords.risk(request.risk(), language));
-    List<String> dryRuns = dryRuns(request, messages);
+    List<String> dryRuns = dryRuns(request, language);
     if (dryRuns.size() == 1) {
       rows.add(SUBJECT, "dry-run", dryRuns);
     }
     rows.add(DECISION, "needs", ChangeWords.approvers(request.approvals(), language));
-    rows.add(DECISION, "excluded", excluded(run, request, messages));
+    rows.add(DECISION, "excluded", excluded(run, request, language));
     if (!request.approved().isEmpty()) {
       String names = String.join(", ", request.approved());
       rows.add(
           DECISION,
           "approved",
-          messages.text("approved", names, request.given(), request.approvals().size()));
+          Text.of("asked.approved", names, request.given(), request.approvals().size())
+              .in(language));
       rows.add(DECISION, "missing", ChangeWords.approvers(request.missing(), language));
     }
     rows.add(DECISION, "expires", request.expires());
     if (request.escalated()) {
-      rows.add(DECISION, "escalated", messages.text("escalated"));
+      rows.add(DECISION, "escalated", Text.of("asked.escalated").in(language));
     }
     if (!request.confirm().isEmpty()) {
-      rows.add(DECISION, "confirm", messages.text("confirm", request.confirm()));
+      rows.add(DECISION, "confirm", Text.of("asked.confirm", request.confirm()).in(language));
     }
     rows.add(DETAIL, "since", request.asked());
-    rows.add(DETAIL, "digest", messages.text("digest", digits(request), request.revision()));
+    rows.add(
+        DETAIL,
+        "digest",
+        Text.of("asked.digest", digits(request), request.revision()).in(language));
     return rows.list();
   }
 
@@ -142,9 +144,9 @@ public record ApprovalCard(
     return changes.stream().sorted(Comparator.comparingInt(AskedChange::rank).reversed()).toList();
   }
 
-  private static List<String> dryRuns(OpenApproval request, Messages messages) {
+  private static List<String> dryRuns(OpenApproval request, Locale language) {
     return request.steps().stream()
-        .map(step -> ChangeWords.dryRun(step.fidelity(), messages))
+        .map(step -> ChangeWords.dryRun(step.fidelity(), language))
         .distinct()
         .toList();
   }
@@ -153,7 +155,7 @@ public record ApprovalCard(
    * A worker of an earlier release does not list the requester. Names with a colon are of alerts
    * and schedules, which decide nothing anyway.
    */
-  private static List<String> excluded(RunView run, OpenApproval request, Messages messages) {
+  private static List<String> excluded(RunView run, OpenApproval request, Locale language) {
     List<ExcludedApprover> all =
         request.excluded().isEmpty()
             ? List.of(
@@ -162,20 +164,22 @@ public record ApprovalCard(
             : request.excluded();
     return all.stream()
         .filter(one -> !one.person().contains(":"))
-        .map(one -> messages.text("excluded." + one.why().word(), one.person()))
+        .map(one -> Text.of("asked.excluded." + one.why().word(), one.person()).in(language))
         .distinct()
         .toList();
   }
 
-  private static Cleanup cleanup(RunView run, CleanupStep aside, Messages messages) {
+  private static Cleanup cleanup(RunView run, CleanupStep aside, Locale language) {
     boolean undoes = aside.role().equals("undo");
     String path = undoes ? aside.path().replaceFirst("/undo(/.*)?$", "") : aside.path();
-    String title = title(run, path, aside.action(), messages.language());
+    String title = title(run, path, aside.action(), language);
     if (undoes && !hasStep(run, path)) {
-      return new Cleanup(messages.text("cleanup.undo-by", title), false, aside);
+      return new Cleanup(Text.of("asked.cleanup.undo-by", title).in(language), false, aside);
     }
     return new Cleanup(
-        messages.text(undoes ? "cleanup.undo" : "cleanup.finally", title), !undoes, aside);
+        Text.of(undoes ? "asked.cleanup.undo" : "asked.cleanup.finally", title).in(language),
+        !undoes,
+        aside);
   }
 
   /** A step that the tree does not have, such as one in a loop, is called by its action. */

@@ -5,7 +5,6 @@ import static dev.tasuki.runs.view.asked.CardRow.Place.DETAIL;
 import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.runs.view.parts.CoveredStep;
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Locale;
@@ -40,17 +39,16 @@ public record AskedChange(
       CoveredStep step,
       String title,
       boolean sameDryRun,
-      Messages messages,
+      Locale language,
       UnaryOperator<String> times) {
-    Locale language = messages.language();
     List<String> effects = step.effectTexts().stream().map(it -> it.in(language, times)).toList();
     List<String> summary =
         step.effectTexts().stream()
             .filter(it -> !isRemark(it))
             .map(it -> it.in(language, times))
             .toList();
-    String dryRun = ChangeWords.dryRun(step.fidelity(), messages);
-    CardRows details = new CardRows(messages, times);
+    String dryRun = ChangeWords.dryRun(step.fidelity(), language);
+    CardRows details = new CardRows(language, times);
     details.add(DETAIL, "action", step.action());
     if (ChangeWords.canBeUndone(step.undoText())) {
       details.add(DETAIL, "undo", step.undoText().in(language));
@@ -61,8 +59,10 @@ public record AskedChange(
     return new AskedChange(
         step,
         title,
-        effects.isEmpty() ? List.of(messages.text("unforeseen")) : effects,
-        summary.isEmpty() ? List.of(messages.text("unforeseen.titled", title)) : summary,
+        effects.isEmpty() ? List.of(Text.of("asked.unforeseen").in(language)) : effects,
+        summary.isEmpty()
+            ? List.of(Text.of("asked.unforeseen.titled", title).in(language))
+            : summary,
         summary.isEmpty() ? step.input() : sentByCall(step),
         ChangeWords.risk(step.risk(), language),
         ChangeWords.riskTellsUndo(step.risk(), step.undoText())
@@ -70,7 +70,7 @@ public record AskedChange(
             : ChangeWords.undo(step.undoText(), language),
         sameDryRun || step.fidelity() == Fidelity.FULL
             ? ""
-            : messages.text("row.dry-run") + ": " + dryRun,
+            : Text.of("asked.row.dry-run").in(language) + ": " + dryRun,
         details.list());
   }
 

@@ -2,8 +2,6 @@ package dev.tasuki.runs.view.asked;
 
 import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.runs.view.RunView;
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Locale;
@@ -18,7 +16,7 @@ public final class ChangeWords {
   private ChangeWords() {}
 
   public static String risk(Risk risk, Locale language) {
-    return Messages.of(RunView.class, language).text("risk." + risk.word());
+    return Text.of("view.risk." + risk.word()).in(language);
   }
 
   public static boolean canBeUndone(Text undo) {
@@ -30,16 +28,15 @@ public final class ChangeWords {
 
   /** Whether a change can be undone, and why not; without the names of actions. */
   public static String undo(Text undo, Locale language) {
-    Messages messages = Messages.of(ChangeWords.class, language);
     if (canBeUndone(undo)) {
-      return messages.text("undo.possible");
+      return Text.of("asked.undo.possible").in(language);
     }
     Optional<Text> needless = undo.argumentOf("undo.not-needed", 0);
     if (needless.isPresent()) {
-      return messages.text("undo.needless", needless.get().in(language));
+      return Text.of("asked.undo.needless", needless.get().in(language)).in(language);
     }
     String why = undo.argumentOf("undo.none-because", 0).map(it -> it.in(language)).orElse("");
-    return messages.text("undo.none", why).strip();
+    return Text.of("asked.undo.none", why).in(language).strip();
   }
 
   /** Whether the name of the risk says all that {@link #undo} would. */
@@ -53,22 +50,23 @@ public final class ChangeWords {
    * @param approvals for each the groups of which one is enough
    */
   public static String approvers(List<List<String>> approvals, Locale language) {
-    Messages messages = Messages.of(ChangeWords.class, language);
     if (approvals.isEmpty()) {
-      return messages.text("approvers.nobody");
+      return Text.of("asked.approvers.nobody").in(language);
     }
     Map<String, Integer> numbers = new TreeMap<>();
-    approvals.forEach(groups -> numbers.merge(anyOf(groups, messages), 1, Integer::sum));
+    approvals.forEach(groups -> numbers.merge(anyOf(groups, language), 1, Integer::sum));
     return numbers.entrySet().stream()
-        .map(it -> messages.text("approvers.of", it.getValue(), it.getKey()))
-        .collect(Collectors.joining(messages.text("comma")));
+        .map(it -> Text.of("asked.approvers.of", it.getValue(), it.getKey()).in(language))
+        .collect(Collectors.joining(Text.of("asked.comma").in(language)));
   }
 
-  static String anyOf(List<String> groups, Messages messages) {
-    return groups.stream().reduce((one, other) -> messages.text("or", one, other)).orElse("");
+  static String anyOf(List<String> groups, Locale language) {
+    return groups.stream()
+        .reduce((one, other) -> Text.of("asked.or", one, other).in(language))
+        .orElse("");
   }
 
-  static String dryRun(Fidelity fidelity, Messages messages) {
-    return messages.text("dry-run." + fidelity.word());
+  static String dryRun(Fidelity fidelity, Locale language) {
+    return Text.of("asked.dry-run." + fidelity.word()).in(language);
   }
 }

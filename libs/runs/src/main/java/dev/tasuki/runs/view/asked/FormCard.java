@@ -3,7 +3,7 @@ package dev.tasuki.runs.view.asked;
 import dev.tasuki.runs.view.parts.AskedField;
 import dev.tasuki.runs.view.parts.OpenForm;
 import dev.tasuki.values.json.Json;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -32,31 +32,32 @@ public record FormCard(
    * @param times rewrites the times in a sentence, which are in UTC, for the reader
    */
   public static FormCard of(OpenForm form, Locale language, UnaryOperator<String> times) {
-    Messages messages = Messages.of(FormCard.class, language);
-    CardRows rows = new CardRows(messages, times);
-    rows.add(CardRow.Place.DECISION, "who", ChangeWords.anyOf(form.who(), messages));
+    CardRows rows = new CardRows(language, times);
+    rows.add(CardRow.Place.DECISION, "who", ChangeWords.anyOf(form.who(), language));
     form.expires().ifPresent(at -> rows.add(CardRow.Place.DECISION, "until", at));
     return new FormCard(
         form.promptText().in(language, times),
-        form.fields().stream().map(field -> line(field, messages)).toList(),
+        form.fields().stream().map(field -> line(field, language)).toList(),
         form.checklist(),
         rows.list());
   }
 
-  private static FieldLine line(AskedField field, Messages messages) {
+  private static FieldLine line(AskedField field, Locale language) {
     List<String> about = new ArrayList<>();
     if (!field.description().isEmpty()) {
-      about.add(field.descriptionText().in(messages.language()));
+      about.add(field.descriptionText().in(language));
     }
     if (!field.choices().isEmpty()) {
-      about.add(messages.text("field.choices", shown(field.choices())));
+      about.add(Text.of("asked.field.choices", shown(field.choices())).in(language));
     }
     if (!field.preset().isEmpty()) {
-      about.add(messages.text("field.preset", shown(field.preset())));
+      about.add(Text.of("asked.field.preset", shown(field.preset())).in(language));
     }
     return new FieldLine(
         field.name(),
-        field.required() ? field.type() : messages.text("field.optional", field.type()),
+        field.required()
+            ? field.type()
+            : Text.of("asked.field.optional", field.type()).in(language),
         String.join("; ", about));
   }
 

@@ -4,7 +4,7 @@ import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepHeading;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.run.StepTitles;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
@@ -29,9 +29,9 @@ public record HeldCard(String headline, String why, List<Way> ways, List<CardRow
    */
   public record Way(String word, String label, String meaning) {
     public static Way of(HeldStep held, String word, Locale language) {
-      Messages messages = Messages.of(HeldCard.class, language);
       String key = (held.unknown() && ANSWERS.contains(word) ? "way.unknown." : "way.") + word;
-      return new Way(word, messages.text("button." + key), messages.text(key));
+      return new Way(
+          word, Text.of("asked.button." + key).in(language), Text.of("asked." + key).in(language));
     }
   }
 
@@ -42,10 +42,9 @@ public record HeldCard(String headline, String why, List<Way> ways, List<CardRow
    */
   public static HeldCard of(
       RunView run, HeldStep held, Locale language, UnaryOperator<String> times) {
-    Messages messages = Messages.of(HeldCard.class, language);
-    CardRows rows = new CardRows(messages, times);
+    CardRows rows = new CardRows(language, times);
     if (held.unknown()) {
-      rows.add(CardRow.Place.WARNING, "unknown", messages.text("unknown"));
+      rows.add(CardRow.Place.WARNING, "unknown", Text.of("asked.unknown").in(language));
     }
     rows.add(CardRow.Place.DETAIL, "since", held.since());
     rows.add(CardRow.Place.DETAIL, "code", held.code());

@@ -3,9 +3,10 @@ package dev.tasuki.runs.view.run;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.UndoState;
 import dev.tasuki.runs.view.parts.RunChange;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
@@ -19,16 +20,16 @@ import java.util.stream.Stream;
 public record ChangeLine(
     Instant at, String what, String doubt, String undo, String approved, boolean alarming) {
 
-  static ChangeLine of(RunView run, RunChange change, Messages messages) {
+  static ChangeLine of(RunView run, RunChange change, Locale language) {
     String label = change.what().isEmpty() ? change.path() : change.what();
     return new ChangeLine(
         change.at(),
-        StepTitles.of(run).name(label).in(messages.language()),
-        change.certain() ? "" : messages.text("change.uncertain"),
-        undo(run, change, messages),
+        StepTitles.of(run).name(label).in(language),
+        change.certain() ? "" : Text.of("view.change.uncertain").in(language),
+        undo(run, change, language),
         change.approvedBy().isEmpty()
             ? ""
-            : messages.text("step.approved", String.join(", ", change.approvedBy())),
+            : Text.of("view.step.approved", String.join(", ", change.approvedBy())).in(language),
         !change.certain() || change.undo() == UndoState.DEBT);
   }
 
@@ -38,10 +39,10 @@ public record ChangeLine(
   }
 
   /** A run that is over undoes nothing any more. */
-  private static String undo(RunView run, RunChange change, Messages messages) {
+  private static String undo(RunView run, RunChange change, Locale language) {
     if (change.undo() == UndoState.REGISTERED && run.state().ended()) {
-      return run.state().good() ? "" : messages.text("undo.left");
+      return run.state().good() ? "" : Text.of("view.undo.left").in(language);
     }
-    return messages.text("undo." + change.undo().word());
+    return Text.of("view.undo." + change.undo().word()).in(language);
   }
 }

@@ -12,7 +12,6 @@ import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.parts.OpenForm;
 import dev.tasuki.runs.view.parts.RunLock;
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,7 +70,6 @@ public record RunCard(
    * @param times rewrites the times in a sentence, which are in UTC, for the reader
    */
   public static RunCard of(RunView run, Locale language, UnaryOperator<String> times) {
-    Messages messages = Messages.of(RunView.class, language);
     StepTitles titles = StepTitles.of(run);
     Function<Text, String> said = text -> titles.in(text).in(language, times);
     boolean saysMode =
@@ -81,19 +79,19 @@ public record RunCard(
         run.title(),
         RunStatus.of(run, language),
         run.target().name(),
-        saysMode ? "" : messages.text("mode." + run.start().mode().word()),
-        startedBy(run, messages),
-        run.start().agent().map(agent -> messages.text("agent", agent)).orElse(""),
+        saysMode ? "" : Text.of("view.mode." + run.start().mode().word()).in(language),
+        startedBy(run, language),
+        run.start().agent().map(agent -> Text.of("view.agent", agent).in(language)).orElse(""),
         hasOwnReason(run) ? run.start().reason() : "",
         parts(run.progress().wrongText()).stream()
             .map(part -> new Problem(said.apply(part), source(run, part.english())))
             .toList(),
-        run.changes().stream().map(change -> ChangeLine.of(run, change, messages)).toList(),
+        run.changes().stream().map(change -> ChangeLine.of(run, change, language)).toList(),
         NowText.of(run, language, times),
         run.state().ended() ? said.apply(run.result()) : "",
-        run.state().ended() ? List.of() : waits(run, messages),
+        run.state().ended() ? List.of() : waits(run, language),
         run.progress().noteTexts().stream().map(said).toList(),
-        FixOffer.of(run).stream().map(offer -> label(run, offer, messages)).toList());
+        FixOffer.of(run).stream().map(offer -> label(run, offer, language)).toList());
   }
 
   /** With its times left in UTC, for a front end that finds them itself. */
@@ -144,61 +142,65 @@ public record RunCard(
     return run.start().alert().isEmpty() && !run.reasonNamesRun();
   }
 
-  private static List<String> startedBy(RunView run, Messages messages) {
+  private static List<String> startedBy(RunView run, Locale language) {
     Optional<String> opener = run.start().origin().map(origin -> origin.openedBy().name());
     List<String> parts = new ArrayList<>();
-    opener.ifPresent(name -> parts.add(messages.text("by.opener", name)));
+    opener.ifPresent(name -> parts.add(Text.of("view.by.opener", name).in(language)));
     if (!opener.equals(Optional.of(run.start().requester().name()))) {
-      parts.add(messages.text("by.requester", requester(run, messages)));
+      parts.add(Text.of("view.by.requester", requester(run, language)).in(language));
     }
     return List.copyOf(parts);
   }
 
   /** A user by name. An alert or a schedule is named as what it is. */
-  private static String requester(RunView run, Messages messages) {
+  private static String requester(RunView run, Locale language) {
     String[] parts = run.start().requester().name().split(":", 2);
     return parts.length == 2 && List.of("alert", "schedule").contains(parts[0])
-        ? messages.text("by." + parts[0], parts[1])
+        ? Text.of("view.by." + parts[0], parts[1]).in(language)
         : run.start().requester().name();
   }
 
-  private static List<String> waits(RunView run, Messages messages) {
-    Locale language = messages.language();
+  private static List<String> waits(RunView run, Locale language) {
     List<String> waits = new ArrayList<>();
     if (run.state() == RunState.PAUSED) {
-      waits.add(messages.text("waiting.paused"));
+      waits.add(Text.of("view.waiting.paused").in(language));
     }
     for (OpenApproval request : run.open().approvals()) {
-      waits.add(messages.text("waiting.gate", ChangeWords.approvers(request.missing(), language)));
+      waits.add(
+          Text.of("view.waiting.gate", ChangeWords.approvers(request.missing(), language))
+              .in(language));
     }
     for (OpenForm form : run.open().forms()) {
-      waits.add(messages.text("waiting.form", String.join(", ", form.who())));
+      waits.add(Text.of("view.waiting.form", String.join(", ", form.who())).in(language));
     }
     for (HeldStep held : run.open().held()) {
-      String key = Stopped.frozen(held) ? "waiting.frozen" : "waiting.held";
-      waits.add(messages.text(key, StepHeading.named(run, held.path(), language)));
+      String key = Stopped.frozen(held) ? "view.waiting.frozen" : "view.waiting.held";
+      waits.add(Text.of(key, StepHeading.named(run, held.path(), language)).in(language));
     }
     run.open().locks().stream()
         .filter(lock -> !lock.held())
-        .forEach(it -> waits.add(queued(it, messages)));
+        .forEach(it -> waits.add(queued(it, language)));
     return List.copyOf(waits);
   }
 
-  private static String queued(RunLock lock, Messages messages) {
+  private static String queued(RunLock lock, Locale language) {
     return lock.holder()
         .filter(_ -> lock.place() > 0)
-        .map(by -> messages.text("waiting.lock", lock.key(), Integer.toString(lock.place()), by))
-        .orElseGet(() -> messages.text("waiting.lock.asked", lock.key()));
+        .map(
+            by ->
+                Text.of("view.waiting.lock", lock.key(), Integer.toString(lock.place()), by)
+                    .in(language))
+        .orElseGet(() -> Text.of("view.waiting.lock.asked", lock.key()).in(language));
   }
 
   /** A worker knows the title of no runbook but that of the run. */
-  private static String label(RunView run, FixOffer offer, Messages messages) {
+  private static String label(RunView run, FixOffer offer, Locale language) {
     return offer
         .title()
         .orElseGet(
             () ->
                 offer.runbook().equals(run.runbook())
-                    ? messages.text("fix.own", run.title())
-                    : messages.text("fix.other", offer.runbook()));
+                    ? Text.of("view.fix.own", run.title()).in(language)
+                    : Text.of("view.fix.other", offer.runbook()).in(language));
   }
 }

@@ -3,7 +3,7 @@ package dev.tasuki.runs.view.run;
 import dev.tasuki.record.Mode;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
-import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.util.Locale;
 import java.util.stream.Stream;
 
@@ -72,18 +72,18 @@ public record RunStatus(String words, Verdict verdict) {
     if (verdict == Verdict.UNKNOWN) {
       return new RunStatus(state, verdict);
     }
-    return new RunStatus(Messages.of(RunView.class, language).text(key(state, mode)), verdict);
+    return new RunStatus(Text.of(key(state, mode)).in(language), verdict);
   }
 
   /** The words say that nothing was fixed too, for readers who get no colour. */
   private static String key(String state, String mode) {
     if (isDiagnosed(state, mode)) {
-      return "run.diagnosed";
+      return "view.run.diagnosed";
     }
     if (state.equals(RunState.DONE.word()) && mode.equals(Mode.DRY_RUN.word())) {
-      return "run.previewed";
+      return "view.run.previewed";
     }
-    return state.equals(RunState.HANDED_OVER.word()) ? "run.not-fixed" : "run." + state;
+    return state.equals(RunState.HANDED_OVER.word()) ? "view.run.not-fixed" : "view.run." + state;
   }
 
   static boolean isDiagnosed(String state, String mode) {

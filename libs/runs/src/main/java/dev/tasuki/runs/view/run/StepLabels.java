@@ -4,7 +4,6 @@ import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepHeading;
 import dev.tasuki.runs.view.StepView;
 import dev.tasuki.runs.view.parts.RunChange;
-import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Locale;
@@ -47,7 +46,7 @@ final class StepLabels {
     if (!untitled.matches()) {
       return Optional.empty();
     }
-    Text step = translated(texts -> texts.text("kind.other"));
+    Text step = translated(Text.of("view.kind.other")::in);
     String subject = untitled.group("subject");
     return Optional.of(subject == null ? step : Text.join(": ", step, subject));
   }
@@ -59,7 +58,7 @@ final class StepLabels {
             .flatMap(change -> change.cleanUp().stream())
             .anyMatch(last -> last.what().equals(label));
     return cleansUp && UNTITLED.matcher(label).matches()
-        ? Optional.of(translated(texts -> texts.text("kind.cleanup")))
+        ? Optional.of(translated(Text.of("view.kind.cleanup")::in))
         : Optional.empty();
   }
 
@@ -81,22 +80,23 @@ final class StepLabels {
             () ->
                 Optional.of(
                     translated(
-                        texts ->
-                            StepHeading.untitled("action", change.action(), texts.language()))));
+                        language -> StepHeading.untitled("action", change.action(), language))));
   }
 
   /** The tree lacks guards, and an undo that has not begun. They are called after their step. */
   private static Optional<Text> ofHidden(RunView view, String path) {
     if (path.startsWith("/premise")) {
-      return Optional.of(translated(texts -> texts.text("kind.premise")));
+      return Optional.of(translated(Text.of("view.kind.premise")::in));
     }
     for (int end = path.lastIndexOf('/'); end > 0; end = path.lastIndexOf('/', end - 1)) {
       String role = path.substring(end + 1).split("/", 2)[0];
-      String key = List.of("undo", "guard").contains(role) ? "part." + role : "part.other";
+      String key =
+          List.of("undo", "guard").contains(role) ? "view.part." + role : "view.part.other";
       Optional<StepView> around = find(view, path.substring(0, end));
       if (around.isPresent()) {
         return Optional.of(
-            translated(texts -> texts.text(key, StepHeading.text(around.get(), texts.language()))));
+            translated(
+                language -> Text.of(key, StepHeading.text(around.get(), language)).in(language)));
       }
     }
     return Optional.empty();
@@ -109,8 +109,7 @@ final class StepLabels {
         .findFirst()
         .map(
             held ->
-                translated(
-                    texts -> StepHeading.untitled("action", held.action(), texts.language())));
+                translated(language -> StepHeading.untitled("action", held.action(), language)));
   }
 
   private static Optional<StepView> find(RunView view, String path) {
@@ -118,12 +117,10 @@ final class StepLabels {
   }
 
   private static Text translated(StepView step) {
-    return translated(texts -> StepHeading.text(step, texts.language()));
+    return translated(language -> StepHeading.text(step, language));
   }
 
-  private static Text translated(Function<Messages, String> words) {
-    return Text.translated(
-        words.apply(Messages.of(RunView.class, Locale.ENGLISH)),
-        words.apply(Messages.of(RunView.class, Locale.JAPANESE)));
+  private static Text translated(Function<Locale, String> words) {
+    return Text.translated(words.apply(Locale.ENGLISH), words.apply(Locale.JAPANESE));
   }
 }

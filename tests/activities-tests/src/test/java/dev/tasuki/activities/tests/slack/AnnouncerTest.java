@@ -16,7 +16,6 @@ import dev.tasuki.sandbox.slack.Views;
 import dev.tasuki.slack.run.RunButtons;
 import dev.tasuki.slack.run.RunMessage;
 import dev.tasuki.values.json.Json;
-import dev.tasuki.values.message.Messages;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -206,7 +205,6 @@ class AnnouncerTest {
   }
 
   private static RunMessage english() {
-    return new RunMessage(
-        Messages.of(RunMessage.class, Locale.ENGLISH), Locale.ENGLISH, RunView::id);
+    return new RunMessage(Locale.ENGLISH, RunView::id);
   }
 }
