@@ -19,39 +19,25 @@ parameters.downtime: ロールアウト中の Pod 不足を許容する
 parameters.steady: 原因が解消した状態を保つべき時間
 aws.title: 経路上のリソースについて CloudTrail と AWS Health を確認
 why.title: 原因を診断
-nothing.message: '${vars.unchecked.ja}${params.only == "" ? "" : "次のオブジェクトに原因はありません: " + params.only + "。"}'
-guarded.message: >-
-  ${vars.unchecked.ja}${vars.own[0].fix.object} は保護されています。手動で変更するか、may-change と RBAC で許可したうえで protected=true を指定して再実行してください。
+nothing.message: '${vars.awsNote.ja}${params.only == "" ? "" : "次のオブジェクトに原因はありません: " + params.only + "。"}'
+gone.message: >-
+  障害はすでに解消しています。現在の診断では、原因も失敗しているリクエストも見つかりません。変更は行っていません。アラートが続く場合は、診断では検出できない原因があります。
 finding.fix: '${vars.fixes[0].fix.title.ja}'
 finding.message: >-
-  ${vars.unchecked.ja}発報中のアラート: ${listed(steps.around.awsIssues + steps.around.alerts, "確認できたものなし")}。
+  ${vars.awsNote.ja}発報中のアラート: ${listed(steps.around.awsIssues + steps.around.alerts, "確認できたものなし")}。
 before.evidence: 変更前の診断結果
 again.title: 原因の解消とワークロードの稼働を確認
 again.status: ${result.finding.ja}
 more.message: >-
   原因は修正しましたが、問題が残っています。${steps.last.finding.orValue(steps.again.finding).ja}${steps.harm.summary.ja}
 fixed.message: >-
-  ${steps.harm.gone ? "修正済み:" : "変更対象:"} ${vars.fixes.map(c, c.fix.object).join(", ")}。${steps.harm.summary.ja}${vars.fixes.exists(c, c.managedBy.tool == "helm" && c.fix.action != "restart")
+  ${steps.harm.gone ? "修正済み:" : "変更対象:"} ${vars.objects}。${steps.harm.summary.ja}${vars.underHelm
   ? "Helm リリースの記録には古い値が残っています。次のアップグレードの前にチャートまたは values を修正してください。" : "デプロイ元にも同じ変更を反映してください。"}
 around.title: 周辺の状況を確認
-elsewhere.title: 最初の原因を、適したランブックとともに引き継ぐ
-release.message: ${vars.said.ja}
-memory.message: ${vars.said.ja}
-trace.title: 原因のコミットと、修正が維持される方法を確認
-node.fix: 'ノード ${vars.name} を置き換え'
-inGit.fix: '${vars.object} を Git で修正'
-inGit.message: ${vars.unchecked.ja}
-sync.message: ${vars.said.ja}
-unsynced.message: ${vars.said.ja}
-node.message: ${vars.unchecked.ja}
-webhook.message: ${vars.unchecked.ja}
-policy.message: ${vars.unchecked.ja}
-job.message: ${vars.unchecked.ja}
-slowNode.message: ${vars.unchecked.ja}
-neighbour.message: ${vars.unchecked.ja}
-volume.message: ${vars.unchecked.ja}
+elsewhere.title: 対応表が示すランブックとともに引き継ぐ
+trace.title: 診断時に応答が遅かった場合は Git を読み取り
+offered.message: ${vars.awsNote.ja}
 last.title: ほかに残っている問題を確認
-byHand.message: ${vars.said.ja}
 before.title: 診断結果を証跡として保全
 nodes.title: ノードへの Pod の配置を許可
 fields.title: フィールドを設定
@@ -60,4 +46,3 @@ words:
   "AWS was not checked: the cluster has no account.": クラスターにアカウントの設定がないため、AWS は確認していません。
   No AWS resource was found on the path.: 経路上に AWS のリソースは見つかりませんでした。
   AWS could not be checked.: AWS は確認できませんでした。
-  "{0} {1}": "{0}{1}"

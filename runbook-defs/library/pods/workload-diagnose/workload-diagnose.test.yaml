@@ -196,13 +196,13 @@ cases:
     answers:
       why: { causes: [{ kind: service-selector, related: true, managedBy: { tool: flux }, fix: { action: set-field, namespace: shop, object: Service/api } }] }
       trace: { way: git }
-    expect: { outcome: handed-over, states: { inGit: done }, ran: [] }
+    expect: { outcome: handed-over, proposes: { runbook: gitops-fix, params: { workload: Service/frontend } }, ran: [] }
 
   - name: without the repository, the sync that broke a Service goes to release-rollback
     answers:
       why: { causes: [{ kind: service-selector, related: true, managedBy: { tool: argocd, name: shop }, fix: { action: set-field, namespace: shop, object: Service/api } }] }
-      trace: { way: pause, deployer: { goodSync: 3 } }
-    expect: { outcome: handed-over, states: { sync: done }, ran: [] }
+      trace: { way: pause, deployer: { kind: Application, name: shop, goodSync: 3 } }
+    expect: { outcome: handed-over, proposes: { runbook: release-rollback, params: { workload: Application/shop } }, ran: [] }
 
   - name: a Role is changed only on request
     answers:
@@ -351,38 +351,38 @@ cases:
     answers:
       why: { causes: [{ related: true, kind: release, managedBy: { tool: argocd }, fix: { action: roll-back, namespace: shop, object: Deployment/api } }] }
       trace: { way: pause }
-    expect: { outcome: handed-over, states: { release: done }, ran: [] }
+    expect: { outcome: handed-over, proposes: { runbook: release-rollback }, ran: [] }
 
   - name: a limit of Argo CD goes to pod-oom-eviction-recover
     answers:
       why: { causes: [{ related: true, kind: memory-limit, managedBy: { tool: argocd }, fix: { action: raise-memory, namespace: shop, object: Deployment/api } }] }
       trace: { way: pause }
-    expect: { outcome: handed-over, states: { memory: done }, ran: [] }
+    expect: { outcome: handed-over, proposes: { runbook: pod-oom-eviction-recover }, ran: [] }
 
   - name: a node that is down goes to node-replace
     answers:
       why: { causes: [{ related: true, kind: node-down, object: Node/n1, fix: { action: manual } }] }
-    expect: { outcome: handed-over, states: { node: done }, ran: [] }
+    expect: { outcome: handed-over, proposes: { runbook: node-replace, params: { node: n1 }, title: Replace the node n1 }, ran: [] }
 
   - name: a webhook is bypassed only for a while, by its own runbook
     answers:
       why: { causes: [{ related: true, kind: webhook, fix: { action: set-field, object: ValidatingWebhookConfiguration/rules } }] }
-    expect: { outcome: handed-over, states: { webhook: done }, ran: [] }
+    expect: { outcome: handed-over, proposes: { runbook: admission-webhook-bypass }, ran: [] }
 
   - name: an established webhook that is down goes to its runbook too
     answers:
       why: { causes: [{ related: true, kind: webhook, reason: unreachable, object: ValidatingWebhookConfiguration/rules, fix: { action: manual } }] }
-    expect: { outcome: handed-over, states: { webhook: done }, ran: [] }
+    expect: { outcome: handed-over, proposes: { runbook: admission-webhook-bypass }, ran: [] }
 
   - name: a new policy goes to network-policy-restore
     answers:
       why: { causes: [{ related: true, kind: network-policy, fix: { action: delete, namespace: shop, object: NetworkPolicy/deny } }] }
-    expect: { outcome: handed-over, states: { policy: done }, ran: [] }
+    expect: { outcome: handed-over, proposes: { runbook: network-policy-restore }, ran: [] }
 
   - name: a failed Job goes to batch-rerun
     answers:
       why: { causes: [{ related: true, kind: job-failed, fix: { action: rerun, namespace: shop, object: Job/bill } }] }
-    expect: { outcome: handed-over, states: { job: done }, ran: [] }
+    expect: { outcome: handed-over, proposes: { runbook: batch-rerun }, ran: [] }
 
   - name: an alert of a mesh names its Service
     alert: { name: TasukiMeshHighLatency, cluster: prod-a, labels: { namespace: shop, workload: api } }
@@ -480,33 +480,33 @@ cases:
   - name: a volume that is about to fill goes to its runbook
     answers:
       why: { causes: [{ kind: volume-filling, related: true, fix: { action: grow-volume, namespace: shop, object: PersistentVolumeClaim/data } }] }
-    expect: { outcome: handed-over, ran: [], states: { volume: done } }
+    expect: { outcome: handed-over, ran: [], proposes: { runbook: volume-capacity-iops-recover } }
 
   - name: a noisy neighbour goes to the runbook that relieves its node
     answers: { why: { causes: [{ kind: noisy-neighbour, object: Pod/miner-1, reason: n1, related: true, fix: { action: manual } }] } }
-    expect: { outcome: handed-over, ran: [], states: { neighbour: done } }
+    expect: { outcome: handed-over, ran: [], proposes: { runbook: node-load-relieve } }
 
   - name: a slow node goes to the runbook that retires it
     answers: { why: { causes: [{ kind: node-slow, object: Node/n1, related: true, fix: { action: manual } }] } }
-    expect: { outcome: handed-over, ran: [], states: { slowNode: done } }
+    expect: { outcome: handed-over, ran: [], proposes: { runbook: node-retire } }
 
   - name: a fault that Git no longer has goes to argocd-sync-recover
     answers:
       why: { causes: [{ related: true, kind: release, managedBy: { tool: argocd, name: shop }, fix: { action: roll-back, namespace: shop, object: Deployment/api } }] }
-      trace: { way: corrected, note: { en: The branch main no longer has the fault. } }
-    expect: { outcome: handed-over, message: no longer has the fault, states: { unsynced: done }, ran: [] }
+      trace: { way: corrected, deployer: { kind: Application, name: shop }, note: { en: The branch main no longer has the fault. } }
+    expect: { outcome: handed-over, message: no longer has the fault, proposes: { runbook: argocd-sync-recover }, ran: [] }
 
   - name: a fix that would not stay is handed over with the place to edit
     answers:
       why: { causes: [{ related: true, kind: release, managedBy: { tool: argocd, name: shop }, fix: { action: roll-back, namespace: shop, object: Deployment/api } }] }
       trace: { way: manual, note: { en: Edit the chart. } }
-    expect: { outcome: handed-over, message: Edit the chart, states: { byHand: done }, ran: [] }
+    expect: { outcome: handed-over, message: Edit the chart, proposes: false, ran: [] }
 
   - name: an edited ConfigMap whose earlier value only Git knows goes to gitops-fix
     answers:
       why: { causes: [{ related: true, kind: config-changed, namespace: shop, object: ConfigMap/edge, managedBy: { tool: flux }, fix: { action: manual } }] }
       trace: { way: git }
-    expect: { outcome: handed-over, states: { inGit: done }, inputs: { trace: { namespace: shop, field: /data } }, ran: [] }
+    expect: { outcome: handed-over, proposes: { runbook: gitops-fix, params: { workload: Service/frontend } }, ran: [] }
   - name: a lock in a declared database is named in place of its symptom
     answers:
       why: { causes: [{ kind: readiness-probe, related: true, fix: { action: manual } }] }
@@ -525,3 +525,33 @@ cases:
       sql.sessions: { database: orders, cause: locks, summary: { en: Job/backfill holds a lock. } }
     responders: []
     expect: { outcome: handed-over, states: { database/reported: done }, message: Job/backfill holds a lock }
+
+  - name: a fault that is already gone is reported as that
+    answers: { why: { clear: true } }
+    expect: { outcome: no-action, message: The fault is already gone, ran: [] }
+
+  - name: a diagnosis offers the runbook of a team's row, and does not evaluate its parameters
+    mode: diagnose
+    answers:
+      why:
+        causes:
+          - { kind: memory-leak, related: true, fix: { action: roll-back, namespace: shop, object: Deployment/api, fromRevision: 41, toRevision: 40 },
+              offer: { runbook: heap-dump, parameters: { label: "${run.id}" }, team: true, shipped: workload-diagnose } }
+    expect: { outcome: handed-over, proposes: { runbook: heap-dump, params: { label: "${run.id}" } } }
+
+  - name: an execution makes the shipped fix despite a team's row
+    answers:
+      why:
+        causes:
+          - { kind: memory-leak, related: true, fix: { action: roll-back, namespace: shop, object: Deployment/api, fromRevision: 41, toRevision: 40 },
+              offer: { runbook: heap-dump, parameters: { label: "${run.id}" }, team: true, shipped: workload-diagnose } }
+    responders: [{ at: workloads.0/pods/back, by: hanako, approve: true }]
+    expect: { outcome: done, ran: [workloads.0/pods/back/deployment] }
+
+  - name: a memory request that equals the limit grows with it
+    answers:
+      why: { causes: [{ kind: memory-limit, related: true, fix: { action: raise-memory, namespace: shop, object: Deployment/api, container: api, before: 512Mi, after: 768Mi } }] }
+      app: { desired: 2, release: { revision: 41 }, fault: { container: api, memoryLimitBytes: 536870912, memoryRequestBytes: 536870912 } }
+      memory-fits: { holds: true }
+    responders: [{ at: workloads.0/pods/memory, by: hanako, approve: true }]
+    expect: { outcome: done, inputs: { workloads.0/pods/memory/deployment: { memoryLimit: 768Mi, memoryRequest: 768Mi } } }

@@ -13,7 +13,8 @@ parameters.trial: 新しい Pod が Ready を保つべき時間
 parameters.downtime: ロールアウト中の Pod 不足を許容する
 app.title: ワークロード、Pod、リリース履歴を確認
 back.gate: ${params.workload} をリビジョン ${params.from} から ${params.to} に切り戻しますか？リリースでデータ移行が行われていないことを確認してください。
-memory.gate: ${params.workload} の ${params.container} のメモリ上限を ${params.oldLimit} から ${params.limit} に引き上げ、Pod を入れ替えますか？
+memory.gate: >-
+  ${params.workload} の ${params.container} のメモリ上限を ${params.oldLimit} から ${params.limit} に引き上げ、Pod を入れ替えますか？${vars.requestGrows ? "リクエストも同じ値に引き上げます。" : ""}
 restart.gate: '${params.workload} の${params.all ? "すべての Pod " : "異常な Pod "}を再起動しますか？'
 proof.title: 異常な Pod のログを保全
 checks.title: リリースを切り戻せるかを確認

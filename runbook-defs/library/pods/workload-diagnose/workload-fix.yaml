@@ -28,6 +28,12 @@ steps:
     run: release-checks
     with: { images: "${steps.app.release.previousImages}", forwardOnly: "${steps.app.release.forwardOnly}" }
   - set: { revision: 'params.action == "roll-back" ? params.from : steps.app.release.revision' }
+  - set:                                  # a memory request that equals the limit grows with it, to keep the QoS class
+      requestGrows: >-
+        params.action == "raise-memory" && steps.app.fault.container == params.container
+        && steps.app.fault.memoryLimitBytes > 0 && steps.app.fault.memoryRequestBytes == steps.app.fault.memoryLimitBytes
+  - set:
+      moreBytes: 'vars.requestGrows ? int(quantity(params.limit)) - steps.app.fault.memoryRequestBytes : 0'
   - lock: workload/${params.namespace}/${params.workload}
     steps:
       - guards:                           # a restart keeps enough pods by itself
@@ -44,12 +50,16 @@ steps:
           - id: memory
             title: Raise the memory limit of ${params.workload}
             when: params.action == "raise-memory"
-            gate: Raise the memory limit of ${params.container} in ${params.workload} from ${params.oldLimit} to ${params.limit}, and replace its pods?
+            gate: >-
+              Raise the memory limit of ${params.container} in ${params.workload} from ${params.oldLimit} to ${params.limit},
+              and replace its pods?${vars.requestGrows ? " Its request grows with it." : ""}
             guards:
-              - memory-fits: { limitMi: "${int(quantity(params.limit)) / 1048576}", moreMi: 0 }
+              - memory-fits: { limitMi: "${int(quantity(params.limit)) / 1048576}",
+                               moreMi: "${steps.app.desired * vars.moreBytes / 1048576}" }
             run: workload-set-memory
             with: { namespace: "${params.namespace}", workload: "${params.workload}", container: "${params.container}",
-                    limit: "${params.limit}", request: "", from: "${vars.revision}", trial: "${params.trial}" }
+                    limit: "${params.limit}", request: '${vars.requestGrows ? params.limit : ""}',
+                    from: "${vars.revision}", trial: "${params.trial}" }
           - id: cpu
             title: Raise the CPU limit of ${params.workload}
             when: params.action == "raise-cpu"

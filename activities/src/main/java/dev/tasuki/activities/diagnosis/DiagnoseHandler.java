@@ -20,6 +20,7 @@ import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.function.Function;
 
 /** Gathers a snapshot and applies the rules to it. */
@@ -46,7 +47,7 @@ public record DiagnoseHandler(
   }
 
   static Diagnose.Output judge(Snapshot snapshot, int attempt, Function<Fix, FaultOrigin> origins) {
-    Diagnose.Output found = Diagnoser.of(snapshot, origins);
+    Diagnose.Output found = Diagnoser.of(snapshot, List.of(), origins);
     if (found.causes().isEmpty() && attempt < MOST_ATTEMPTS) {
       failOnTimeout(snapshot);
     }

@@ -3,6 +3,7 @@ package dev.tasuki.activities.gitops;
 import com.google.common.base.Throwables;
 import dev.tasuki.activities.git.ShortHash;
 import dev.tasuki.activities.outbound.OutsideText;
+import dev.tasuki.activities.outbound.SystemFailure;
 import dev.tasuki.catalogue.gitops.TraceFault;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Fix;
 import dev.tasuki.diagnosis.FaultOrigin;
@@ -12,6 +13,7 @@ import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.EnumSet;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -61,16 +63,21 @@ public record FindingOrigins(Tracer tracer, long deadline) {
           "the repository of {} was not read: {}",
           input.object(),
           Throwables.getRootCause(e).toString());
-      return withoutGit(input);
+      return withoutGit(input, e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new RunbookException(RunbookError.TARGET_TRANSIENT, Text.of("cluster.stopping"), e);
     }
   }
 
-  private FaultOrigin withoutGit(TraceFault.Input input) {
+  private FaultOrigin withoutGit(TraceFault.Input input, Exception why) {
     try {
-      return origin(tracer.trace(input, false));
+      if (why.getCause() instanceof SystemFailure ofGit) {
+        return origin(tracer.without(input, ofGit));
+      }
+      // Git may only be slow, so it is still open whether a commit can fix the fault.
+      return new FaultOrigin(
+          origin(tracer.trace(input, false)).commit(), Text.EMPTY, Optional.empty());
     } catch (KubernetesClientException | RunbookException e) {
       LOG.warn("the sync that changed {} was not read: {}", input.object(), e.getMessage());
       return FaultOrigin.UNKNOWN;
@@ -83,13 +90,14 @@ public record FindingOrigins(Tracer tracer, long deadline) {
             ? Text.EMPTY
             : Text.translated(traced.origin().en(), traced.origin().ja());
     if (!traced.way().equals("git")) {
-      return new FaultOrigin(commit, Text.EMPTY);
+      return new FaultOrigin(commit, Text.EMPTY, Optional.of(traced));
     }
     TraceFault.GitFix fix = traced.fix();
     return new FaultOrigin(
         commit,
         fix.revert().isEmpty()
             ? Text.of("trace.would-set", OutsideText.line(fix.file(), 200), fix.from(), fix.to())
-            : Text.of("trace.would-revert", ShortHash.of(fix.revert())));
+            : Text.of("trace.would-revert", ShortHash.of(fix.revert())),
+        Optional.of(traced));
   }
 }

@@ -7,8 +7,6 @@ import dev.tasuki.activities.outbound.SystemFailure;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.catalogue.gitops.TraceFault;
-import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
-import dev.tasuki.values.message.Text;
 import java.time.InstantSource;
 
 /** Tells a runbook the commit behind a fault, and the way to fix it. */
@@ -32,14 +30,7 @@ public record TraceFaultHandler(
           && attempt.readAttempt() < ATTEMPTS_WITH_GIT) {
         throw e;
       }
-      TraceFault.Output without = tracer.trace(input, false);
-      Text note =
-          Text.join(
-              " ",
-              Text.of("trace.unread", e.how().text()),
-              Text.translated(without.note().en(), without.note().ja()));
-      return new TraceFault.Output(
-          without.way(), without.origin(), Bilingual.of(note), without.deployer(), without.fix());
+      return tracer.without(input, e);
     }
   }
 }

@@ -11,9 +11,12 @@ import dev.tasuki.activities.kubernetes.control.ControllerSearch;
 import dev.tasuki.activities.kubernetes.control.GitSource;
 import dev.tasuki.activities.kubernetes.control.NamedObject;
 import dev.tasuki.activities.outbound.OutsideText;
+import dev.tasuki.activities.outbound.SystemFailure;
 import dev.tasuki.catalogue.git.GitContracts;
 import dev.tasuki.catalogue.gitops.TraceFault;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
+import dev.tasuki.catalogue.kubernetes.diagnosis.Offer;
+import dev.tasuki.catalogue.kubernetes.fixes.Offers;
 import dev.tasuki.record.Target;
 import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.message.Text;
@@ -40,6 +43,20 @@ public record Tracer(
    * @param withGit false to read only the cluster
    */
   public TraceFault.Output trace(TraceFault.Input input, boolean withGit) {
+    return trace(input, withGit, Text.EMPTY);
+  }
+
+  private TraceFault.Output trace(TraceFault.Input input, boolean withGit, Text unread) {
+    TraceFault.Output found = follow(input, withGit, unread);
+    return found.with(Offers.of(input, found));
+  }
+
+  /** Reads only the cluster, and says why. */
+  TraceFault.Output without(TraceFault.Input input, SystemFailure ofGit) {
+    return trace(input, false, Text.of("trace.unread", ofGit.how().text()));
+  }
+
+  private TraceFault.Output follow(TraceFault.Input input, boolean withGit, Text unread) {
     String[] kindAndName = input.object().split("/", 2);
     JsonNode object =
         NamedObject.read(client, "", kindAndName[0], input.namespace(), kindAndName[1]);
@@ -52,7 +69,8 @@ public record Tracer(
           Bilingual.of(Text.EMPTY),
           Bilingual.of(notice),
           NOBODY,
-          TraceFault.GitFix.NONE);
+          TraceFault.GitFix.NONE,
+          Offer.none());
     }
     Controller nearest = control.chain().getFirst();
     FaultyFields fault = FaultyFields.of(input, object, control, client);
@@ -73,7 +91,7 @@ public record Tracer(
           case NOTHING ->
               pauseHolds ? "pause" : control.reverts() || application ? "manual" : "direct";
         };
-    List<Text> notes = new ArrayList<>(List.of(finding.note()));
+    List<Text> notes = new ArrayList<>(List.of(unread, finding.note()));
     if (finding.way() == GitFinding.Way.NOTHING) {
       notes.add(notice);
     }
@@ -87,7 +105,8 @@ public record Tracer(
         Bilingual.of(finding.origin()),
         Bilingual.of(Text.join(" ", notes.stream().filter(one -> !one.isEmpty()).toList())),
         deployer(found.deployer(), pauseHolds && found.deployer().equals(nearest), sync),
-        finding.fix());
+        finding.fix(),
+        Offer.none());
   }
 
   private record Found(Controller deployer, GitFinding finding) {}

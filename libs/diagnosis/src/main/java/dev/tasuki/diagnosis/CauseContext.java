@@ -24,7 +24,7 @@ final class CauseContext {
   private final Situation situation;
   private final Cluster cluster;
 
-  /** The origin of the first related cause that Argo CD or Flux deploys. */
+  /** The origins of the related causes whose fix a controller may revert. */
   private final IdentityHashMap<Suspect, FaultOrigin> origins = new IdentityHashMap<>();
 
   CauseContext(Situation situation) {
@@ -36,7 +36,7 @@ final class CauseContext {
     origins.put(suspect, origin);
   }
 
-  private FaultOrigin origin(Suspect suspect) {
+  FaultOrigin origin(Suspect suspect) {
     return origins.getOrDefault(suspect, FaultOrigin.UNKNOWN);
   }
 

@@ -7,6 +7,11 @@ import dev.tasuki.catalogue.kubernetes.diagnosis.Change;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Fix;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Lead;
+import dev.tasuki.catalogue.kubernetes.diagnosis.Offer;
+import dev.tasuki.catalogue.kubernetes.diagnosis.Unread;
+import dev.tasuki.catalogue.kubernetes.fixes.Offers;
+import dev.tasuki.catalogue.kubernetes.fixes.Reverter;
+import dev.tasuki.catalogue.kubernetes.fixes.TeamRow;
 import dev.tasuki.diagnosis.aws.AwsResources;
 import dev.tasuki.diagnosis.change.Timeline;
 import dev.tasuki.diagnosis.metrics.Signal;
@@ -16,6 +21,7 @@ import dev.tasuki.diagnosis.rule.Suspect;
 import dev.tasuki.diagnosis.rule.metrics.SnapshotMetrics;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Cluster;
+import dev.tasuki.diagnosis.snapshot.Read;
 import dev.tasuki.diagnosis.snapshot.Snapshot;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.ShortText;
@@ -57,22 +63,25 @@ public final class Diagnoser {
   }
 
   public static Diagnose.Output of(Snapshot snapshot) {
-    return new Diagnoser(snapshot).output();
+    return of(snapshot, List.of());
   }
 
-  /** The same, with the origin of one fix that Argo CD or Flux would revert. */
-  public static Diagnose.Output of(Snapshot snapshot, Function<Fix, FaultOrigin> tracing) {
+  public static Diagnose.Output of(Snapshot snapshot, List<TeamRow> teamRows) {
+    return new Diagnoser(snapshot).output(teamRows);
+  }
+
+  /** The same, with the origin of each related fault whose fix a controller may revert. */
+  public static Diagnose.Output of(
+      Snapshot snapshot, List<TeamRow> teamRows, Function<Fix, FaultOrigin> tracing) {
     Diagnoser diagnoser = new Diagnoser(snapshot);
-    diagnoser.causes.stream()
-        .filter(
-            cause ->
-                cause.depth >= 0
-                    && diagnoser.context.manager(cause.suspect).tool().matches("argocd|flux"))
-        .findFirst()
-        .ifPresent(
-            cause ->
-                diagnoser.context.traced(cause.suspect, tracing.apply(toTrace(cause.suspect))));
-    return diagnoser.output();
+    CauseContext context = diagnoser.context;
+    for (FoundCause cause : diagnoser.causes) {
+      if (cause.isRelated()
+          && Reverter.of(context.manager(cause.suspect).tool()) != Reverter.NONE) {
+        context.traced(cause.suspect, tracing.apply(toTrace(cause.suspect)));
+      }
+    }
+    return diagnoser.output(teamRows);
   }
 
   /**
@@ -101,7 +110,7 @@ public final class Diagnoser {
         : fix;
   }
 
-  private Diagnose.Output output() {
+  private Diagnose.Output output(List<TeamRow> teamRows) {
     Optional<Workload> workload = situation.subject().workload();
     List<ApiObject> services =
         situation.calls().stream()
@@ -112,11 +121,15 @@ public final class Diagnoser {
     List<Change> changes = changes(services);
     FindingParagraphs paragraphs =
         new FindingParagraphs(situation, context, harm, causes, more, leads, services);
+    Diagnose.Input asked = cluster.snapshot().asked();
+    String name = workload.map(Workload::toString).orElse("");
+    Offers offers = new Offers(teamRows, asked.namespace(), asked.of(), name);
+    List<Cause> found = causes.stream().map(one -> cause(one, offers)).toList();
     return new Diagnose.Output(
-        workload.map(Workload::toString).orElse(""),
+        name,
         workload.map(Workload::desired).orElse(0L),
         workload.map(Workload::available).orElse(0L),
-        causes.stream().map(this::cause).toList(),
+        found,
         Bilingual.of(paragraphs.finding()),
         Bilingual.of(paragraphs.details(changes)),
         changes,
@@ -148,7 +161,27 @@ public final class Diagnoser {
             .filter(FoundCause::isRelated)
             .findFirst()
             .map(first -> FaultRoute.of(situation, first.suspect))
-            .orElse(List.of()));
+            .orElse(List.of()),
+        Offers.first(found),
+        isClear());
+  }
+
+  /** Tasuki's roles never include Secrets, and need not include metrics. */
+  private boolean isClear() {
+    Snapshot snapshot = cluster.snapshot();
+    Diagnose.Input asked = snapshot.asked();
+    boolean exists =
+        asked.of().isEmpty()
+            ? !situation.path().isEmpty()
+            : situation.subject().workload().isPresent()
+                || cluster.find(asked.namespace(), asked.of()).isPresent();
+    return exists
+        && !harm.seen()
+        && causes.stream().noneMatch(FoundCause::isRelated)
+        && snapshot.unread().stream().allMatch(one -> one.what().contains("/Secret"))
+        && snapshot.unchecked().stream()
+            .filter(Read.Metrics::isOf)
+            .allMatch(one -> one.why() == Unread.Why.DENIED);
   }
 
   /** The calls and limits only serve other signals. */
@@ -194,26 +227,29 @@ public final class Diagnoser {
         .toList();
   }
 
-  private Cause cause(FoundCause ranked) {
+  private Cause cause(FoundCause ranked, Offers offers) {
     Suspect suspect = ranked.suspect;
-    return new Cause(
-        suspect.kind(),
-        suspect.namespace(),
-        suspect.object(),
-        suspect.workload().map(Workload::toString).orElse(""),
-        suspect.pod(),
-        suspect.container(),
-        ranked.depth >= 0,
-        Bilingual.of(suspect.summary()),
-        worded(
-            Stream.concat(context.revert(suspect).stream(), context.evidence(suspect).stream())
-                .toList()),
-        worded(suspect.rivals()),
-        worded(ranked.symptoms),
-        suspect.proposal().typed(context.fix(suspect)),
-        context.manager(suspect),
-        ShortText.of(suspect.reason(), 128),
-        ShortText.of(suspect.error(), 400));
+    Cause cause =
+        new Cause(
+            suspect.kind(),
+            suspect.namespace(),
+            suspect.object(),
+            suspect.workload().map(Workload::toString).orElse(""),
+            suspect.pod(),
+            suspect.container(),
+            ranked.depth >= 0,
+            Bilingual.of(suspect.summary()),
+            worded(
+                Stream.concat(context.revert(suspect).stream(), context.evidence(suspect).stream())
+                    .toList()),
+            worded(suspect.rivals()),
+            worded(ranked.symptoms),
+            suspect.proposal().typed(context.fix(suspect)),
+            context.manager(suspect),
+            ShortText.of(suspect.reason(), 128),
+            ShortText.of(suspect.error(), 400),
+            Offer.none());
+    return cause.with(offers.of(cause, context.origin(suspect).trace()));
   }
 
   private static List<Bilingual> worded(Collection<Text> texts) {

@@ -1,10 +1,15 @@
 package dev.tasuki.diagnosis;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tasuki.catalogue.kubernetes.diagnosis.Cause;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
+import dev.tasuki.catalogue.kubernetes.diagnosis.Fix;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Unread;
+import dev.tasuki.catalogue.kubernetes.fixes.FixTable;
 import dev.tasuki.diagnosis.log.LogEvent;
 import dev.tasuki.diagnosis.snapshot.ApiFields;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
@@ -180,7 +185,12 @@ final class Recordings {
 
   /** Kind, object and fix of each cause. */
   static List<String> causes(Snapshot snapshot) {
-    return Diagnoser.of(snapshot).causes().stream()
+    List<Cause> causes = Diagnoser.of(snapshot).causes();
+    assertThat(causes)
+        .as("causes whose proposed fix FixTable.fixes does not list")
+        .noneMatch(
+            cause -> cause.fix().action() != Fix.Action.MANUAL && FixTable.fix(cause).isEmpty());
+    return causes.stream()
         .map(
             cause ->
                 Json.convert(cause.kind(), String.class)

@@ -378,6 +378,8 @@ public sealed interface Step {
    * @param verified whether it was measured that the harm is gone; only with {@code done}
    * @param fix names what an execution of this runbook, or of {@code next}, would do
    * @param finding what the run has found, as data
+   * @param offer gives an offer of a diagnosis, in place of {@code next}, {@code with} and {@code
+   *     fix}
    */
   record Finish(
       Head head,
@@ -387,7 +389,8 @@ public sealed interface Step {
       SortedMap<String, Object> with,
       Optional<Template> verified,
       Optional<Template> fix,
-      Optional<FinishFinding> finding)
+      Optional<FinishFinding> finding,
+      Optional<Template> offer)
       implements Leaf {
     public Finish {
       with = Collections.unmodifiableSortedMap(new TreeMap<>(with));
@@ -401,12 +404,20 @@ public sealed interface Step {
         Optional<Template> next,
         SortedMap<String, Object> with) {
       this(
-          head, outcome, message, next, with, Optional.empty(), Optional.empty(), Optional.empty());
+          head,
+          outcome,
+          message,
+          next,
+          with,
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty());
     }
 
     @Override
     public Finish copy(Head head, Cover cover) {
-      return new Finish(head, outcome, message, next, with, verified, fix, finding);
+      return new Finish(head, outcome, message, next, with, verified, fix, finding, offer);
     }
   }
 }

@@ -4,13 +4,18 @@ import dev.cel.common.CelFunctionDecl;
 import dev.cel.common.CelOverloadDecl;
 import dev.cel.common.types.SimpleType;
 import dev.cel.runtime.CelFunctionBinding;
-import dev.tasuki.catalogue.kubernetes.diagnosis.Fix;
-import dev.tasuki.catalogue.kubernetes.diagnosis.FixChoice;
+import dev.tasuki.catalogue.kubernetes.fixes.FixKind;
+import dev.tasuki.catalogue.kubernetes.fixes.FixRow;
+import dev.tasuki.catalogue.kubernetes.fixes.FixTable;
+import dev.tasuki.catalogue.kubernetes.fixes.Reverter;
 import java.util.Collection;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
-/** {@code fixChoice(cause)} is the {@link FixChoice} of a cause of {@code kubernetes.diagnose}. */
+/**
+ * {@code fixChoice(cause)} says whether {@code workload-diagnose} makes the fix of a cause itself.
+ * Runs of release 0.4.0 evaluate it again in a replay, so its answers must not change.
+ */
 final class FixChoiceFunction {
   private static final String NAME = "fixChoice";
   private static final String OVERLOAD = "fixChoice_dyn";
@@ -28,21 +33,18 @@ final class FixChoiceFunction {
   }
 
   private static Object choice(Object cause) {
-    String word = text(cause, "fix", "action");
-    for (Fix.Action action : Fix.Action.values()) {
-      if (action.name().toLowerCase(Locale.ROOT).replace('_', '-').equals(word)) {
-        return FixChoice.of(
-                new FixChoice.Proposed(
-                    action,
-                    text(cause, "kind").equals("finalizer"),
-                    text(cause, "fix", "namespace"),
-                    text(cause, "fix", "object"),
-                    text(cause, "managedBy", "tool")))
-            .word();
-      }
+    Optional<FixKind> fix = FixKind.ofAction(text(cause, "fix", "action"));
+    String object = text(cause, "fix", "object");
+    Optional<FixRow> row =
+        fix.flatMap(it -> FixTable.row(it, object, Reverter.NONE))
+            .filter(it -> it.runbook().equals(FixRow.IN_CLUSTER));
+    if (row.isEmpty() || text(cause, "kind").equals("finalizer")) {
+      return "other";
     }
-    // A worker of a later release may propose a fix that this one does not know.
-    return FixChoice.OTHER.word();
+    if (!row.get().reverters().contains(Reverter.of(text(cause, "managedBy", "tool")))) {
+      return "reverted";
+    }
+    return row.get().protects(text(cause, "fix", "namespace"), object) ? "protected" : "own";
   }
 
   private static String text(Object cause, String... path) {

@@ -1,5 +1,6 @@
 package dev.tasuki.runbook.library;
 
+import dev.tasuki.catalogue.kubernetes.fixes.FixTable;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.runbook.definition.ChildMode;
 import dev.tasuki.runbook.definition.Step;
@@ -10,6 +11,7 @@ import dev.tasuki.values.yaml.SourceText;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The shipped runbooks that an installation needs, and that are not loaded. */
 public final class LeftOutRunbooks {
@@ -29,8 +31,7 @@ public final class LeftOutRunbooks {
   public static List<String> proposed(Library library) {
     return library.runbooks().values().stream()
         .flatMap(runbook -> Outline.of(runbook.definition()).placedSteps().stream())
-        .flatMap(placed -> proposedBy(placed.step()).stream())
-        .map(Template::text)
+        .flatMap(placed -> proposedBy(placed.step()))
         .filter(library.unlisted()::contains)
         .distinct()
         .sorted()
@@ -60,10 +61,15 @@ public final class LeftOutRunbooks {
         && own.stream().noneMatch(file -> defines.matcher(file.content()).find());
   }
 
-  private static Optional<Template> proposedBy(Step step) {
+  private static Stream<String> proposedBy(Step step) {
     if (step instanceof Step.Run run) {
-      return run.mode().filter(ChildMode.PROPOSE::equals).map(_ -> run.runbook());
+      return run.mode().filter(ChildMode.PROPOSE::equals).map(_ -> run.runbook().text()).stream();
     }
-    return step instanceof Step.Finish finish ? finish.next() : Optional.empty();
+    if (!(step instanceof Step.Finish finish)) {
+      return Stream.empty();
+    }
+    return finish.offer().isPresent()
+        ? FixTable.runbooks().stream()
+        : finish.next().map(Template::text).stream();
   }
 }

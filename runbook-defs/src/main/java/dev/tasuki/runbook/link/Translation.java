@@ -192,7 +192,8 @@ public final class Translation {
           f.with(),
           f.verified(),
           template(name + ".fix", f.fix()),
-          f.finding().map(finding -> finding(name, finding)));
+          f.finding().map(finding -> finding(name, finding)),
+          f.offer());
     }
 
     private FinishFinding finding(String name, FinishFinding finding) {

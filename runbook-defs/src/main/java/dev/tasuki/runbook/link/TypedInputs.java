@@ -128,7 +128,8 @@ final class TypedInputs extends Rewriting {
                       "with"),
                   finish.verified(),
                   finish.fix(),
-                  finish.finding());
+                  finish.finding(),
+                  finish.offer());
           case Step.Leaf _, Step.Composite _ -> step;
         });
   }

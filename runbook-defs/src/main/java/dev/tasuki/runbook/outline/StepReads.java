@@ -63,6 +63,7 @@ public final class StepReads {
         tree(finish.with());
         templates(finish.verified());
         templates(finish.fix());
+        templates(finish.offer());
         if (finish.finding().orElse(null) instanceof FinishFinding.Stated stated) {
           stated.templates().forEach(this::template);
         }

@@ -26,6 +26,7 @@ import java.util.SortedMap;
  * @param inputs path of an action → the inputs that it was last called with, only those named
  * @param starts what an alert starts: where, how far it goes, and with which parameters, only those
  *     named; or {@code false} for nothing
+ * @param proposes the last runbook that the run proposes, in the same way
  */
 public record Expectations(
     Optional<Wanted<RunState>> outcome,
@@ -41,7 +42,8 @@ public record Expectations(
     SortedMap<String, Wanted<String>> states,
     Optional<Wanted<Duration>> within,
     SortedMap<String, Wanted<YamlNode>> inputs,
-    Optional<Wanted<YamlNode>> starts) {
+    Optional<Wanted<YamlNode>> starts,
+    Optional<Wanted<YamlNode>> proposes) {
 
   /** An expected value and its position in the test file. */
   public record Wanted<T>(T value, Place place) {}

@@ -57,7 +57,8 @@ final class ExpectationsParser {
             states(),
             wanted("within", reader.duration("within")),
             inputs(),
-            wanted("starts", reader.find("starts")));
+            wanted("starts", reader.find("starts")),
+            wanted("proposes", reader.find("proposes")));
     reader.done();
     return expect;
   }

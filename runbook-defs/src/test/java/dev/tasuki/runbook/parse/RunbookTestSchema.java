@@ -177,6 +177,12 @@ final class RunbookTestSchema {
             duration("Virtual time at most."),
             "inputs",
             schema("description", "Action to inputs that it was called with.", "type", TREE),
+            "proposes",
+            schema(
+                "description",
+                "What the run proposes last: { runbook, params, title }, or false.",
+                "type",
+                List.of(TREE, "boolean")),
             "starts",
             schema(
                 "description",

@@ -257,6 +257,8 @@ final class StepSchema {
                 text("With handed-over: the runbook that is proposed to responders."),
                 "with",
                 schema("description", "Parameters of next.", "type", "object"),
+                "offer",
+                text("With handed-over and finding: the offer of a diagnosis, in place of next."),
                 "fix",
                 text("With done or next: a few words for the button that starts the fix."),
                 "verified",

@@ -2,6 +2,7 @@ package dev.tasuki.worker.diagnosis;
 
 import dev.tasuki.activities.diagnosis.ClusterSurvey;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
+import dev.tasuki.catalogue.kubernetes.diagnosis.Cause;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Unread;
 import dev.tasuki.diagnosis.metrics.Signal;
@@ -100,7 +101,12 @@ final class ClusterDiagnosisText {
   private void broken(ClusterDiagnosis.OfNamespace one) {
     Diagnose.Output found = one.diagnosis();
     paragraph(one.namespace() + (found.harmed() ? ": " + said(found.harm()) : ":"));
-    found.causes().forEach(cause -> line(1, "- " + said(cause.summary())));
+    for (Cause cause : found.causes()) {
+      line(1, "- " + said(cause.summary()));
+      if (!cause.offer().runbook().isEmpty()) {
+        line(2, DiagnosisText.runbook(cause.offer()).in(language));
+      }
+    }
     if (found.moreCauses() > 0) {
       line(1, Text.of("diagnose.more", found.moreCauses()).in(language));
     }

@@ -5,11 +5,13 @@ import dev.tasuki.catalogue.kubernetes.diagnosis.Cause;
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Change;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
+import dev.tasuki.catalogue.kubernetes.diagnosis.Offer;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Unread;
 import dev.tasuki.diagnosis.metrics.Series;
 import dev.tasuki.diagnosis.snapshot.Read;
 import dev.tasuki.diagnosis.snapshot.Snapshot;
 import dev.tasuki.runs.terminal.TerminalText;
+import dev.tasuki.runs.view.StartCommandLine;
 import dev.tasuki.values.message.Text;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -56,7 +58,9 @@ final class DiagnosisText {
     }
     // The output has always listed a workload that lacks pods, even if no rule knows why.
     List<Cause> causes =
-        found.causes().stream().filter(one -> one.kind() != CauseKind.UNAVAILABLE).toList();
+        found.causes().stream()
+            .filter(one -> one.kind() != CauseKind.UNAVAILABLE || !one.offer().runbook().isEmpty())
+            .toList();
     List<String> leads =
         Stream.concat(
                 found.causes().stream().filter(one -> !causes.contains(one)).map(this::asLead),
@@ -138,6 +142,24 @@ final class DiagnosisText {
         said(cause.symptoms().stream().filter(one -> !cause.evidence().contains(one)).toList()));
     list(1, "diagnose.ruled-out", said(cause.ruledOut()));
     line(1, labelled(said(cause.fix().text())));
+    line(1, runbook(cause.offer()).in(language));
+    if (!said(cause.offer().note()).isEmpty()) {
+      line(2, said(cause.offer().note()));
+    }
+  }
+
+  /** The runbook and its parameters, as {@code tasuki start} takes them. */
+  static Text runbook(Offer offer) {
+    if (offer.runbook().isEmpty()) {
+      return Text.of("offer.none");
+    }
+    StringBuilder words = new StringBuilder(offer.runbook());
+    offer
+        .parameters()
+        .forEach(
+            (name, value) ->
+                words.append(" -p ").append(StartCommandLine.quoted(name + "=" + value)));
+    return Text.of("offer.runbook", words.toString());
   }
 
   /** Most Japanese fixes bring their label with them, since they also stand within paragraphs. */

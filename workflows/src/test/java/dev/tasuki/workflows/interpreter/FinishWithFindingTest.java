@@ -33,7 +33,8 @@ final class FinishWithFindingTest {
         new TreeMap<>(),
         Optional.empty(),
         Optional.empty(),
-        Optional.of(finding));
+        Optional.of(finding),
+        Optional.empty());
   }
 
   private static RunView diagnosed(String paragraph, String language, String remark) {

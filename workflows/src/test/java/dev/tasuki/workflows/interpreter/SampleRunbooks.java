@@ -239,6 +239,7 @@ public final class SampleRunbooks {
         new TreeMap<>(),
         Optional.of(new Template(verified)),
         Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 }

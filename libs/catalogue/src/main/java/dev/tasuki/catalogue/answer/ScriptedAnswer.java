@@ -51,6 +51,13 @@ public record ScriptedAnswer(
       default -> {}
     }
     new ScriptedFields(facts.action(), refusals).check("", facts.schema().outputs(), answer);
+    if (refusals.all().isEmpty()) {
+      switch (facts.action()) {
+        case "kubernetes.diagnose" -> ScriptedOffers.addToDiagnosis(answer, call);
+        case "git.trace" -> ScriptedOffers.addToTrace(answer, call);
+        default -> {}
+      }
+    }
     boolean cut =
         facts.action().equals("aws.call")
             && call.path("complete").asBoolean()

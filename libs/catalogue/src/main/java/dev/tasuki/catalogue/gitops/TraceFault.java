@@ -10,6 +10,7 @@ import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.git.CommitFix;
 import dev.tasuki.catalogue.git.GitContracts;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
+import dev.tasuki.catalogue.kubernetes.diagnosis.Offer;
 import java.util.List;
 
 /**
@@ -92,7 +93,15 @@ public final class TraceFault {
       @Describe(
               value = "The inputs of `git.commit`.",
               example = "{ repository: deploy, base: main }")
-          GitFix fix) {}
+          GitFix fix,
+      @Describe(
+              value = "The shipped runbook that makes the fix in that way.",
+              example = "{ runbook: gitops-fix }")
+          Offer offer) {
+    public Output with(Offer chosen) {
+      return new Output(way, origin, note, deployer, fix, chosen);
+    }
+  }
 
   /** An Application, Kustomization or HelmRelease; all is empty or -1 where there is none. */
   @TypeName("git.TraceFault.Deployer")

@@ -1,5 +1,6 @@
 package dev.tasuki.runbook.check.expression;
 
+import dev.tasuki.catalogue.kubernetes.diagnosis.Offer;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.check.Rule;
 import dev.tasuki.runbook.check.Subject;
@@ -65,6 +66,10 @@ public final class ExpressionsFit implements Rule {
           part.text(scope, "finish", "message");
           part.text(scope, "finish", "next");
           part.text(scope, "finish", "fix");
+          subject
+              .sources()
+              .scalar(node.step(), "finish", "offer")
+              .ifPresent(it -> offer(it, scope));
           if (finish.finding().orElse(null) instanceof FinishFinding.Stated stated) {
             finding(part, stated, scope);
           }
@@ -76,6 +81,19 @@ public final class ExpressionsFit implements Rule {
         case Step.Block block -> outputs(block);
         case Step.Group _, Step.Parallel _, Step.Wait _ -> {}
       }
+    }
+
+    private void offer(Scalar written, Scope scope) {
+      new ExpressionCheck(subject, written, scope)
+          .template()
+          .filter(type -> !(type instanceof ValueType.Structure it && it.name().equals(Offer.TYPE)))
+          .ifPresent(
+              type ->
+                  subject.add(
+                      Problem.error(
+                          RunbookError.EXPRESSION_INVALID,
+                          written.place(),
+                          Text.of("finish.offer-wrong-type", TypeText.of(type)))));
     }
 
     private void finding(Part part, FinishFinding.Stated stated, Scope scope) {

@@ -82,6 +82,12 @@ public final class FlowParser {
     if (reader.find("next").isEmpty()) {
       file.misplaced(reader, "with", Text.of("finish.with-needs-next"));
     }
+    Optional<Template> offer = reader.text("offer").map(Template::new);
+    if (finding.isEmpty()
+        || next.isPresent()
+        || outcome.filter(word -> word != FinishOutcome.HANDED_OVER).isPresent()) {
+      file.misplaced(reader, "offer", Text.of("finish.offer-misplaced"));
+    }
     reader.done();
     return outcome.map(
         word ->
@@ -93,7 +99,8 @@ public final class FlowParser {
                 with,
                 verified,
                 fix,
-                finding));
+                finding,
+                offer));
   }
 
   private static Optional<FinishFinding> finding(MappingReader finish) {

@@ -6,6 +6,7 @@ import dev.tasuki.runbook.testing.Expectations.Wanted;
 import dev.tasuki.runbook.testing.RunbookTestCase;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.RunProposal;
 import dev.tasuki.sandbox.testing.AskedTriggers;
 import dev.tasuki.sandbox.testing.Observed;
 import dev.tasuki.values.json.Json;
@@ -55,6 +56,7 @@ public final class CaseComparison {
     expect.asked().ifPresent(wanted -> lists("asked", wanted, seen.asked()));
     expect.reads().ifPresent(wanted -> lists("reads", wanted, seen.reads()));
     lists("failed-rollbacks", expect.failedRollbacks(), seen.failedRollbacks());
+    expect.proposes().ifPresent(this::proposes);
     expect.outputs().forEach(this::output);
     expect.states().forEach(this::state);
     expect.inputs().forEach(this::input);
@@ -68,6 +70,24 @@ public final class CaseComparison {
                     wanted,
                     "≤ " + DurationText.write(wanted.value()),
                     DurationText.write(seen.took())));
+  }
+
+  private void proposes(Wanted<YamlNode> wanted) {
+    SortedMap<String, Object> last = new TreeMap<>();
+    for (RunProposal proposal : seen.view().map(it -> it.results().proposals()).orElse(List.of())) {
+      last.put("runbook", proposal.runbook());
+      last.put("params", proposal.parameters());
+      last.put("title", seen.view().flatMap(it -> it.results().fix()).orElse(""));
+    }
+    if (wanted.value() instanceof YamlNode.Mapping) {
+      named("proposes", wanted, last);
+    } else {
+      texts(
+          "proposes",
+          wanted,
+          Json.write(YamlNode.toJson(wanted.value())),
+          last.isEmpty() ? "false" : Json.write(last));
+    }
   }
 
   private void message(Wanted<String> wanted) {

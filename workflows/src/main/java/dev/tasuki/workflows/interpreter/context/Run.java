@@ -336,7 +336,12 @@ public final class Run extends Outbox {
 
   /** Another runbook is shown to users, with the exact command that starts it. */
   public void propose(Node node, String runbookId, SortedMap<String, Object> with) {
-    SortedMap<String, Object> parameters = start.body().forExecution(scope.render(node, with));
+    proposeRendered(node, runbookId, scope.render(node, with));
+  }
+
+  /** Proposes a runbook with values that are data, and so are not evaluated. */
+  public void proposeRendered(Node node, String runbookId, SortedMap<String, Object> values) {
+    SortedMap<String, Object> parameters = start.body().forExecution(values);
     String command = StartCommandLine.of(runbookId, target(node), parameters, "");
     memory.proposals.add(new RunProposal(runbookId, parameters, command));
   }

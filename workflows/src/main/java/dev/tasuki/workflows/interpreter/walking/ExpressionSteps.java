@@ -1,13 +1,17 @@
 package dev.tasuki.workflows.interpreter.walking;
 
+import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
+import dev.tasuki.catalogue.kubernetes.diagnosis.Offer;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Mode;
 import dev.tasuki.runbook.definition.OnFailure;
 import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.expression.Expressions;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.StepState;
+import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.Kept;
 import dev.tasuki.workflows.interpreter.context.Node;
@@ -16,6 +20,7 @@ import dev.tasuki.workflows.interpreter.context.StepBindings;
 import dev.tasuki.workflows.interpreter.state.Hold;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** The steps that only evaluate expressions: {@code set}, {@code assert}, {@code finish}. */
 final class ExpressionSteps {
@@ -66,7 +71,14 @@ final class ExpressionSteps {
 
   void finish(Node node, Step.Finish finish) {
     try {
-      String said = Expressions.report(finish.message(), run.scope.of(node));
+      Optional<Offer> offer = finish.offer().map(it -> offer(node, it));
+      String written = Expressions.report(finish.message(), run.scope.of(node));
+      String said =
+          offer
+              .map(
+                  it ->
+                      (inLanguageOf(finish, it.note()) + " " + written).strip().replace("。 ", "。"))
+              .orElse(written);
       Text message =
           finish.finding().isPresent()
               ? new FinishFindings(run).ending(node, finish.finding().get(), said)
@@ -81,12 +93,16 @@ final class ExpressionSteps {
             finish
                 .fix()
                 .map(title -> Expressions.report(title, run.scope.of(node)))
+                .or(() -> offer.map(it -> inLanguageOf(finish, it.title())))
                 .map(title -> Text.literal(title).oneLine().cut(LONGEST_FIX).english())
                 .filter(title -> !title.isBlank());
       }
       if (finish.next().isPresent()) {
         run.propose(node, run.templates.text(node, finish.next().get()), finish.with());
       }
+      offer
+          .filter(it -> !it.runbook().isEmpty())
+          .ifPresent(it -> run.proposeRendered(node, it.runbook(), new TreeMap<>(it.parameters())));
       run.over(node, StepState.DONE, message);
       switch (finish.outcome()) {
         case DONE -> run.end(RunState.DONE, message, false);
@@ -98,6 +114,14 @@ final class ExpressionSteps {
     } catch (RunbookException e) {
       run.ends.fail(node, e);
     }
+  }
+
+  private Offer offer(Node node, Template template) {
+    return Json.convert(Expressions.renderTree(template.text(), run.scope.of(node)), Offer.class);
+  }
+
+  private static String inLanguageOf(Step.Finish finish, Bilingual text) {
+    return finish.finding().orElseThrow().language().equals("ja") ? text.ja() : text.en();
   }
 
   /**

@@ -68,10 +68,18 @@ public record Cause(
             value = "The row of the error table that its log matches; empty for none.",
             example = "postgresql:25006")
         @Bounds(max = "400")
-        String error) {
+        String error,
+    @Describe(value = "The runbook that fixes it.", example = "{ runbook: gitops-fix }")
+        Offer offer) {
   public Cause {
     evidence = List.copyOf(evidence);
     ruledOut = List.copyOf(ruledOut);
     symptoms = List.copyOf(symptoms);
+  }
+
+  public Cause with(Offer chosen) {
+    return new Cause(
+        kind, namespace, object, workload, pod, container, related, summary, evidence, ruledOut,
+        symptoms, fix, managedBy, reason, error, chosen);
   }
 }

@@ -162,7 +162,17 @@ public final class Diagnose {
                   "The way of requests from their entry to the object of the first related cause.",
               example = "[ Deployment/web, Deployment/api ]")
           @Bounds(max = "8")
-          List<String> route) {
+          List<String> route,
+      @Describe(
+              value =
+                  "The one offer to show for the related causes; pass it to `offer` of a `finish`.",
+              example = "{ runbook: gitops-fix }")
+          Offer offer,
+      @Describe(
+              value =
+                  "What was diagnosed exists and was read, and shows neither a related cause nor harm.",
+              example = "false")
+          boolean clear) {
     public Output {
       route = List.copyOf(route);
       series = List.copyOf(series);

@@ -95,6 +95,23 @@ public final class ImageNotPulled implements PodRule {
     }
     return failure
         .suspect(CauseKind.IMAGE_MISSING, summary)
+        .reason(stillRuns(failure) ? "still-running" : "")
         .advise(Text.of("diagnosis.image-missing"));
+  }
+
+  /** Whether Ready pods run this tag, all with the same digest, which can then be pinned. */
+  private static boolean stillRuns(Failure failure) {
+    String image = failure.container().spec().path("image").asText();
+    long digests =
+        failure.workload().live().stream()
+            .flatMap(pod -> pod.containers().stream())
+            .filter(one -> one.ready() && one.name().equals(failure.container().name()))
+            .filter(one -> one.spec().path("image").asText().equals(image))
+            .map(one -> one.status().path("imageID").asText())
+            .filter(id -> id.contains("@sha256:"))
+            .map(id -> id.substring(id.indexOf('@')))
+            .distinct()
+            .count();
+    return digests == 1 && !image.contains("@") && !failure.container().init();
   }
 }
