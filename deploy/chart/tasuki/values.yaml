@@ -17,7 +17,7 @@ config: {}
 trial:                          # one pod with its own Temporal, while "config" has neither "temporal" nor "keys"
   cluster: here                 # this cluster's name; if your alerts have the label "cluster", its value
   user: admin                   # the first member
-  allow: []                     # shipped runbooks that may make changes after an approval, such as [workload-diagnose]
+  allow: []                     # what may make changes: workload-fixes for all fixes of workloads, and ids of shipped runbooks
   alertmanager: ""              # a Service such as monitoring/alertmanager:9093, or a URL; left out: the cluster's only Alertmanager
   prometheus: ""                # a URL such as http://prometheus.monitoring.svc:9090, for metrics in diagnoses
   alertSecret: ""               # an existing Secret whose key "token" senders of alerts present; left out: the pod makes a token

@@ -23,6 +23,16 @@ The chart makes none, because Argo CD renders it without "lookup" and would get 
 {{- end -}}
 {{- end -}}
 
+{{/* As JSON, the ids of the runbooks that trial.allow names, directly or by their set. */}}
+{{- define "tasuki.trialRunbooks" -}}
+{{- $sets := (.Files.Get "files/trial-rights.json" | fromJson).sets -}}
+{{- $ids := list -}}
+{{- range .Values.trial.allow -}}
+{{- $ids = concat $ids (get $sets . | default (list .)) -}}
+{{- end -}}
+{{- uniq $ids | toJson -}}
+{{- end -}}
+
 {{/* What "tasuki init" adds its keys to. The values under "config" count over these. */}}
 {{- define "tasuki.trialConfig" -}}
 {{- $trial := .Values.trial -}}
@@ -30,7 +40,7 @@ The chart makes none, because Argo CD renders it without "lookup" and would get 
 {{- $may := list (dict "verbs" (list "command") "who" (list "@team")) -}}
 {{- if $trial.allow -}}
 {{- $_ := set $cluster "change" (dict "token-file" "/run/secrets/changes/token") -}}
-{{- $may = append $may (dict "verbs" (list "execute") "runbooks" $trial.allow "targets" (list $trial.cluster) "who" (list "@team")) -}}
+{{- $may = append $may (dict "verbs" (list "execute") "runbooks" (include "tasuki.trialRunbooks" . | fromJsonArray) "targets" (list $trial.cluster) "who" (list "@team")) -}}
 {{- end -}}
 {{- $poll := dict "cluster" $trial.cluster "starter" "http://127.0.0.1:8080" -}}
 {{- with $trial.alertmanager -}}
@@ -63,9 +73,9 @@ The chart makes none, because Argo CD renders it without "lookup" and would get 
 {{- $rights := .Files.Get "files/trial-rights.json" | fromJson -}}
 {{- $read := $rights.read -}}
 {{- $change := list -}}
-{{- range .Values.trial.allow -}}
+{{- range include "tasuki.trialRunbooks" . | fromJsonArray -}}
 {{- if not (hasKey $rights.runbooks .) -}}
-{{- fail (printf "trial.allow names %q, which is no shipped runbook that works on a cluster; \"tasuki runbooks\" lists them" .) -}}
+{{- fail (printf "trial.allow names %q, which is neither workload-fixes nor a shipped runbook that works on a cluster; \"tasuki runbooks\" lists them" .) -}}
 {{- end -}}
 {{- $read = concat $read (get $rights.runbooks .).read -}}
 {{- $change = concat $change (get $rights.runbooks .).change -}}

@@ -1,7 +1,6 @@
 @import dev.tasuki.protocol.api.OpenFailure
 @import dev.tasuki.starter.console.PagePaths
 @import dev.tasuki.starter.console.Visit
-@import dev.tasuki.starter.console.inbox.OpenProblems
 @param Visit visit
 @param OpenFailure failure
 !{var words = visit.words(); var run = failure.run();}
@@ -22,11 +21,7 @@
   @endif
   <div class="actions">
     @for(var offer : failure.fixes())
-      @if(offer.unavailable().isPresent())
-        <p>${offer.unavailable().get()}</p>
-      @else
-        @template.parts.form(visit = visit, form = OpenProblems.fixForm(run.id(), offer))
-      @endif
+      @template.parts.offer(visit = visit, run = run.id(), offer = offer)
     @endfor
     @for(var fix : failure.fixRun().stream().toList())
       <a class="button ${fix.ended().isEmpty() ? "primary" : ""}" href="${PagePaths.run(fix.id())}">${words.text(fix.ended().isEmpty() ? "web.failure.fix.open" : "web.failure.fix.last", words.state(fix.shownState()))}</a>

@@ -123,7 +123,8 @@ final class ShownRun {
                 new TreeMap<>(),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.empty()));
+                Optional.empty(),
+                List.of()));
     return new RunPage(view, LINKS, List.of("replace"));
   }
 }

@@ -222,7 +222,8 @@ public final class RecordingRun implements DynamicWorkflow {
               new TreeMap<>(),
               Optional.empty(),
               Optional.empty(),
-              Optional.empty()));
+              Optional.empty(),
+              List.of()));
     }
   }
 }

@@ -263,15 +263,15 @@ final class HandlerFactory {
       engine.add(
           counts.counted(new TellNotice(api, slack.get().channel(), configuration.language())));
     }
-    UnlistedFixNotes unlisted = new UnlistedFixNotes(configuration);
+    ChannelOffers offers = new ChannelOffers(configuration);
     ChatWebhooks webhooks = new ChatWebhooks(systems);
     if (configuration.systems().hasWebhooks()) {
       RunNotices notices =
           new RunNotices(
               configuration.language(), configuration.zone(), RunPageLinks.of(configuration)::page);
-      engine.add(unlisted.before(new WebhookAnnouncer(webhooks, notices, announcer)::run));
+      engine.add(offers.before(new WebhookAnnouncer(webhooks, notices, announcer)::run));
     } else {
-      announcer.ifPresent(toSlack -> engine.add(unlisted.before(toSlack::run)));
+      announcer.ifPresent(toSlack -> engine.add(offers.before(toSlack::run)));
     }
     InstallationHandlers installation =
         InstallationHandlers.of(

@@ -81,11 +81,13 @@ public record RunNotices(Locale language, ZoneId zone, Function<RunView, String>
     if (finding.isEmpty() || !FindingCard.tellsResult(view)) {
       lines.addFirst(local(card(view).result()));
     }
-    card(view).offers().forEach(offer -> lines.add(text("notices.webhook.offer", offer)));
-    FixOffer.of(view).stream()
-        .map(FixOffer::unlistedNote)
-        .filter(view.progress().noteTexts()::contains)
-        .forEach(note -> lines.add(note.in(language)));
+    for (FixOffer offer : card(view).offers()) {
+      lines.add(
+          offer.unavailable().isEmpty()
+              ? text("notices.webhook.offer", offer.label())
+              : offer.label());
+      lines.addAll(offer.explanation());
+    }
     return lines;
   }
 

@@ -4,6 +4,7 @@ import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.permission.ClusterRoles;
+import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.SecretFile;
 import dev.tasuki.cli.admin.PermissionsCommand;
@@ -13,12 +14,13 @@ import dev.tasuki.cli.settings.SettingsFile;
 import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.policy.Allowance;
-import dev.tasuki.configuration.policy.EarlierAllowRules;
 import dev.tasuki.configuration.policy.Verb;
 import dev.tasuki.configuration.targets.ClusterAccess;
 import dev.tasuki.configuration.targets.ClusterSettings;
 import dev.tasuki.protocol.plan.UnapprovedChanges;
+import dev.tasuki.protocol.policy.AllowAdvice;
 import dev.tasuki.protocol.policy.Allowances;
+import dev.tasuki.protocol.policy.WorkloadFixes;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.library.Library;
@@ -33,6 +35,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -48,7 +51,7 @@ public final class AllowCommand extends LibraryCommand {
   @Parameters(
       arity = "1..*",
       paramLabel = "RUNBOOK",
-      description = "Ids of runbooks, such as workload-diagnose.")
+      description = "Ids of runbooks, or workload-fixes for all that fix workloads.")
   List<String> runbooks = new ArrayList<>();
 
   @Option(
@@ -69,7 +72,7 @@ public final class AllowCommand extends LibraryCommand {
             .normalize();
     TasukiConfiguration configuration = terminal().configuration(file);
     ClusterSettings target = target(configuration);
-    Path token = tokenFile(file, target);
+    Path token = file.resolveSibling(AllowAdvice.tokenFile(target));
     if (!(target.access().login() instanceof ClusterAccess.Login.Kubeconfig login)
         || target.owner().isEmpty()
         || target
@@ -80,8 +83,17 @@ public final class AllowCommand extends LibraryCommand {
     }
     Library library = library();
     Map<String, List<Permission.Rbac>> rights = new TreeMap<>();
-    runbooks.forEach(id -> rights.put(id, ClusterRoles.of(known(library, id).calls()).change()));
-    Map<List<String>, List<String>> byTargets = byTargets(library, target);
+    Set<String> allowed = new LinkedHashSet<>();
+    for (String name : runbooks) {
+      List<String> members = members(library, name);
+      allowed.addAll(members);
+      rights.put(
+          name,
+          ClusterRoles.of(
+                  members.stream().flatMap(id -> known(library, id).calls().stream()).toList())
+              .change());
+    }
+    Map<List<String>, List<String>> byTargets = byTargets(library, allowed, target);
     SettingsFile.Edit edit =
         new SettingsFile(file, this)
             .prepare(
@@ -123,8 +135,8 @@ public final class AllowCommand extends LibraryCommand {
                             String.join(", ", ids),
                             String.join(", ", targets))
                         + "\n"));
-    rights.keySet().forEach(id -> showOtherClusters(configuration, target, id));
-    rights.keySet().forEach(id -> showUnapproved(configuration, target, known(library, id)));
+    allowed.forEach(id -> showOtherClusters(configuration, target, id));
+    allowed.forEach(id -> showUnapproved(configuration, target, known(library, id)));
     confirm(yes, "cli.allow.confirm");
 
     String secret = new ChangeIdentity(login, this).apply(rights);
@@ -146,20 +158,30 @@ public final class AllowCommand extends LibraryCommand {
     return meant.getFirst();
   }
 
-  /** A cluster keeps the file of an earlier release, since its earlier rules depend on it. */
-  private static Path tokenFile(Path settings, ClusterSettings target) {
-    return target
-        .change()
-        .flatMap(ClusterAccess::tokenFile)
-        .filter(settings.resolveSibling(EarlierAllowRules.tokenFile(target.name()))::equals)
-        .orElseGet(
-            () -> settings.resolveSibling("secrets/" + target.name() + ".change-identity.token"));
+  /** A team's own runbook keeps its id, also if that is the name of the set. */
+  private List<String> members(Library library, String name) {
+    if (!name.equals(WorkloadFixes.NAME) || library.find(name).isPresent()) {
+      return List.of(name);
+    }
+    List<String> unlisted =
+        WorkloadFixes.RUNBOOKS.stream().filter(library.unlisted()::contains).toList();
+    if (unlisted.isEmpty()) {
+      return WorkloadFixes.RUNBOOKS;
+    }
+    String note =
+        Text.of("policy.set-unlisted", name, String.join(", ", unlisted)).in(terminal().language());
+    if (unlisted.equals(WorkloadFixes.RUNBOOKS)) {
+      throw new CliException(ExitCode.NO, note);
+    }
+    terminal().show(note + "\n\n");
+    return WorkloadFixes.RUNBOOKS.stream().filter(id -> !unlisted.contains(id)).toList();
   }
 
   /** Groups the runbooks by the targets that their rule has to name. */
-  private Map<List<String>, List<String>> byTargets(Library library, ClusterSettings target) {
+  private Map<List<String>, List<String>> byTargets(
+      Library library, Set<String> allowed, ClusterSettings target) {
     Map<List<String>, List<String>> groups = new LinkedHashMap<>();
-    for (String id : new LinkedHashSet<>(runbooks)) {
+    for (String id : allowed) {
       boolean onAccount = known(library, id).definition().target() == TargetKind.ACCOUNT;
       if (onAccount && target.account().isEmpty()) {
         throw wrongUsage("cli.allow.no-account", id, target.name());

@@ -22,8 +22,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The service account that changes a cluster. Each runbook has a ClusterRole of its own, so that
- * allowing one takes nothing from another.
+ * The service account that changes a cluster. Each runbook or set has a ClusterRole of its own, so
+ * that allowing one takes nothing from another.
  */
 record ChangeIdentity(ClusterAccess.Login.Kubeconfig administrator, TerminalCommand command) {
   static final String NAMESPACE = "tasuki";

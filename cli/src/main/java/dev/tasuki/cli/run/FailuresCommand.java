@@ -54,9 +54,9 @@ public final class FailuresCommand extends ServerCommand {
                     run.ended().isEmpty() ? "cli.failures.fixing" : "cli.failures.tried",
                     show(run)));
     for (FixOffer fix : failure.fixes()) {
-      add(lines, "cli.failures.fix", fix.title().orElse(fix.runbook()));
+      add(lines, "cli.failures.fix", fix.label());
       if (fix.unavailable().isPresent()) {
-        lines.add(TerminalText.line(fix.unavailable().get(), 1_000));
+        fix.explanation().forEach(line -> lines.add("  " + TerminalText.line(line, 1_000)));
       } else {
         add(lines, "cli.failures.start", StartCommandLine.ofFix(failure.run().id(), fix));
       }

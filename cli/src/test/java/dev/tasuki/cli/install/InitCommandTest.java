@@ -167,6 +167,27 @@ final class InitCommandTest {
   }
 
   @Test
+  void allowGivesTheLoadedFixesOfWorkloadsOneRole() throws IOException {
+    var _ = CommandRun.of(environment, "init", "--yes", "--cluster", "lab");
+    String settings = Files.readString(file());
+    Files.writeString(file(), settings + "shipped: [batch-rerun, image-pull-recover]\n");
+
+    assertThat(CommandRun.of(environment, "allow", "workload-fixes").out.replaceAll("\\s+", " "))
+        .containsOnlyOnce("tasuki-change-")
+        .contains(
+            "tasuki-change-workload-fixes",
+            "jobs.batch",
+            "deployments.apps",
+            "are skipped",
+            "execute batch-rerun, image-pull-recover on lab")
+        .doesNotContain("patch services");
+
+    Files.writeString(file(), settings + "shipped: []\n");
+    assertThat(CommandRun.of(environment, "allow", "workload-fixes", "--yes").err)
+        .contains("\"shipped\"");
+  }
+
+  @Test
   void atATerminalItAsksThreeQuestions() {
     assertThat(CommandRun.answering(List.of("", "", "n"), environment, "init").code).isOne();
     assertThat(file()).doesNotExist();

@@ -4,6 +4,9 @@ import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.definition.GuardDefinition;
 import dev.tasuki.runbook.definition.RunbookDefinition;
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.outline.Outline;
+import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.json.LeavesOutEmpty;
 import java.util.Collections;
@@ -71,6 +74,20 @@ public record PinnedRunbook(
       }
     }
     return new PinnedRunbook(child, guards, runbooks, actions, List.of(), variants);
+  }
+
+  /** Whether neither it nor a child can change anything, or ask a user to. */
+  public boolean onlyReads() {
+    return Stream.concat(Stream.of(definition), runbooks.values().stream())
+        .flatMap(runbook -> Outline.of(runbook).placedSteps().stream())
+        .map(PlacedStep::step)
+        .noneMatch(
+            step ->
+                step instanceof Step.Ask
+                    || step.gate().isPresent()
+                    || (step instanceof Step.Action call
+                        && (call.risk().isPresent()
+                            || facts(call.action(), call.with()).risk().changes())));
   }
 
   /** Its own settings, then those of its children. */

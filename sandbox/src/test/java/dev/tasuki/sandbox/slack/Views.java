@@ -265,7 +265,8 @@ public final class Views {
             new TreeMap<>(),
             Optional.empty(),
             Optional.empty(),
-            Optional.empty()));
+            Optional.empty(),
+            List.of()));
   }
 
   /** The same run with a text of its JSON replaced. */

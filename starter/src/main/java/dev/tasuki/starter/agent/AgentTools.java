@@ -142,7 +142,7 @@ final class AgentTools {
     RunView view =
         WorkerPoll.until(
             () -> runs.page(agent, id).view(), AgentTools::isSettled, () -> pauseBefore(until));
-    return ObservedAnswers.Run.of(view, joined, runbooks::whyUnavailable);
+    return ObservedAnswers.Run.of(view, joined);
   }
 
   private static boolean isSettled(RunView view) {

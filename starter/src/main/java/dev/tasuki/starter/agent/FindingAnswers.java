@@ -93,13 +93,15 @@ final class FindingAnswers {
       String runbook,
       SortedMap<String, Object> parameters,
       Optional<String> title,
-      Optional<String> unavailable) {
+      Optional<String> unavailable,
+      Optional<String> remedy) {
     static Next of(FixOffer offer) {
       return new Next(
           offer.runbook(),
           offer.parameters(),
           offer.title().map(FindingAnswers::line),
-          offer.unavailable().map(FindingAnswers::line));
+          offer.unavailable().map(FindingAnswers::line),
+          offer.remedy());
     }
   }
 

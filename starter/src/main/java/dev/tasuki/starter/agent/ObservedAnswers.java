@@ -22,7 +22,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -53,7 +52,7 @@ final class ObservedAnswers {
       List<String> approvedBy,
       Optional<String> hint,
       RunTexts untrusted) {
-    static Run of(RunView view, boolean joined, Function<String, Optional<Text>> whyUnavailable) {
+    static Run of(RunView view, boolean joined) {
       Stream<String> asked =
           Stream.of(
                   view.open().approvals().stream().map(OpenApproval::ask),
@@ -73,7 +72,7 @@ final class ObservedAnswers {
               Bounded.line(view.progress().wrong(), LINE),
               lines(asked),
               lines(view.changes().stream().map(ObservedAnswers::change)),
-              next(view, whyUnavailable),
+              next(view),
               FindingAnswers.Diagnosed.of(view),
               view.open().approvals().stream()
                   .flatMap(it -> it.steps().stream())
@@ -175,21 +174,19 @@ final class ObservedAnswers {
   record Noted(String incident) {}
 
   /** A run that is still open has no offers, but may have proposed something on its way. */
-  private static List<FindingAnswers.Next> next(
-      RunView view, Function<String, Optional<Text>> whyUnavailable) {
+  private static List<FindingAnswers.Next> next(RunView view) {
     Stream<FindingAnswers.Next> next =
         view.state().ended()
-            ? FixOffer.of(view).stream()
-                .map(
-                    offer ->
-                        offer.unavailableBecause(
-                            whyUnavailable.apply(offer.runbook()).map(Text::english)))
-                .map(FindingAnswers.Next::of)
+            ? FixOffer.shown(view, Locale.ENGLISH).stream().map(FindingAnswers.Next::of)
             : view.results().proposals().stream()
                 .map(
                     it ->
                         new FindingAnswers.Next(
-                            it.runbook(), it.parameters(), Optional.empty(), Optional.empty()));
+                            it.runbook(),
+                            it.parameters(),
+                            Optional.empty(),
+                            Optional.empty(),
+                            Optional.empty()));
     return next.limit(MOST_LINES).toList();
   }
 

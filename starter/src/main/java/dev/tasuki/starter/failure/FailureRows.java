@@ -11,6 +11,7 @@ import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.run.RunCard;
 import dev.tasuki.values.message.ShortText;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,14 +29,9 @@ import java.util.stream.Collectors;
  * @param all the recent runs
  * @param views of some of them, by id
  * @param titles of runbooks, by id
- * @param described adds to an offer what the starter knows of its runbook
  */
 record FailureRows(
-    List<Listed> all,
-    Map<String, RunView> views,
-    Locale language,
-    UnaryOperator<String> titles,
-    UnaryOperator<FixOffer> described) {
+    List<Listed> all, Map<String, RunView> views, Locale language, UnaryOperator<String> titles) {
   private static final int PARTS_OF_AN_ID = 3;
   private static final Comparator<Listed> OLDEST_FIRST =
       Comparator.comparing(run -> run.summary().started());
@@ -136,18 +132,26 @@ record FailureRows(
   /** Absent if a fix has worked since the latest of these runs began. */
   private Optional<OpenFailure> row(List<Listed> runs) {
     Set<String> ids = runs.stream().map(run -> run.summary().id()).collect(Collectors.toSet());
-    Optional<Listed> fix =
+    List<Listed> fixes =
         all.stream()
             .filter(run -> !run.isChild() && run.fixOf().filter(ids::contains).isPresent())
-            .max(OLDEST_FIRST);
+            .toList();
+    Optional<Listed> fix = fixes.stream().max(OLDEST_FIRST);
     Instant latest = runs.getFirst().summary().started();
     if (fix.filter(it -> it.isSettled() && it.summary().ended().filter(latest::isAfter).isEmpty())
         .isPresent()) {
       return Optional.empty();
     }
-    // One runbook may have a fix for the cause that another has handed over.
+    // One runbook may have a fix for the cause that another has handed over, or one that the reader
+    // may start.
     Listed shown =
-        runs.stream().filter(run -> !offers(run).isEmpty()).findFirst().orElse(runs.getFirst());
+        runs.stream()
+            .filter(run -> !untried(run, fixes).isEmpty())
+            .min(
+                Comparator.comparing(
+                    run ->
+                        untried(run, fixes).stream().allMatch(it -> it.unavailable().isPresent())))
+            .orElse(runs.getFirst());
     boolean underWay = fix.filter(it -> it.summary().ended().isEmpty()).isPresent();
     Optional<FindingCard> card = card(shown);
     return Optional.of(
@@ -180,12 +184,39 @@ record FailureRows(
                             .filter(it -> it.state().ended())
                             .map(it -> ShortText.of(RunCard.of(it, language).result(), 300)))
                 .orElse(""),
-            underWay ? List.of() : offers(shown),
+            underWay ? List.of() : untried(shown, fixes),
             fix.filter(it -> !it.isSettled()).map(Listed::summary)));
   }
 
   private List<FixOffer> offers(Listed run) {
-    return view(run).map(FixOffer::of).orElse(List.of()).stream().map(described).toList();
+    return view(run).stream()
+        .flatMap(view -> FixOffer.shown(view, language).stream())
+        .map(offer -> offer.titled(titles))
+        .toList();
+  }
+
+  /**
+   * A fix that has handed over since the diagnosis would do so again. Its own page says what is
+   * next.
+   */
+  private List<FixOffer> untried(Listed diagnosis, List<Listed> fixes) {
+    Set<String> tried =
+        fixes.stream()
+            .map(Listed::summary)
+            .filter(
+                fix ->
+                    fix.state().equals(RunState.HANDED_OVER.word())
+                        && fix.started().isAfter(diagnosis.summary().started()))
+            .map(RunSummary::runbook)
+            .collect(Collectors.toSet());
+    List<FixOffer> offers = offers(diagnosis);
+    List<String> runbooks = offers.stream().map(FixOffer::runbook).toList();
+    // Of several offers of one runbook, the list of runs does not say which was tried.
+    return offers.stream()
+        .filter(
+            it ->
+                !tried.contains(it.runbook()) || Collections.frequency(runbooks, it.runbook()) > 1)
+        .toList();
   }
 
   private Optional<FindingCard> card(Listed run) {

@@ -19,6 +19,7 @@ import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.view.FindingCard;
 import dev.tasuki.runs.view.FixOffer;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.UnavailableFix;
 import dev.tasuki.starter.run.RunStart;
 import dev.tasuki.starter.run.Runs;
 import dev.tasuki.starter.run.TemporalRuns;
@@ -84,6 +85,10 @@ public final class FixStarts {
         || found.start().agent().isPresent()
         || !asksFirst(person, request)) {
       return new FixStart(request, Optional.empty());
+    }
+    Optional<UnavailableFix> unavailable = found.results().whyUnavailable(offer.runbook());
+    if (unavailable.isPresent()) {
+      throw new RunbookException(RunbookError.NOT_ALLOWED, unavailable.get().refusal());
     }
     return new FixStart(
         request,

@@ -11,6 +11,7 @@ import dev.tasuki.starter.alert.heartbeat.AlertHeartbeats;
 import dev.tasuki.starter.alert.heartbeat.AlertPolls;
 import dev.tasuki.starter.incident.Incidents;
 import dev.tasuki.starter.library.RunbookTitles;
+import dev.tasuki.starter.run.Runs;
 import dev.tasuki.starter.run.listing.ListedRun;
 import dev.tasuki.starter.run.listing.RunFilter;
 import dev.tasuki.starter.run.listing.RunIndex;
@@ -18,6 +19,7 @@ import dev.tasuki.values.message.Text;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -39,6 +41,7 @@ public final class OpenFailures {
   private static final Duration PATIENCE = Duration.ofSeconds(5);
   private static final int MOST = 30;
 
+  private final Runs runs;
   private final RunIndex index;
   private final ListedViews views;
   private final RecentAlerts alerts;
@@ -50,6 +53,7 @@ public final class OpenFailures {
   private final Clock clock;
 
   OpenFailures(
+      Runs runs,
       RunIndex index,
       ListedViews views,
       RecentAlerts alerts,
@@ -59,6 +63,7 @@ public final class OpenFailures {
       Allowances allowances,
       RunbookTitles titles,
       Clock clock) {
+    this.runs = runs;
     this.index = index;
     this.views = views;
     this.alerts = alerts;
@@ -93,15 +98,11 @@ public final class OpenFailures {
     List<FailureRows.Listed> open = FailureRows.open(all, alerts.resolved(), isActive(person, all));
     List<FailureRows.Listed> newest = open.stream().limit(MOST).toList();
     Map<String, RunView> read =
-        views.of(newest.stream().map(FailureRows.Listed::summary).toList(), PATIENCE);
+        new HashMap<>(
+            views.of(newest.stream().map(FailureRows.Listed::summary).toList(), PATIENCE));
+    read.replaceAll((_, view) -> runs.withCheckedOffers(person, view));
     return new Found(
-        new FailureRows(
-                all,
-                read,
-                language,
-                id -> titles.of(id, language),
-                offer -> titles.described(offer, language))
-            .of(newest),
+        new FailureRows(all, read, language, id -> titles.of(id, language)).of(newest),
         listed.cut() || open.size() > MOST,
         Stream.concat(heartbeats.silent().stream(), polls.unread().stream())
             .map(why -> Text.of("alerts.unheard", why).in(language))

@@ -3,7 +3,6 @@ package dev.tasuki.starter.library;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import dev.tasuki.runbook.definition.RunbookDefinition;
-import dev.tasuki.runs.view.FixOffer;
 import jakarta.inject.Singleton;
 import java.util.Locale;
 import java.util.Map;
@@ -39,12 +38,5 @@ public final class RunbookTitles {
                     .source()
                     .map(it -> it.definition(language.getLanguage()))
                     .orElseGet(runbook::definition));
-  }
-
-  /** An offer with its title and, if its runbook is not loaded, the reason. */
-  public FixOffer described(FixOffer offer, Locale language) {
-    return offer
-        .titled(id -> of(id, language))
-        .unavailableBecause(runbooks.whyUnavailable(offer.runbook()).map(why -> why.in(language)));
   }
 }

@@ -4,8 +4,6 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.runbook.library.BundleOrigin;
-import dev.tasuki.runs.view.FixOffer;
-import dev.tasuki.runs.view.RunView;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.message.Text;
@@ -64,20 +62,6 @@ public interface Runbooks {
   /** Says which such runbooks the loaded ones can propose; absent for none, and while loading. */
   default Optional<Diagnosis> unlistedFixes() {
     return Optional.empty();
-  }
-
-  /** Why a runbook cannot be started; absent if it is loaded, and while loading. */
-  default Optional<Text> whyUnavailable(String id) {
-    return loaded() && find(id).isEmpty() ? Optional.of(whyMissing(id)) : Optional.empty();
-  }
-
-  /** The same for each fix that a run offers. */
-  default List<Text> whyUnavailable(RunView run) {
-    return FixOffer.of(run).stream()
-        .map(FixOffer::runbook)
-        .distinct()
-        .flatMap(id -> whyUnavailable(id).stream())
-        .toList();
   }
 
   private Text whyMissing(String id) {

@@ -1,13 +1,17 @@
 package dev.tasuki.starter.run;
 
+import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.targets.ClusterSettings;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.StartRequest;
+import dev.tasuki.protocol.policy.AllowAdvice;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
+import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.starter.library.NeededSystems;
@@ -23,6 +27,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 
 /** The configured clusters and accounts as targets of runs. */
 public final class ConfiguredTargets {
@@ -82,6 +87,48 @@ public final class ConfiguredTargets {
     if (mode == Mode.EXECUTE) {
       new NeededSystems(configuration.systems(), runbook, lookup::find).check(target);
     }
+  }
+
+  /**
+   * Where a fix could run: on the diagnosed target, or on any that the responder chooses if its
+   * runbook needs another kind.
+   *
+   * @throws RunbookException {@code PARAMETER_INVALID} if there is no such target
+   */
+  List<Target> forFix(RunbookDefinition runbook, Target diagnosed) {
+    List<Target> fitting =
+        all().stream().filter(it -> it.kind().equals(runbook.target().word())).toList();
+    if (fitting.isEmpty()) {
+      return List.of(choose(runbook, Optional.empty()));
+    }
+    return diagnosed.kind().equals(runbook.target().word())
+        ? List.of(choose(runbook, Optional.of(diagnosed.name())))
+        : fitting;
+  }
+
+  /**
+   * Why a runbook can make none of its changes on a cluster. Only {@code tasuki server} can know:
+   * elsewhere, a worker may have credentials that the starter's file lacks.
+   */
+  Optional<Text> whyReadOnly(StartableRunbook runbook, Target target) {
+    ClusterSettings cluster = configuration.clusters().get(target.name());
+    if (cluster == null
+        || cluster.change().isPresent()
+        || configuration.temporal().database().isEmpty()) {
+      return Optional.empty();
+    }
+    List<ContractFacts> changes =
+        runbook.source().map(CheckedRunbook::calls).orElse(List.of()).stream()
+            .filter(it -> it.risk().changes())
+            .toList();
+    if (changes.isEmpty()
+        || !changes.stream().allMatch(it -> it.action().startsWith("kubernetes."))) {
+      return Optional.empty();
+    }
+    UnaryOperator<Text> sentence = how -> Text.of("policy.read-only", target.name(), how);
+    return new AllowAdvice(configuration)
+        .of(List.of(cluster.owner()), runbook.definition().id(), target.name(), sentence)
+        .or(() -> Optional.of(sentence.apply(Text.of("policy.read-only.hint", target.name()))));
   }
 
   /** A cluster or account by its name, as a step may name it; a cluster where both have it. */

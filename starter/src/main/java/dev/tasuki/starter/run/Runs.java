@@ -351,13 +351,16 @@ public final class Runs {
                 == Presence.OVER;
     RunView shown = delivered ? ChatNotes.caughtUp(view) : view;
     List<Text> notes =
-        Stream.of(
-                restore.about(id).stream(),
-                requests.runbooks().whyUnavailable(shown).stream(),
-                shown.progress().noteTexts().stream())
-            .flatMap(texts -> texts)
-            .toList();
-    return new RunPage(shown.withNotes(notes), links.of(id, view.start().firstRunId()), yours);
+        Stream.concat(restore.about(id).stream(), shown.progress().noteTexts().stream()).toList();
+    return new RunPage(
+        withCheckedOffers(person, shown.withNotes(notes)),
+        links.of(id, view.start().firstRunId()),
+        yours);
+  }
+
+  /** The run, with the reason for each of its fixes that the person cannot start. */
+  public RunView withCheckedOffers(Person person, RunView run) {
+    return requests.checks(person).withCheckedOffers(run);
   }
 
   /** Whether a run id is unknown, open or closed in Temporal. */

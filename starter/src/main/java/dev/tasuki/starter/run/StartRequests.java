@@ -1,6 +1,5 @@
 package dev.tasuki.starter.run;
 
-import dev.tasuki.configuration.policy.Verb;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.StartRequest;
@@ -24,10 +23,7 @@ record StartRequests(
   private static final int REASON = 1_000;
 
   RunStart allowed(Person person, StartRequest request, Optional<String> requestId) {
-    if (person.groups().isEmpty() && !Allowances.isClient(person)) {
-      throw new RunbookException(
-          RunbookError.NOT_ALLOWED, Text.of("start.no-group", person.name()));
-    }
+    checks(person).checkGroup();
     StartableRunbook named = runbooks.get(request.runbook());
     Mode mode = mode(request.mode());
     Optional<RingRunbook> ring = targets.overRing(named, request, mode);
@@ -39,9 +35,7 @@ record StartRequests(
     request.definition().ifPresent(shown -> checkShown(runbook, shown));
     // A ring is refused as a whole, not at the wave that the person may not start.
     for (Target one : ring.map(RingRunbook::targets).orElse(List.of(target))) {
-      allowances.check(person, Verb.ofMode(mode.word()), named.definition().id(), one);
-      allowances.checkTarget(person, target.name());
-      targets.checkSystems(named.pin(), one, mode);
+      checks(person).check(named, mode, one, target.name());
     }
     String reason = Bounded.whole("reason", request.reason().orElse(""), REASON);
     String cause = requestId.orElseGet(() -> UUID.randomUUID().toString());
@@ -56,6 +50,10 @@ record StartRequests(
         List.of("person", person.name(), cause, runbook.definition().id(), target.name()),
         "",
         occasions.of(person, request, target));
+  }
+
+  StartChecks checks(Person person) {
+    return new StartChecks(runbooks, targets, allowances, person);
   }
 
   private static void checkShown(StartableRunbook runbook, String shown) {

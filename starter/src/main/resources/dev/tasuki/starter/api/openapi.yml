@@ -1035,6 +1035,15 @@ components:
         finding: { $ref: "#/components/schemas/RunFinding" }
         fix: { type: string }
         origin: { $ref: "#/components/schemas/FixOrigin" }
+        unavailable:
+          type: array
+          items:
+            type: object
+            properties:
+              runbook: { type: string }
+              reason: { type: string }
+              reasonText: { $ref: "#/components/schemas/Text" }
+              remedy: { type: string }
     RunChange:
       type: object
       required: [path, action, what, certain, undo, approvedBy, at]
@@ -1624,6 +1633,7 @@ components:
         parameters: { type: object, additionalProperties: true }
         title: { type: string }
         unavailable: { type: string }
+        remedy: { type: string }
     FixOrigin:
       type: object
       properties:

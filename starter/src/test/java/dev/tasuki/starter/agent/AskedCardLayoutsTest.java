@@ -171,7 +171,7 @@ final class AskedCardLayoutsTest {
             waitingFor("held", HELD))) {
       List<String> wanted = rowsOf(run, language);
       forUsers(run, language).forEach((name, shown) -> assertThat(shown).as(name).contains(wanted));
-      assertThat(bare(Json.write(ObservedAnswers.Run.of(run, false, _ -> Optional.empty()))))
+      assertThat(bare(Json.write(ObservedAnswers.Run.of(run, false))))
           .contains(rowsOf(run, Locale.ENGLISH));
     }
   }

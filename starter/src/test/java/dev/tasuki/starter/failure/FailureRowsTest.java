@@ -17,6 +17,7 @@ import dev.tasuki.runs.view.parts.OpenItems;
 import dev.tasuki.runs.view.parts.RunProgress;
 import dev.tasuki.runs.view.parts.RunResults;
 import dev.tasuki.runs.view.parts.StartDetails;
+import dev.tasuki.runs.view.parts.UnavailableFix;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
@@ -106,7 +107,8 @@ class FailureRowsTest {
                 new TreeMap<>(),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.empty()));
+                Optional.empty(),
+                List.of()));
     views.put(
         run.id(),
         object.isEmpty()
@@ -132,12 +134,7 @@ class FailureRowsTest {
   }
 
   private List<OpenFailure> rows() {
-    return new FailureRows(
-            all,
-            views,
-            Locale.ENGLISH,
-            id -> "Title of " + id,
-            offer -> offer.titled("Title of "::concat))
+    return new FailureRows(all, views, Locale.ENGLISH, id -> "Title of " + id)
         .of(FailureRows.open(all, resolved, active::contains));
   }
 
@@ -191,6 +188,33 @@ class FailureRowsTest {
 
     diagnosis("Again", RunState.DONE, "Deployment/api");
     assertThat(rows()).hasSize(1);
+  }
+
+  @Test
+  void aFixThatHasHandedOverIsNotOfferedAgainUntilANewDiagnosis() {
+    String found = diagnosis("Crash", RunState.DONE, "Deployment/api");
+    fix(found, RunState.DENIED, Optional.empty());
+    assertThat(rows().getFirst().fixes()).hasSize(1);
+
+    fix(found, RunState.HANDED_OVER, Optional.empty());
+    assertThat(rows().getFirst().fixes()).isEmpty();
+    assertThat(rows().getFirst().fixRun()).isPresent();
+
+    diagnosis("Again", RunState.DONE, "Deployment/api");
+    assertThat(rows().getFirst().fixes()).hasSize(1);
+  }
+
+  @Test
+  void ofTwoRunsWithOneCauseTheRowShowsTheOneWhoseFixCanBeStarted() {
+    String allowed = diagnosis("Errors", RunState.DONE, "Deployment/api");
+    views.computeIfPresent(
+        diagnosis("Crash", RunState.DONE, "Deployment/api"),
+        (_, run) ->
+            run.withUnavailable(
+                List.of(
+                    UnavailableFix.of(run.runbook(), Text.of("runbook.unlisted", run.runbook())))));
+
+    assertThat(rows().getFirst().run().id()).isEqualTo(allowed);
   }
 
   @Test

@@ -17,7 +17,6 @@ import dev.tasuki.runbook.library.Bundle;
 import dev.tasuki.runbook.library.BundleFile;
 import dev.tasuki.runbook.library.BundleOrigin;
 import dev.tasuki.runs.signature.SigningKeys;
-import dev.tasuki.runs.view.FixOffer;
 import dev.tasuki.starter.audit.StarterJournal;
 import dev.tasuki.values.time.LoadAwareDeadline;
 import java.io.IOException;
@@ -28,10 +27,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -177,16 +174,12 @@ class LibraryRunbooksIT {
       assertThatThrownBy(() -> runbooks.get("db-sessions")).hasMessageNotContaining("shipped");
       assertThat(runbooks.unlistedFixes().orElseThrow().line())
           .contains("\"shipped\" in tasuki.yml: db-sessions-end");
-      FixOffer offer = new FixOffer(0, "db-sessions-end", new TreeMap<>(), Optional.empty());
-      RunbookTitles titles = new RunbookTitles(runbooks);
-      assertThat(titles.described(offer, Locale.JAPANESE).unavailable().orElseThrow())
-          .contains("shipped に追加");
 
       Files.writeString(
           own.resolve("end.yaml"),
           runbook("db-sessions-end", "Ours")
               + "parameters: { database: { type: name, description: Its name } }\n");
-      assertThat(titles.described(offer, Locale.JAPANESE).unavailable()).isEmpty();
+      assertThat(runbooks.find("db-sessions-end")).isPresent();
       assertThat(runbooks.unlistedFixes()).isEmpty();
     }
   }

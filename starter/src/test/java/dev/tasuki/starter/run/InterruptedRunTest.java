@@ -63,7 +63,8 @@ class InterruptedRunTest {
                 new TreeMap<>(),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.empty()));
+                Optional.empty(),
+                List.of()));
 
     RunView ended =
         new InterruptedRun(last, JournaledAttempts.Found.only(Text.literal("none")))

@@ -150,7 +150,8 @@ final class RunViewersTest {
                 new TreeMap<>(),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.empty()));
+                Optional.empty(),
+                List.of()));
     assertThat(viewers.view(DAI, view).toString()).contains(OWN, "held by -").doesNotContain(OTHER);
   }
 }

@@ -186,7 +186,8 @@ final class AgentIT {
             .orElseThrow();
     String fixes = "/api/v1/runs/" + diagnosis + "/fixes/";
     String leftOut = "in tasuki.yml leaves it out";
-    assertThat(watch.awaitEnd(diagnosis).progress().notes()).anyMatch(it -> it.contains(leftOut));
+    assertThat(watch.awaitEnd(diagnosis).results().unavailable())
+        .anyMatch(it -> it.reason().contains(leftOut));
     assertThat(sandbox.api().post(fixes + 1, taro, "{}").body()).contains(leftOut);
     var _ =
         UnattendedSandbox.await(

@@ -10,11 +10,14 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Target;
 import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.view.parts.UnavailableFix;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * Authorizes operations on runs, by user, runbook and target. Executing always requires a rule. For
@@ -26,6 +29,7 @@ public final class Allowances {
   private final Supplier<List<Allowance>> rules;
   private final Supplier<ApiSettings> api;
   private final Map<String, Ring> rings;
+  private final Optional<AllowAdvice> advice;
 
   /** Under which no client of the API may do anything. */
   public Allowances(List<Allowance> rules) {
@@ -33,11 +37,15 @@ public final class Allowances {
   }
 
   public Allowances(List<Allowance> rules, ApiSettings api) {
-    this(() -> rules, () -> api, Map.of());
+    this(() -> rules, () -> api, Map.of(), Optional.empty());
   }
 
   private Allowances(
-      Supplier<List<Allowance>> rules, Supplier<ApiSettings> api, Map<String, Ring> rings) {
+      Supplier<List<Allowance>> rules,
+      Supplier<ApiSettings> api,
+      Map<String, Ring> rings,
+      Optional<AllowAdvice> advice) {
+    this.advice = advice;
     this.rings = rings;
     this.rules = rules;
     this.api = api;
@@ -46,11 +54,19 @@ public final class Allowances {
   /** By the policy and the clients that are in force at each call. */
   public static Allowances of(TasukiConfiguration configuration) {
     return new Allowances(
-        () -> configuration.policy().may(), configuration::api, configuration.rings());
+        () -> configuration.policy().may(),
+        configuration::api,
+        configuration.rings(),
+        Optional.of(new AllowAdvice(configuration)));
   }
 
   public static boolean isClient(Person person) {
     return person.name().startsWith(ApiSettings.CLIENT);
+  }
+
+  /** Whether it is an agent that can start only what a member may start too. */
+  public boolean actsForMembers(Person person) {
+    return api.get().agent(person.name()).filter(it -> !it.actsFor().isEmpty()).isPresent();
   }
 
   public boolean isAgent(Person person) {
@@ -211,21 +227,80 @@ public final class Allowances {
             ? outOfScope(person, "modes", verb.word())
             : outOfScope(person, "runbooks", runbook);
       }
-      if (mayElsewhereIn(environment, person, verb, runbook)) {
-        throw new RunbookException(
-            RunbookError.NOT_ALLOWED,
-            Text.of("policy.other-targets", person.name(), verb.word(), runbook, target));
-      }
       throw new RunbookException(
-          RunbookError.NOT_ALLOWED,
-          Text.of(
-              "policy.not-allowed",
-              person.name(),
-              verb.word(),
-              runbook,
-              environment,
-              Text.of("policy.not-allowed.hint")));
+          RunbookError.NOT_ALLOWED, refusal(person, verb, runbook, target, environment));
     }
+  }
+
+  /** Why no member may execute a runbook on a target; absent if a rule lets one. */
+  public Optional<Text> whyNobodyMay(String runbook, Target target) {
+    boolean somebodyMay =
+        rules.get().stream()
+            .flatMap(rule -> rule.who().stream())
+            .filter(Allowances::isMemberOrGroup)
+            .anyMatch(who -> may(new Person(who, List.of()), Verb.EXECUTE, runbook, target));
+    if (somebodyMay) {
+      return Optional.empty();
+    }
+    String owner = target.owner().isEmpty() ? "@GROUP" : target.owner();
+    UnaryOperator<Text> sentence = how -> Text.of("policy.nobody", runbook, target.name(), how);
+    return advice
+        .flatMap(it -> it.of(List.of(owner), runbook, target.name(), sentence))
+        .or(
+            () ->
+                Optional.of(
+                    withRule(
+                        sentence.apply(Text.of("policy.not-allowed.hint")),
+                        owner,
+                        runbook,
+                        target.name(),
+                        target.environment())));
+  }
+
+  private Text refusal(
+      Person person, Verb verb, String runbook, String target, String environment) {
+    String name = person.name();
+    boolean advises = verb == Verb.EXECUTE && isMemberOrGroup(name);
+    Optional<Text> advised =
+        advice
+            .filter(_ -> advises)
+            .flatMap(
+                it ->
+                    it.of(
+                        person.groups(),
+                        runbook,
+                        target,
+                        how -> Text.of("policy.not-on-target", name, runbook, target, how)));
+    if (advised.isPresent()) {
+      return advised.get();
+    }
+    Text reason =
+        mayElsewhereIn(environment, person, verb, runbook)
+            ? Text.of("policy.other-targets", name, verb.word(), runbook, target)
+            : Text.of(
+                "policy.not-allowed",
+                name,
+                verb.word(),
+                runbook,
+                environment,
+                Text.of("policy.not-allowed.hint"));
+    return advises ? withRule(reason, name, runbook, target, environment) : reason;
+  }
+
+  private Text withRule(
+      Text reason, String who, String runbook, String target, String environment) {
+    String where =
+        target.equals(Target.none().name()) || rings.containsKey(target)
+            ? "environments: [" + environment + "]"
+            : "targets: [" + target + "]";
+    return UnavailableFix.withRemedy(
+        reason,
+        "{ verbs: [execute], runbooks: [%s], %s, who: [\"%s\"] }".formatted(runbook, where, who));
+  }
+
+  /** The names of alerts, schedules and clients have a prefix. */
+  private static boolean isMemberOrGroup(String name) {
+    return !name.contains(":");
   }
 
   public void check(Person person, Verb verb, String runbook, Target target) {

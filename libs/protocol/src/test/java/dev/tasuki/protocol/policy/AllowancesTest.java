@@ -71,7 +71,8 @@ class AllowancesTest {
             RunbookException.class, e -> assertThat(e.error()).isEqualTo(RunbookError.NOT_ALLOWED))
         .hasMessage(
             "\"aiko\" may not execute \"node-replace\" in environment \"production\"; a rule under"
-                + " policy.may in tasuki.yml has to allow it");
+                + " policy.may in tasuki.yml has to allow it:"
+                + " { verbs: [execute], runbooks: [node-replace], targets: [a], who: [\"aiko\"] }");
   }
 
   @Test

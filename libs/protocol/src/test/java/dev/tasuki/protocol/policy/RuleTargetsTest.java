@@ -84,7 +84,9 @@ final class RuleTargetsTest {
     assertThat(rules.mayCommand(AIKO, FIX, "lab2", "production", "execute")).isFalse();
     assertThat(rules.mayAnything(AIKO, Verb.EXECUTE, "lab2", "production")).isFalse();
     assertThatThrownBy(() -> rules.check(AIKO, Verb.EXECUTE, FIX, "lab2", "production"))
-        .hasMessageContaining("has to list \"lab2\" under \"targets\"");
+        .hasMessageEndingWith(": tasuki allow workload-fixes --cluster lab2");
+    assertThatThrownBy(() -> rules.check(AIKO, Verb.EXECUTE, FIX, "lab3", "production"))
+        .hasMessageContaining("has to list \"lab3\" under \"targets\"");
   }
 
   @Test

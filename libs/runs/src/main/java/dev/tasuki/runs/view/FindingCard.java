@@ -52,8 +52,14 @@ public record FindingCard(
   /** One value before and after a fix. */
   public record ValueChange(String before, String after) {}
 
-  /** Absent for a run that has diagnosed nothing, and that no diagnosis has led to. */
+  /**
+   * Absent for a run that has diagnosed nothing, and that no diagnosis has led to. Also absent for
+   * a fix that found nothing to do: its result says so, and the earlier finding no longer holds.
+   */
   public static Optional<FindingCard> of(RunView run, Locale language) {
+    if (run.isNeedlessFix()) {
+      return Optional.empty();
+    }
     Optional<RunFinding.FoundFault> first =
         run.results().finding().flatMap(it -> it.causes().stream().findFirst());
     String result = tellsResult(run) ? StepTitles.of(run).in(run.result()).in(language) : "";

@@ -6,28 +6,33 @@ import dev.tasuki.runs.view.asked.ChangeWords;
 import dev.tasuki.runs.view.parts.CoveredStep;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.parts.RunProposal;
+import dev.tasuki.runs.view.parts.UnavailableFix;
 import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * A follow-up run that an ended run offers.
  *
  * @param number its index among that run's offers, from 0
  * @param title what it would do, if the runbook says so
- * @param unavailable why its runbook cannot be started, which only a starter knows
+ * @param unavailable why the reader cannot start it; a front end then shows this and no button
+ * @param remedy the command, chart value or rule that would allow it
  */
 public record FixOffer(
     int number,
     String runbook,
     SortedMap<String, Object> parameters,
     Optional<String> title,
-    Optional<String> unavailable) {
+    Optional<String> unavailable,
+    Optional<String> remedy) {
   private static final List<Risk> MILD = List.of(Risk.TEMPORARY, Risk.REVERSIBLE, Risk.DISRUPTIVE);
 
   public FixOffer {
@@ -36,7 +41,7 @@ public record FixOffer(
 
   public FixOffer(
       int number, String runbook, SortedMap<String, Object> parameters, Optional<String> title) {
-    this(number, runbook, parameters, title, Optional.empty());
+    this(number, runbook, parameters, title, Optional.empty(), Optional.empty());
   }
 
   /**
@@ -66,6 +71,41 @@ public record FixOffer(
     return offers;
   }
 
+  /** The offers as every front end shows them. Executing a runbook that only reads is no fix. */
+  public static List<FixOffer> shown(RunView run, Locale language) {
+    boolean onlyReads =
+        run.results().unavailable().contains(UnavailableFix.onlyReads(run.runbook()));
+    return of(run).stream()
+        .filter(offer -> !(onlyReads && offer.runbook.equals(run.runbook())))
+        .map(offer -> offer.explained(run, language))
+        .toList();
+  }
+
+  private FixOffer explained(RunView run, Locale language) {
+    Optional<UnavailableFix> why = run.results().whyUnavailable(runbook);
+    return new FixOffer(
+        number,
+        runbook,
+        parameters,
+        title,
+        why.map(
+            it ->
+                Text.of(
+                        it.remedy().isPresent() ? "fix.unavailable.remedy" : "fix.unavailable",
+                        it.reasonText())
+                    .in(language)),
+        why.flatMap(UnavailableFix::remedy));
+  }
+
+  public String label() {
+    return title.orElse(runbook);
+  }
+
+  /** Why it cannot be started, and then the remedy; empty if it can be. */
+  public List<String> explanation() {
+    return Stream.concat(unavailable.stream(), remedy.stream()).toList();
+  }
+
   /** With the title of its runbook, unless it has one of its own. */
   public FixOffer titled(UnaryOperator<String> titles) {
     return new FixOffer(
@@ -73,16 +113,8 @@ public record FixOffer(
         runbook,
         parameters,
         title.or(() -> Optional.of(titles.apply(runbook))),
-        unavailable);
-  }
-
-  /** What users are told if the setting {@code shipped} leaves out its runbook. */
-  public Text unlistedNote() {
-    return Text.of("runbook.unlisted", runbook);
-  }
-
-  public FixOffer unavailableBecause(Optional<String> why) {
-    return new FixOffer(number, runbook, parameters, title, why);
+        unavailable,
+        remedy);
   }
 
   /**

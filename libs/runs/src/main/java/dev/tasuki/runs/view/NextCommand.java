@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The command that moves a run on, exactly as it is typed. */
 final class NextCommand {
@@ -62,16 +63,20 @@ final class NextCommand {
   }
 
   private List<String> afterItsEnd(RunView view) {
-    List<String> commands = FixOffer.of(view).stream().map(offer -> fix(view, offer)).toList();
+    List<String> commands =
+        FixOffer.shown(view, language).stream().flatMap(offer -> fix(view, offer)).toList();
     return commands.isEmpty() ? List.of(Text.of("view.next.ended").in(language)) : commands;
   }
 
-  private String fix(RunView view, FixOffer offer) {
-    return Text.of(
-            "view.next.fix",
-            StartCommandLine.ofFix(view.id(), offer),
-            TerminalText.line(offer.title().orElse(offer.runbook())))
-        .in(language);
+  private Stream<String> fix(RunView view, FixOffer offer) {
+    String title = TerminalText.line(offer.label());
+    if (offer.unavailable().isPresent()) {
+      return Stream.concat(
+          Stream.of(title),
+          offer.explanation().stream().map(line -> TerminalText.line(line, 1_000)));
+    }
+    return Stream.of(
+        Text.of("view.next.fix", StartCommandLine.ofFix(view.id(), offer), title).in(language));
   }
 
   /**
@@ -79,7 +84,9 @@ final class NextCommand {
    * plan or change parameters.
    */
   static Optional<String> execution(RunView view) {
-    if (view.start().mode() == Mode.EXECUTE || view.state() != RunState.DONE) {
+    if (view.start().mode() == Mode.EXECUTE
+        || view.state() != RunState.DONE
+        || view.results().whyUnavailable(view.runbook()).isPresent()) {
       return Optional.empty();
     }
     return Optional.of(

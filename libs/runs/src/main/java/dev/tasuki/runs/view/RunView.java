@@ -1,5 +1,6 @@
 package dev.tasuki.runs.view;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.tasuki.record.Target;
 import dev.tasuki.runs.finding.RunFinding;
@@ -11,6 +12,7 @@ import dev.tasuki.runs.view.parts.RunLock;
 import dev.tasuki.runs.view.parts.RunProgress;
 import dev.tasuki.runs.view.parts.RunResults;
 import dev.tasuki.runs.view.parts.StartDetails;
+import dev.tasuki.runs.view.parts.UnavailableFix;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Optional;
@@ -52,6 +54,12 @@ public record RunView(
   /** Whether it is done without proof that the harm is gone, which is not shown as success. */
   public boolean unverified() {
     return shownState().equals(RunState.UNVERIFIED);
+  }
+
+  /** Whether it was started as the fix of a finding, and has found nothing left to do. */
+  @JsonIgnore
+  public boolean isNeedlessFix() {
+    return state() == RunState.NO_ACTION && start.origin().isPresent();
   }
 
   /** As {@link RunState#shown}. */
@@ -117,18 +125,16 @@ public record RunView(
   }
 
   public RunView withFinding(Optional<RunFinding> finding) {
+    return withResults(results.withFinding(finding));
+  }
+
+  public RunView withUnavailable(List<UnavailableFix> fixes) {
+    return withResults(results.withUnavailable(fixes));
+  }
+
+  private RunView withResults(RunResults other) {
     return new RunView(
-        id,
-        runbook,
-        title,
-        target,
-        start,
-        progress,
-        open,
-        changes,
-        steps,
-        answers,
-        results.withFinding(finding));
+        id, runbook, title, target, start, progress, open, changes, steps, answers, other);
   }
 
   /** For a run that executes what this one has looked at. */

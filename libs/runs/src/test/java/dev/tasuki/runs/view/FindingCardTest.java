@@ -71,6 +71,22 @@ class FindingCardTest {
   }
 
   @Test
+  void aFixThatFindsTheFaultGoneDoesNotRepeatTheEarlierFinding() {
+    Map<String, Object> fix =
+        Map.of(
+            "finding",
+            finding("api-1"),
+            "origin",
+            new FixOrigin("a:b:c", "It crashes.", new Person("aiko", List.of()), Optional.empty()));
+    RunView gone = ended(Mode.EXECUTE, RunState.NO_ACTION, "It is gone.", fix);
+
+    assertThat(FindingCard.of(gone, Locale.ENGLISH)).isEmpty();
+    assertThat(FindingCard.tellsResult(gone)).isFalse();
+    assertThat(FindingCard.of(ended(Mode.EXECUTE, RunState.DENIED, "No.", fix), Locale.ENGLISH))
+        .isPresent();
+  }
+
+  @Test
   void nothingIsSaidTwiceAndWhatTheRunAddsIsKept() {
     FindingCard card = card(PARAGRAPH + " Check whether it migrated data.", "api-1");
 

@@ -225,7 +225,8 @@ final class SampleRuns {
             new TreeMap<>(),
             Optional.empty(),
             Optional.empty(),
-            Optional.empty()));
+            Optional.empty(),
+            List.of()));
   }
 
   static SortedMap<String, Object> sorted(String... pairs) {

@@ -2,9 +2,9 @@ package dev.tasuki.slack.run;
 
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
-import dev.tasuki.runs.signed.AlertOrigin;
 import dev.tasuki.runs.view.ChatNotes;
 import dev.tasuki.runs.view.FindingCard;
+import dev.tasuki.runs.view.FixOffer;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepHeading;
@@ -29,7 +29,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 
 /** The one message that a run keeps: what a person wants to know first stands first. */
 public final class RunMessage {
@@ -119,7 +118,9 @@ public final class RunMessage {
         finding.isPresent() ? card.wrong(Source.RESULT, Source.ALERT) : card.wrong(Source.RESULT);
     if (!wrong.isEmpty()) {
       String key =
-          card.status().verdict() == Verdict.FIXED ? "chat.run.was-wrong" : "chat.run.wrong";
+          card.status().verdict() == Verdict.FIXED || view.isNeedlessFix()
+              ? "chat.run.was-wrong"
+              : "chat.run.wrong";
       lines.add(Text.of(key, SlackText.said(wrong, LONGEST_LINE)).in(language));
     }
     finding.map(layout).ifPresent(lines::addAll);
@@ -176,15 +177,9 @@ public final class RunMessage {
   }
 
   private List<Block> buttons(RunView view, String details) {
-    List<String> offers = RunCard.of(view, language).offers();
+    List<FixOffer> offers = RunCard.of(view, language).offers();
     List<Block.Button> buttons = new ArrayList<>();
-    // The alert has proposed its runbook, even if the diagnosis has found nothing to do.
-    if (offers.isEmpty()
-        && view.state().ended()
-        && view.start().mode() != Mode.EXECUTE
-        && view.start().alert().filter(AlertOrigin::proposed).isPresent()) {
-      buttons.add(button(view, "chat.button.execute", RunButtons.EXECUTE));
-    }
+
     buttons.add(button(view, details, RunButtons.DETAILS));
     if (!view.state().ended()) {
       buttons.add(
@@ -195,11 +190,14 @@ public final class RunMessage {
     }
     List<Block> proposals =
         view.state().ended()
-            ? IntStream.range(0, offers.size())
-                .mapToObj(at -> new FixReference(view.id(), at).button(offers.get(at)))
-                .toList()
+            ? offers.stream().map(offer -> FixReference.block(view.id(), offer)).toList()
             : view.results().proposals().stream().map(next -> proposal(view, next)).toList();
     List<Block> blocks = new ArrayList<>(Lines.firstBlocks(proposals, MOST_PROPOSALS, language));
+    // The message of an ended run is not updated when the settings change.
+    if (offers.stream().anyMatch(offer -> offer.unavailable().isPresent())) {
+      blocks.add(
+          Block.Context.of(Text.of("fix.check-again", Text.of(details).in(language)).in(language)));
+    }
     blocks.add(new Block.Actions("run:" + view.state().word(), buttons));
     return blocks;
   }

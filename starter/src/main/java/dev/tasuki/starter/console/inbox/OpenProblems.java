@@ -32,7 +32,7 @@ public record OpenProblems(
 
   /** The button that starts a fix. */
   public static ActionForm fixForm(String run, FixOffer offer) {
-    return ActionForm.of(UserCommand.FIX, offer.title().orElse(offer.runbook()))
+    return ActionForm.of(UserCommand.FIX, offer.label())
         .primary()
         .carrying("of", run)
         .carrying("offer", offer.number());

@@ -16,14 +16,12 @@ import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.parts.GivenAnswer;
 import dev.tasuki.runs.view.parts.RunChange;
 import dev.tasuki.starter.console.ConsoleOn;
-import dev.tasuki.starter.console.PagePaths;
 import dev.tasuki.starter.console.PageReply;
 import dev.tasuki.starter.console.Reading;
 import dev.tasuki.starter.console.Visit;
 import dev.tasuki.starter.console.Visits;
 import dev.tasuki.starter.console.form.Offers;
 import dev.tasuki.starter.console.inbox.FixClicks;
-import dev.tasuki.starter.console.inbox.OpenProblems;
 import dev.tasuki.starter.console.inbox.WaitingRuns;
 import dev.tasuki.starter.decision.Decisions;
 import dev.tasuki.starter.library.RunbookTitles;
@@ -176,15 +174,10 @@ final class RunPageRoutes {
         : Optional.empty();
   }
 
-  private List<RunScreen.Next> next(Visit visit, RunView run) {
-    return FixOffer.of(run).stream()
-        .map(offer -> titles.described(offer, visit.words().language()))
-        .map(
-            offer ->
-                new RunScreen.Next(
-                    OpenProblems.fixForm(run.id(), offer),
-                    PagePaths.offer(offer.runbook(), run.id(), offer.number()),
-                    offer.unavailable()))
+  private List<FixOffer> next(Visit visit, RunView run) {
+    Locale language = visit.words().language();
+    return FixOffer.shown(run, language).stream()
+        .map(offer -> offer.titled(id -> titles.of(id, language)))
         .toList();
   }
 }

@@ -4,6 +4,7 @@ import dev.tasuki.journal.chain.SignedHead;
 import dev.tasuki.runs.finding.SeriesChart;
 import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.view.FindingCard;
+import dev.tasuki.runs.view.FixOffer;
 import dev.tasuki.runs.view.ReviewView;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.parts.HeldStep;
@@ -36,7 +37,7 @@ public record RunScreen(
     List<Asked<OpenForm>> forms,
     Optional<Asked<Reading<ReviewView>>> review,
     List<ActionForm> controls,
-    List<Next> next,
+    List<FixOffer> next,
     List<StepRow> steps,
     boolean evidence,
     Optional<FindingCard> card,
@@ -45,13 +46,6 @@ public record RunScreen(
 
   /** Something that the run waits for, and what the reader may do about it. */
   public record Asked<T>(T what, List<ActionForm> actions) {}
-
-  /**
-   * A start that follows from this run.
-   *
-   * @param address of its form, where its parameters can be changed
-   */
-  public record Next(ActionForm start, String address, Optional<String> unavailable) {}
 
   /** The outermost run, if a step of another has started this one. */
   public Optional<String> parent() {

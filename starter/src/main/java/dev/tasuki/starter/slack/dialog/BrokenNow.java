@@ -84,12 +84,7 @@ record BrokenNow(
               visit, failure.fixRun().orElse(failure.run()).id(), words(visit, failure)));
       failure.fixes().stream()
           .limit(MOST_FIXES)
-          .map(
-              fix ->
-                  fix.unavailable().isPresent()
-                      ? Block.Context.of(SlackText.said(fix.unavailable().get(), LONGEST))
-                      : new FixReference(failure.run().id(), fix.number())
-                          .button(fix.title().orElse(fix.runbook())))
+          .map(fix -> FixReference.block(failure.run().id(), fix))
           .forEach(blocks::add);
     }
     if (all.size() > MOST_FAILURES) {

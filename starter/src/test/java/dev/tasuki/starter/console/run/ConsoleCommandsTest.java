@@ -252,7 +252,8 @@ final class ConsoleCommandsTest {
                 new TreeMap<>(),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.empty()));
+                Optional.empty(),
+                List.of()));
     return new RunForms(
         visit(language),
         run,

@@ -1,6 +1,7 @@
 package dev.tasuki.workflows.interpreter.views;
 
 import dev.tasuki.protocol.pause.Standstill;
+import dev.tasuki.record.Mode;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.signed.AlertOrigin;
@@ -21,6 +22,7 @@ import dev.tasuki.runs.view.parts.RunLock;
 import dev.tasuki.runs.view.parts.RunProgress;
 import dev.tasuki.runs.view.parts.RunResults;
 import dev.tasuki.runs.view.parts.StartDetails;
+import dev.tasuki.runs.view.parts.UnavailableFix;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.Kept;
 import dev.tasuki.values.type.Values;
@@ -305,6 +307,9 @@ public final class RunViews {
         StepBindings.byName(run.memory.outputs.map(o -> Values.toJson(Kept.read(o))).orElse(null)),
         run.memory.verified.filter(_ -> state == RunState.DONE),
         run.memory.finding.or(() -> start.origin().flatMap(FixOrigin::parts)),
-        run.memory.fix);
+        run.memory.fix,
+        state == RunState.DONE && start.mode() != Mode.EXECUTE && run.runbook.onlyReads()
+            ? List.of(UnavailableFix.onlyReads(run.runbook.definition().id()))
+            : List.of());
   }
 }

@@ -1,5 +1,6 @@
 package dev.tasuki.runs.view.parts;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.tasuki.runs.finding.RunFinding;
 import java.util.Collections;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.TreeMap;
  * @param verified for a run that is done, whether it measured that the harm is gone; absent if its
  *     runbook does not say
  * @param fix the title of the fix that the run proposes, if its runbook names one
+ * @param unavailable the offered runbooks that this reader cannot start
  */
 public record RunResults(
     List<StoredEvidence> evidence,
@@ -22,18 +24,29 @@ public record RunResults(
     SortedMap<String, Object> outputs,
     Optional<Boolean> verified,
     Optional<RunFinding> finding,
-    Optional<String> fix) {
+    Optional<String> fix,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<UnavailableFix> unavailable) {
   public RunResults {
     evidence = List.copyOf(evidence);
     proposals = List.copyOf(proposals);
+    unavailable = List.copyOf(unavailable);
     outputs = Collections.unmodifiableSortedMap(new TreeMap<>(outputs));
   }
 
   public RunResults withFinding(Optional<RunFinding> other) {
-    return new RunResults(evidence, proposals, outputs, verified, other, fix);
+    return new RunResults(evidence, proposals, outputs, verified, other, fix, unavailable);
+  }
+
+  public RunResults withUnavailable(List<UnavailableFix> others) {
+    return new RunResults(evidence, proposals, outputs, verified, finding, fix, others);
+  }
+
+  public Optional<UnavailableFix> whyUnavailable(String runbook) {
+    return unavailable.stream().filter(it -> it.runbook().equals(runbook)).findFirst();
   }
 
   public RunResults withoutVerification() {
-    return new RunResults(evidence, proposals, outputs, Optional.empty(), finding, fix);
+    return new RunResults(
+        evidence, proposals, outputs, Optional.empty(), finding, fix, unavailable);
   }
 }

@@ -34,7 +34,7 @@ import java.util.stream.Collectors;
  * @param now what it does, or how it has ended with its state in front
  * @param result how it has ended, without its state
  * @param waits for whom or what
- * @param offers what may be started next, in the order of {@link FixOffer#of}
+ * @param offers what may be started next, each with a title
  */
 public record RunCard(
     String title,
@@ -50,7 +50,7 @@ public record RunCard(
     String result,
     List<String> waits,
     List<String> notes,
-    List<String> offers) {
+    List<FixOffer> offers) {
   private static final String BETWEEN = " · ";
 
   /** One thing that is wrong. */
@@ -91,7 +91,9 @@ public record RunCard(
         run.state().ended() ? said.apply(run.result()) : "",
         run.state().ended() ? List.of() : waits(run, language),
         run.progress().noteTexts().stream().map(said).toList(),
-        FixOffer.of(run).stream().map(offer -> label(run, offer, language)).toList());
+        FixOffer.shown(run, language).stream()
+            .map(offer -> offer.titled(id -> label(run, id, language)))
+            .toList());
   }
 
   /** With its times left in UTC, for a front end that finds them itself. */
@@ -194,13 +196,9 @@ public record RunCard(
   }
 
   /** A worker knows the title of no runbook but that of the run. */
-  private static String label(RunView run, FixOffer offer, Locale language) {
-    return offer
-        .title()
-        .orElseGet(
-            () ->
-                offer.runbook().equals(run.runbook())
-                    ? Text.of("view.fix.own", run.title()).in(language)
-                    : Text.of("view.fix.other", offer.runbook()).in(language));
+  private static String label(RunView run, String runbook, Locale language) {
+    return runbook.equals(run.runbook())
+        ? Text.of("view.fix.own", run.title()).in(language)
+        : Text.of("view.fix.other", runbook).in(language);
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.LiveSettings;
+import dev.tasuki.protocol.policy.WorkloadFixes;
 import dev.tasuki.sandbox.process.ProgramOutput;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -170,7 +171,17 @@ class ChartIT {
         .contains("database: data/temporal.db")
         .doesNotContain("- patch", "- delete", "- secrets", "tasuki-changes", "- execute");
     assertThat(chart.template("tasuki", List.of(image, allow)).ofSuccess())
-        .contains("- patch", "tasuki-changes", "- execute");
+        .contains("- patch", "tasuki-changes", "- execute", "- release-rollback")
+        .doesNotContain("- workload-diagnose");
+    Path set =
+        Files.writeString(
+            folder.resolve("set.yaml"),
+            "trial: { allow: [workload-fixes, gitops-fix, node-retire] }");
+    assertThat(chart.template("tasuki", List.of(image, set)).ofSuccess())
+        .contains(WorkloadFixes.RUNBOOKS)
+        .contains("- node-retire", "- pods/resize", "- pods/eviction")
+        .containsOnlyOnce("- gitops-fix")
+        .doesNotContain(WorkloadFixes.NAME, "- secrets");
     assertThat(chart.template("tasuki", List.of(image, wrong)).text())
         .contains("trial.allow names \"rollback\"");
     assertThat(chart.template("tasuki", List.of(HelmChart.example("small"), allow)).ofSuccess())

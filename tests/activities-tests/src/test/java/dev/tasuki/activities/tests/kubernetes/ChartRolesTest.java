@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.catalogue.permission.ClusterRoles;
+import dev.tasuki.protocol.policy.WorkloadFixes;
 import dev.tasuki.runbook.library.Library;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.yaml.YamlWriter;
@@ -15,7 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvFileSource;
 
 /** The roles that the chart gives where its values name no others. */
 class ChartRolesTest {
@@ -26,14 +30,12 @@ class ChartRolesTest {
       # mvn -q -pl tests/activities-tests -am test -Dtest=ChartRolesTest -Dsurefire.failIfNoSpecifiedTests=false -Dtasuki.write-docs=true
       """;
 
+  private static final Library LIBRARY = Library.load(List.of(), StandardCatalogue.get());
+
   /** An upgrade of the chart must not widen them by itself. */
   static final ClusterRoles DEFAULT =
       ClusterRoles.of(
-          Library.load(List.of(), StandardCatalogue.get())
-              .find("node-replace")
-              .orElseThrow()
-              .calls()
-              .stream()
+          LIBRARY.find("node-replace").orElseThrow().calls().stream()
               .filter(call -> !call.permissions().toString().contains("karpenter.sh"))
               .toList());
 
@@ -55,9 +57,7 @@ class ChartRolesTest {
   @Test
   void theTrialHasWhatShippedRunbooksNeedAndReadsNoSecretUntilOneIsAllowed() throws IOException {
     Map<String, ClusterRoles> needs = new TreeMap<>();
-    Library.load(List.of(), StandardCatalogue.get())
-        .runbooks()
-        .forEach((id, runbook) -> needs.put(id, ClusterRoles.of(runbook.calls())));
+    LIBRARY.runbooks().forEach((id, runbook) -> needs.put(id, ClusterRoles.of(runbook.calls())));
     needs.values().removeIf(roles -> roles.read().isEmpty());
     List<Permission.Rbac> read =
         ClusterRoles.split(
@@ -80,7 +80,11 @@ class ChartRolesTest {
                             rules(one.getValue().change())))
             .collect(
                 Collectors.joining(
-                    ",\n", "{\"read\": " + rules(read) + ",\n\"runbooks\": {\n", "\n}}\n"));
+                    ",\n",
+                    "{\"read\": " + rules(read) + ",\n\"runbooks\": {\n",
+                    "\n},\n\"sets\": "
+                        + Json.write(Map.of(WorkloadFixes.NAME, WorkloadFixes.RUNBOOKS))
+                        + "}\n"));
     Path file = FILE.resolveSibling("trial-rights.json");
     if (Boolean.getBoolean("tasuki.write-docs")) {
       Files.writeString(file, expected);
@@ -92,6 +96,20 @@ class ChartRolesTest {
         .filteredOn(rule -> !rule.resource().equals("selfsubjectaccessreviews"))
         .flatExtracting(Permission.Rbac::verbs)
         .isSubsetOf("get", "list", "watch");
+  }
+
+  @ParameterizedTest
+  @CsvFileSource(resources = "/rights/0.4.0.csv", delimiter = '|')
+  void aFixOfWorkloadsThatWasAllowedGainsNoRightByAnUpgrade(String id, String released) {
+    ClusterRoles roles = ClusterRoles.of(LIBRARY.find(id).orElseThrow().calls());
+
+    assertThat(
+            Stream.concat(
+                    roles.change().stream(),
+                    roles.read().stream().filter(ChartRolesTest::isSensitive))
+                .flatMap(rule -> rule.verbs().stream().map(verb -> verb + " " + rule.resource())))
+        .isNotEmpty()
+        .isSubsetOf(released.split(", ", -1));
   }
 
   private static boolean isSensitive(Permission.Rbac rule) {

@@ -1,0 +1,93 @@
+package dev.tasuki.protocol.policy;
+
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.policy.Allowance;
+import dev.tasuki.configuration.policy.EarlierAllowRules;
+import dev.tasuki.configuration.policy.Verb;
+import dev.tasuki.configuration.targets.ClusterAccess;
+import dev.tasuki.configuration.targets.ClusterSettings;
+import dev.tasuki.runbook.library.ShippedFiles;
+import dev.tasuki.runs.view.parts.UnavailableFix;
+import dev.tasuki.values.message.Text;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/** Finds the command or chart value that lets the owner of a cluster execute a runbook there. */
+public record AllowAdvice(TasukiConfiguration configuration) {
+  private static final String TEAM = "@team";
+  private static final Allowance FIRST_RULE_OF_THE_TRIAL =
+      new Allowance(List.of(Verb.COMMAND.word()), List.of(), List.of(), List.of(TEAM));
+
+  /**
+   * The token file that {@code tasuki allow} writes, relative to tasuki.yml. A cluster keeps the
+   * file of an earlier release, since its earlier rules depend on it.
+   */
+  public static Path tokenFile(ClusterSettings cluster) {
+    Path earlier = EarlierAllowRules.tokenFile(cluster.name());
+    return changesWith(cluster, earlier)
+        ? earlier
+        : Path.of("secrets", cluster.name() + ".change-identity.token");
+  }
+
+  /**
+   * A refusal with its remedy; absent if neither the command nor the chart would help this user.
+   *
+   * @param groups of the user
+   * @param refusal puts the advice into its sentence
+   */
+  public Optional<Text> of(
+      List<String> groups, String runbook, String target, UnaryOperator<Text> refusal) {
+    ClusterSettings cluster = configuration.clusters().get(target);
+    if (cluster == null || cluster.owner().isEmpty() || !groups.contains(cluster.owner())) {
+      return Optional.empty();
+    }
+    String name = WorkloadFixes.RUNBOOKS.contains(runbook) ? WorkloadFixes.NAME : runbook;
+    if (isTrial(cluster) && ShippedFiles.folders().containsKey(runbook)) {
+      return Optional.of(
+          UnavailableFix.withRemedy(
+              refusal.apply(Text.of("policy.remedy.chart")),
+              "--reuse-values --set 'trial.allow={" + allowedWith(name) + "}'"));
+    }
+    if (cluster.access().login() instanceof ClusterAccess.Login.Kubeconfig
+        && (cluster.change().isEmpty() || changesWith(cluster, tokenFile(cluster)))) {
+      return Optional.of(
+          UnavailableFix.withRemedy(
+              refusal.apply(Text.of("policy.remedy.command")),
+              "tasuki allow "
+                  + name
+                  + (configuration.clusters().size() > 1 ? " --cluster " + target : "")));
+    }
+    return Optional.empty();
+  }
+
+  private static boolean changesWith(ClusterSettings cluster, Path token) {
+    return cluster
+        .change()
+        .flatMap(ClusterAccess::tokenFile)
+        .filter(file -> file.endsWith(token))
+        .isPresent();
+  }
+
+  /** Whether the cluster and the rules are those that the chart writes for its trial. */
+  private boolean isTrial(ClusterSettings cluster) {
+    return cluster.access().login() instanceof ClusterAccess.Login.InCluster
+        && cluster.owner().equals(TEAM)
+        && configuration.policy().may().indexOf(FIRST_RULE_OF_THE_TRIAL) == 0;
+  }
+
+  /** Helm replaces the list, so the new value repeats what is allowed already. */
+  private String allowedWith(String name) {
+    List<String> names = new ArrayList<>();
+    configuration.policy().may().stream()
+        .filter(rule -> rule.verbs().contains(Verb.EXECUTE.word()))
+        .forEach(rule -> names.addAll(rule.runbooks()));
+    names.add(name);
+    if (name.equals(WorkloadFixes.NAME) || names.containsAll(WorkloadFixes.RUNBOOKS)) {
+      names.replaceAll(id -> WorkloadFixes.RUNBOOKS.contains(id) ? WorkloadFixes.NAME : id);
+    }
+    return String.join(",", names.stream().distinct().toList());
+  }
+}
