@@ -1,4 +1,4 @@
-# The Prometheus and Alertmanager of FirstFindingIT. Neither knows of Tasuki.
+# The Prometheus and Alertmanager of AlertingPod.
 apiVersion: v1
 kind: List
 items:
@@ -15,15 +15,11 @@ items:
         alerting: { alertmanagers: [static_configs: [targets: ["127.0.0.1:9093"]]] }
         scrape_configs:
           - job_name: api
-            static_configs:
-              - { targets: ["api.shop.svc.cluster.local:8080"], labels: { namespace: shop, deployment: api } }
-              - { targets: ["api.books.svc.cluster.local:8080"], labels: { namespace: books, deployment: api } }
+            static_configs: [<targets>]
       rules.yml: |
         groups:
           - name: shops
-            rules:
-              - { alert: Watchdog, expr: vector(1), labels: { severity: none } }
-              - { alert: ApiDown, expr: up == 0, for: 6s, labels: { severity: warning } }
+            rules: [{ alert: Watchdog, expr: vector(1), labels: { severity: none } }, <rules>]
   - apiVersion: v1
     kind: Pod
     metadata: { name: alerting, labels: { app: alerting } }

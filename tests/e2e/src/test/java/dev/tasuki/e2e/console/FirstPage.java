@@ -30,6 +30,13 @@ public final class FirstPage {
 
   /** Clicks the fix in that row, and gives the address of its approval request. */
   public String openFix(String object) {
+    String run = press(object);
+    awaitRequest(run);
+    return run;
+  }
+
+  /** Clicks the fix in that row, and gives the address that it leads to. */
+  public String press(String object) {
     var _ = awaitRow(object, "name=\"offer\"");
     String row = row(object);
     Visitor.Form fix =
@@ -38,9 +45,7 @@ public final class FirstPage {
                 form -> form.fields().containsKey("offer") && row.contains(form.fields().get("of")))
             .findFirst()
             .orElseThrow();
-    String run = visitor.submit(fix).path();
-    awaitRequest(run);
-    return run;
+    return visitor.submit(fix).path();
   }
 
   public void approve(String run) {

@@ -1,26 +1,24 @@
 package dev.tasuki.e2e.containers;
 
+import static dev.tasuki.e2e.containers.InstallShell.command;
+import static dev.tasuki.e2e.containers.InstallShell.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.configuration.installation.Release;
 import dev.tasuki.e2e.OnlyInKillMatrix;
 import dev.tasuki.e2e.TraceReceiver;
 import dev.tasuki.e2e.console.FirstPage;
-import dev.tasuki.harness.TestTools;
 import dev.tasuki.sandbox.containers.ContainerCluster;
 import dev.tasuki.sandbox.containers.ImageRegistry;
 import dev.tasuki.sandbox.containers.Kubectl;
-import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.sandbox.process.ProgramOutput;
 import dev.tasuki.testing.MarkdownPage;
 import dev.tasuki.values.json.Json;
 import io.opentelemetry.proto.trace.v1.Span;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -28,11 +26,6 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.UUID;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -49,7 +42,6 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(NeedsContainers.class)
 final class FirstFindingIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
-  private static final MarkdownPage PAGE = MarkdownPage.of("docs/start/install.md");
   private static final String API =
       """
       apiVersion: apps/v1
@@ -92,9 +84,8 @@ final class FirstFindingIT {
   private static Kubectl kubectl;
   private static Path release;
 
-  private final int port = Ports.free();
-  private final String site = "http://localhost:" + port;
-  private final SortedMap<String, String> variables = new TreeMap<>();
+  private InstallShell shell;
+  private String site;
 
   @BeforeAll
   static void breakTwoWorkloads() throws IOException {
@@ -106,80 +97,49 @@ final class FirstFindingIT {
             kubectl.apply(
                 name,
                 API.formatted("v1", "mkdir /w; echo ok 1 >/w/metrics; httpd -f -p 8080 -h /w")));
-    release = HelmRelease.unpack(folder);
-    Files.createSymbolicLink(
-        release.resolve("lib/temporal"), TestTools.fetchEmbeddedTemporal(NeedsContainers.TOOLS));
+    release = InstallShell.unpack(folder);
     namespaces.forEach(name -> kubectl.awaitCondition(name, "deployment/api", "Available"));
     namespaces.forEach(
         name ->
             kubectl.apply(
                 name,
                 API.formatted("v2", "echo 'panic: the setting TAX_RATE is missing' >&2; exit 2")));
-    Path alertmanager = NeedsContainers.TOOLS.fetchAlertmanager().toRealPath();
-    kubectl.apply(
-        "monitoring",
-        MeteredShops.manifest("alerting", "")
-            .replace(
-                "<prometheus>", NeedsContainers.TOOLS.fetchPrometheus().prometheus().toString())
-            .replace("<alertmanager-folder>", alertmanager.resolve("../..").normalize().toString())
-            .replace("<alertmanager>", alertmanager.getFileName().toString()));
-    kubectl.awaitCondition("monitoring", "pod/alerting", "Ready");
+    AlertingPod.start(
+        kubectl,
+        namespaces,
+        "deployment",
+        List.of("{ alert: ApiDown, expr: up == 0, for: 6s, labels: { severity: warning } }"));
   }
 
   @BeforeEach
   void provideAShell() {
-    variables.putAll(
-        Map.of(
-            "KUBECONFIG", kubectl.kubeconfig().toString(),
-            "HOME", folder.resolve("home").toString(),
-            "JAVA_HOME", System.getProperty("java.home"),
-            "PATH",
-                Stream.of(
-                        release.resolve("bin"),
-                        kubectl.program().getParent(),
-                        TestTools.fetchHelm(NeedsContainers.TOOLS).getParent(),
-                        System.getenv("PATH"))
-                    .map(Object::toString)
-                    .collect(Collectors.joining(":"))));
+    shell = new InstallShell(folder, release, kubectl);
+    site = shell.site();
   }
 
   @Test
   void onALaptopThreeCommandsShowTheFindingAndOneMoreAllowsItsFix() throws IOException {
     Path here = Files.createDirectory(folder.resolve("laptop"));
-    variables.putAll(
-        Map.of(
-            "TASUKI_STARTER_PORT",
-            "" + port,
-            "TASUKI_SERVER",
-            site,
-            "TASUKI_STARTER_MANAGEMENT_PORT",
-            "" + Ports.free(),
-            "TASUKI_WORKER_MANAGEMENT_PORT",
-            "" + Ports.free(),
-            "TASUKI_TEMPORAL_ADDRESS",
-            "127.0.0.1:" + Ports.free()));
+
     List<String> commands = command("tasuki init").lines().toList();
-    System.out.println(type(here, commands.getFirst() + " --yes"));
+    System.out.println(shell.type(here, commands.getFirst() + " --yes"));
 
     TraceReceiver traces = new TraceReceiver();
     Files.writeString(here.resolve("tasuki.yml"), traces.settings(here), StandardOpenOption.APPEND);
-    ChildProcess first = start(here, commands.get(1), "Tasuki runs at");
+    ChildProcess first = shell.start(here, commands.get(1), "Tasuki runs at");
     try (traces) {
-      FirstPage page = new FirstPage(site, type(here, commands.getLast()));
+      FirstPage page = new FirstPage(site, shell.type(here, commands.getLast()));
       assertThat(page.awaitRow("books/Deployment/api", "crashes")).contains("ApiDown");
-      assertThat(type(here, "tasuki runs")).doesNotContain("Watchdog");
+      assertThat(shell.type(here, "tasuki runs")).doesNotContain("Watchdog");
       assertThePostedAlertJoinsItsRun(here);
-      assertThat(type(here, "curl -s localhost:$TASUKI_WORKER_MANAGEMENT_PORT/metrics"))
+      assertThat(shell.type(here, "curl -s localhost:$TASUKI_WORKER_MANAGEMENT_PORT/metrics"))
           .containsPattern("tasuki_alert_to_finding_seconds_count [1-9]")
           .contains("tasuki_alert_to_recovery_seconds_count 0");
 
-      System.out.println(type(here, command("tasuki allow") + " --yes"));
-      assertThat(Await.until(PATIENCE, () -> log(first).split("Tasuki runs at", -1).length == 3))
-          .as(() -> log(first))
-          .isTrue();
+      shell.allow(here, first);
       String fix = page.openFix("books/Deployment/api");
       first.kill();
-      ChildProcess second = start(here, commands.get(1), "Tasuki runs at");
+      ChildProcess second = shell.start(here, commands.get(1), "Tasuki runs at");
       try {
         page.approve(fix);
         awaitTheEarlierRelease("books");
@@ -213,17 +173,18 @@ final class FirstFindingIT {
         .contains(command("helm install"), command("helm upgrade"));
     long began = System.nanoTime();
 
-    String notes = type(release, command("helm install"));
+    String notes = shell.type(release, command("helm install"));
 
     System.out.println(notes + "ready after " + Duration.ofNanos(System.nanoTime() - began));
     assertThat(notes).contains(command("port-forward"), "set trial.alertSecret");
     try (ChildProcess open = openConsole()) {
-      System.out.println(new FirstPage(site, log(open)).awaitRow("shop/Deployment/api", "crashes"));
+      assertThat(new FirstPage(site, log(open)).awaitRow("shop/Deployment/api", "crashes"))
+          .contains("trial.allow={workload-fixes}");
     }
     System.out.println("the finding after " + Duration.ofNanos(System.nanoTime() - began));
     assertThat(changesBy("tasuki")).isEmpty();
 
-    System.out.println(type(release, command("helm upgrade")));
+    System.out.println(shell.type(release, command("helm upgrade")));
     String fix;
     try (ChildProcess open = openConsole()) {
       FirstPage page = new FirstPage(site, log(open));
@@ -239,7 +200,7 @@ final class FirstFindingIT {
     }
     assertThat(changesBy("tasuki")).isEmpty();
     assertThat(changesBy("tasuki-changes")).containsOnly("patch shop/deployments");
-    RunningTrial trial = new RunningTrial(kubectl, command -> type(release, command));
+    RunningTrial trial = new RunningTrial(kubectl, command -> shell.type(release, command));
     trial.assertItReloadsItsRunbooks();
     trial.assertItMovesToAnotherTemporal();
   }
@@ -268,10 +229,10 @@ final class FirstFindingIT {
     alert.put("status", "firing");
     Files.writeString(
         here.resolve("post.json"), Json.write(Map.of("version", "4", "alerts", List.of(alert))));
-    String before = type(here, "tasuki runs -o json");
+    String before = shell.type(here, "tasuki runs -o json");
 
     String answer =
-        type(
+        shell.type(
             here,
             "curl -s %s/alerts/main -H \"Authorization: Bearer $(cat secrets/alerts.main.token)\" -d @post.json"
                 .formatted(site));
@@ -313,46 +274,11 @@ final class FirstFindingIT {
   }
 
   private ChildProcess openConsole() {
-    return start(
+    return shell.start(
         release,
         command("port-forward")
             .replace("&& kubectl", "&& exec kubectl")
-            .replace(" 8080", " " + port + ":8080"),
+            .replace(" 8080", " " + shell.port() + ":8080"),
         "Forwarding from");
-  }
-
-  private static String command(String part) {
-    return PAGE.blocks("sh").stream()
-        .filter(block -> block.contains(part))
-        .findFirst()
-        .orElseThrow()
-        .strip()
-        .replace("registry.example.com/ops", ImageRegistry.ADDRESS);
-  }
-
-  private String type(Path where, String command) {
-    ProcessBuilder shell = new ProcessBuilder("sh", "-ec", command).directory(where.toFile());
-    shell.environment().putAll(variables);
-    return ProgramOutput.of(shell).ofSuccess();
-  }
-
-  private ChildProcess start(Path where, String command, String saysWhenReady) {
-    String line = "cd \"$0\"; " + (command.contains("exec ") ? "" : "exec ") + command;
-    ChildProcess process =
-        ChildProcess.start(
-            new ChildProcess.Launch(
-                command,
-                List.of("sh", "-ec", line, where.toString()),
-                variables,
-                folder.resolve(UUID.randomUUID() + ".log")));
-    return process.awaitReady(PATIENCE, () -> log(process).contains(saysWhenReady));
-  }
-
-  private static String log(ChildProcess process) {
-    try {
-      return Files.readString(process.log());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 }
