@@ -94,7 +94,6 @@
     <google-java-format.version>1.33.0</google-java-format.version>
     <!-- From 3.6 on, it can share test classes among JVMs that are newer than Maven's own. -->
     <surefire.version>3.6.1</surefire.version>
-    <skipITs>false</skipITs>
     <!-- The integration tests of "mvn verify": the shipped runbooks' tests, the replays and the main job. The profile "integration" has all others. -->
     <first-tier.its>**/ShippedRunbookTestsIT.java,**/TwoJvmsIT.java,**/MainJobIT.java</first-tier.its>
     <included.its>${first-tier.its}</included.its>
@@ -109,8 +108,8 @@
     <tasuki.model.runbooks>50</tasuki.model.runbooks>
     <tasuki.browser>false</tasuki.browser>
     <tasuki.pictures>${project.build.directory}/pictures</tasuki.pictures>
-    <!-- Tests start JVMs and servers of their own beside this one, on two cores. -->
-    <test.jvm>-Djunit.jupiter.extensions.autodetection.enabled=true -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=256m -Xmx768m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -Djava.awt.headless=true</test.jvm>
+    <!-- Tests start JVMs and servers of their own beside this one, on two cores. Without "nodelay", each answer of a fake server waits 40 ms. -->
+    <test.jvm>-Dsun.net.httpserver.nodelay=true -Djunit.jupiter.extensions.autodetection.enabled=true -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=256m -Xmx768m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -Djava.awt.headless=true</test.jvm>
   </properties>
 
   <dependencyManagement>
@@ -481,11 +480,6 @@
     <pluginManagement>
       <plugins>
         <plugin>
-          <groupId>org.codehaus.mojo</groupId>
-          <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.2</version>
-        </plugin>
-        <plugin>
           <artifactId>maven-antrun-plugin</artifactId>
           <version>3.2.0</version>
         </plugin>
@@ -620,12 +614,26 @@
       </plugins>
     </pluginManagement>
     <plugins>
-      <!-- "-pl MODULE" brings along what the module needs (.mvn/maven.config), and tests only the module. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
         <version>3.6.2</version>
         <executions>
+          <execution>
+            <id>progress</id>
+            <inherited>false</inherited>
+            <goals>
+              <goal>bsh-property</goal>
+            </goals>
+            <configuration>
+              <source>
+                if (!log.isDebugEnabled() &amp;&amp; !session.getUserProperties().containsKey("tasuki.verbose")) {
+                  source(new File(project.getBasedir(), ".mvn/progress.bsh").getPath());
+                }
+              </source>
+            </configuration>
+          </execution>
+          <!-- "-pl MODULE" brings along what the module needs (.mvn/maven.config), and tests only the module. -->
           <execution>
             <id>tests-of-selected-modules</id>
             <goals>
@@ -809,7 +817,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- Finds a JDK 25 where Maven runs on an older one. Only there, since Maven warns that the plugin is not marked as safe for "-T". -->
+    <!-- Finds a JDK 25 where Maven runs on an older one. .mvn/jvm.config silences the warning, for each module, that the plugin is not marked as safe for "-T". -->
     <profile>
       <id>toolchain</id>
       <activation>

@@ -121,28 +121,6 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>slowest-classes</id>
-            <phase>post-integration-test</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <skip>${skipITs}</skip>
-              <executable>java</executable>
-              <arguments>
-                <!-- The source, since the "java" of the PATH may be older than what our classes are compiled for. -->
-                <argument>${project.build.testSourceDirectory}/dev/tasuki/e2e/build/SlowestClasses.java</argument>
-                <argument>${maven.multiModuleProjectDirectory}</argument>
-              </arguments>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
 </project>

@@ -1,0 +1,101 @@
+package dev.tasuki.testing;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javax.xml.parsers.DocumentBuilder;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.parsers.ParserConfigurationException;
+import org.w3c.dom.Element;
+import org.xml.sax.SAXException;
+
+/**
+ * Ends a build with each failed test and its log, the slowest test classes, and the numbers of
+ * tests. {@code .mvn/progress.bsh} runs this source file on Maven's own Java, so it uses nothing
+ * but Java 17.
+ */
+public final class BuildSummary {
+  private static final int SLOWEST_CLASSES = 10;
+  private static final int LOG_LINES = 200;
+
+  private record Timing(String name, double seconds) {}
+
+  private final PrintStream out;
+  private final List<Timing> classes = new ArrayList<>();
+  private int passed;
+  private int failed;
+  private int skipped;
+
+  BuildSummary(PrintStream out) {
+    this.out = out;
+  }
+
+  /** Takes the paths of the XML reports of Surefire and Failsafe. */
+  public static void main(String[] arguments) throws IOException, ParserConfigurationException {
+    new BuildSummary(new PrintStream(System.out, true, UTF_8))
+        .print(Stream.of(arguments).map(Path::of).toList());
+  }
+
+  void print(List<Path> reports) throws IOException, ParserConfigurationException {
+    DocumentBuilder parser = DocumentBuilderFactory.newDefaultInstance().newDocumentBuilder();
+    for (Path report : reports) {
+      try {
+        add(report, parser.parse(report.toFile()).getDocumentElement());
+      } catch (SAXException e) {
+        out.printf("The tests of %s are not counted: %s%n", report, e.getMessage());
+      }
+    }
+    out.println("The slowest test classes, in seconds:");
+    classes.stream()
+        .sorted(Comparator.comparingDouble(Timing::seconds).reversed())
+        .limit(SLOWEST_CLASSES)
+        .forEach(one -> out.printf("%7.1f  %s%n", one.seconds(), one.name()));
+    out.printf("Tests of all modules: %d passed, %d failed, %d skipped%n", passed, failed, skipped);
+  }
+
+  private void add(Path report, Element suite) {
+    String name = suite.getAttribute("name");
+    classes.add(new Timing(name, Double.parseDouble(suite.getAttribute("time"))));
+    for (Element test : elements(suite, "testcase")) {
+      if (!elements(test, "failure", "error").isEmpty()) {
+        failed++;
+        printFailure(test, report.resolveSibling(name + "-output.txt"));
+      } else if (!elements(test, "skipped").isEmpty()) {
+        skipped++;
+      } else {
+        passed++;
+      }
+    }
+  }
+
+  private void printFailure(Element test, Path logOfClass) {
+    out.printf("FAILED %s %s%n", test.getAttribute("classname"), test.getAttribute("name"));
+    elements(test, "failure", "error").forEach(one -> out.println(one.getTextContent().strip()));
+    for (Element log : elements(test, "system-out", "system-err")) {
+      List<String> lines = log.getTextContent().lines().toList();
+      int omitted = Math.max(0, lines.size() - LOG_LINES);
+      out.printf("Its %s, from line %d:%n", log.getTagName(), omitted + 1);
+      lines.stream().skip(omitted).forEach(line -> out.println("  " + line));
+    }
+    if (Files.exists(logOfClass)) {
+      out.println("The whole log of its class is " + logOfClass);
+    }
+    out.println();
+  }
+
+  private static List<Element> elements(Element parent, String... names) {
+    return Stream.of(names)
+        .map(parent::getElementsByTagName)
+        .flatMap(nodes -> IntStream.range(0, nodes.getLength()).mapToObj(nodes::item))
+        .map(Element.class::cast)
+        .toList();
+  }
+}
