@@ -4,17 +4,20 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.values.message.Text;
-import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
-import java.security.Signature;
+import java.security.interfaces.EdECPrivateKey;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.bouncycastle.crypto.params.Ed25519PrivateKeyParameters;
+import org.bouncycastle.crypto.signers.Ed25519Signer;
 
-/** Signs with one private key, Ed25519. Thread-safe. */
+/**
+ * Signs with one private key, Ed25519, through Bouncy Castle like {@link Verifier}. Thread-safe.
+ */
 public final class Signer {
   private final String id;
-  private final PrivateKey key;
+  private final Ed25519PrivateKeyParameters key;
   private final Consumer<Signed<?>> recorder;
 
   /**
@@ -23,10 +26,10 @@ public final class Signer {
    * @param id of the key, as it stands under {@code keys.verifying}
    */
   public Signer(String id, PrivateKey key) {
-    this(id, key, _ -> {});
+    this(id, secret(id, key), _ -> {});
   }
 
-  private Signer(String id, PrivateKey key, Consumer<Signed<?>> recorder) {
+  private Signer(String id, Ed25519PrivateKeyParameters key, Consumer<Signed<?>> recorder) {
     this.id = id;
     this.key = key;
     this.recorder = recorder;
@@ -54,20 +57,23 @@ public final class Signer {
 
   /** The record with a signature over its type and its canonical text. */
   public <T extends Record> Signed<T> sign(T body) {
-    try {
-      Signature signature = Signature.getInstance(KeyText.ALGORITHM);
-      signature.initSign(key);
-      signature.update(SignedText.of(body));
-      Signed<T> signed =
-          new Signed<>(
-              body,
-              Optional.of(id),
-              Optional.of(Base64.getEncoder().encodeToString(signature.sign())));
-      recorder.accept(signed);
-      return signed;
-    } catch (GeneralSecurityException e) {
-      throw new RunbookException(
-          RunbookError.KEY_UNUSABLE, Text.of("key.signs", id, e.getClass().getSimpleName()), e);
+    byte[] text = SignedText.of(body);
+    Ed25519Signer signature = new Ed25519Signer();
+    signature.init(true, key);
+    signature.update(text, 0, text.length);
+    String base64 = Base64.getEncoder().encodeToString(signature.generateSignature());
+    Signed<T> signed = new Signed<>(body, Optional.of(id), Optional.of(base64));
+    recorder.accept(signed);
+    return signed;
+  }
+
+  private static Ed25519PrivateKeyParameters secret(String id, PrivateKey key) {
+    if (key instanceof EdECPrivateKey edwards
+        && edwards.getParams().getName().equals(KeyText.ALGORITHM)
+        && edwards.getBytes().isPresent()) {
+      return new Ed25519PrivateKeyParameters(edwards.getBytes().get());
     }
+    throw new RunbookException(
+        RunbookError.KEY_UNUSABLE, Text.of("key.signs", id, key.getAlgorithm()));
   }
 }

@@ -16,6 +16,10 @@ import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.values.json.Json;
 import java.math.BigDecimal;
+import java.security.GeneralSecurityException;
+import java.security.KeyPairGenerator;
+import java.security.PrivateKey;
+import java.security.Signature;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Base64;
@@ -60,6 +64,23 @@ class SignatureTest {
               assertThat(e.error().category()).isEqualTo(ErrorCategory.DENIED);
             })
         .hasMessageContaining(why);
+  }
+
+  @Test
+  void aSignatureIsTheOneThatTheJdkMakes() throws GeneralSecurityException {
+    Signature jdk = Signature.getInstance("Ed25519");
+    jdk.initSign(KEYS.pair().getPrivate());
+    jdk.update(SignedText.of(start()));
+
+    assertThat(Signer.of("a", KEYS.privateText()).sign(start()).signature())
+        .contains(Base64.getEncoder().encodeToString(jdk.sign()));
+  }
+
+  @Test
+  void aKeyOfAnotherCurveSignsNothing() throws GeneralSecurityException {
+    PrivateKey key = KeyPairGenerator.getInstance("Ed448").generateKeyPair().getPrivate();
+
+    assertThatThrownBy(() -> new Signer("a", key)).hasMessageContaining("does not sign");
   }
 
   @Test
