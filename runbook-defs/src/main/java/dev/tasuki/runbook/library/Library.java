@@ -1,6 +1,7 @@
 package dev.tasuki.runbook.library;
 
 import dev.tasuki.catalogue.Catalogue;
+import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Target;
@@ -15,6 +16,7 @@ import dev.tasuki.values.problem.Problems;
 import dev.tasuki.values.problem.Severity;
 import dev.tasuki.values.yaml.SourceText;
 import dev.tasuki.values.yaml.SourceTexts;
+import java.lang.ref.SoftReference;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -31,6 +33,7 @@ import java.util.stream.Stream;
  * a file with errors is left out, and its problems are kept.
  */
 public final class Library {
+  private static volatile SoftReference<Library> onlyShipped = new SoftReference<>(null);
 
   private final SortedMap<String, CheckedRunbook> runbooks;
   private final List<Problem> problems;
@@ -60,7 +63,21 @@ public final class Library {
    * shipped ones.
    */
   public static Library load(List<Path> folders, Catalogue catalogue) {
-    return load(folders, catalogue, Optional.empty());
+    return folders.isEmpty() && catalogue.equals(StandardCatalogue.get())
+        ? onlyShipped()
+        : load(folders, catalogue, Optional.empty());
+  }
+
+  /**
+   * Without folders and settings, nothing that a library depends on changes while a process runs.
+   */
+  private static Library onlyShipped() {
+    Library library = onlyShipped.get();
+    if (library == null) {
+      library = load(List.of(), StandardCatalogue.get(), Optional.empty());
+      onlyShipped = new SoftReference<>(library);
+    }
+    return library;
   }
 
   /**
@@ -109,6 +126,9 @@ public final class Library {
   /** For tests: these folders with the settings of a configuration, but not its users or policy. */
   public static Library withSettings(
       List<Path> folders, Catalogue catalogue, Optional<TasukiConfiguration> settings) {
+    if (settings.isEmpty()) {
+      return load(folders, catalogue);
+    }
     Problems problems = new Problems();
     return of(
         RunbookFolders.read(folders, problems),

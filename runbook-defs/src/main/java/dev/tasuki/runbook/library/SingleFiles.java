@@ -120,10 +120,10 @@ public final class SingleFiles {
    */
   public static Optional<CheckedRunbook> runbook(
       SourceText source, List<Path> folders, Catalogue catalogue) {
-    return FilesChecker.check(
-            List.of(
-                List.of(source), RunbookFolders.read(folders, new Problems()), ShippedFiles.all()),
-            catalogue)
+    List<SourceText> others = RunbookFolders.read(folders, new Problems());
+    List<SourceText> shipped =
+        ShippedFiles.needed(List.of(), Stream.concat(Stream.of(source), others.stream()).toList());
+    return FilesChecker.check(List.of(List.of(source), others, shipped), catalogue)
         .runbooks()
         .values()
         .stream()

@@ -31,6 +31,9 @@ public enum StepKind {
 
   static final List<StepKind> ALL = List.of(values());
 
+  private static final List<String> WORDS =
+      ALL.stream().filter(kind -> kind != LOOP).map(StepKind::word).toList();
+
   /** Those that can be under a gate, guards, locks, a target and a {@code finally}. */
   static final List<StepKind> COVERING = List.of(ACTION, RUN, GROUP, LOOP, PARALLEL, CHOOSE);
 
@@ -96,7 +99,7 @@ public enum StepKind {
 
   /** The kinds that have a key of their own. */
   public static List<String> words() {
-    return ALL.stream().filter(kind -> kind != LOOP).map(StepKind::word).toList();
+    return WORDS;
   }
 
   /** The keys of a step that say what it does; {@code wait} beside {@code run} does not. */

@@ -1,5 +1,6 @@
 package dev.tasuki.sandbox.testing;
 
+import com.google.common.base.Suppliers;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.problem.RunbookError;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The files of tests that are asked for, and the runbooks that they can name. */
@@ -69,13 +71,14 @@ public final class RunbookTestSuite {
   private static List<SourceText> sources(List<Path> paths) {
     List<SourceText> sources = new ArrayList<>();
     SortedSet<Path> files = new TreeSet<>();
+    Supplier<List<SourceText>> shipped = Suppliers.memoize(Library::shippedTests);
     for (Path path : paths) {
       if (Files.isDirectory(path)) {
         files.addAll(testsIn(path));
       } else if (Files.exists(path)) {
         files.add(testOf(path));
       } else {
-        sources.add(shipped(path));
+        sources.add(shipped(path, shipped.get()));
       }
     }
     for (Path file : files) {
@@ -108,8 +111,8 @@ public final class RunbookTestSuite {
     }
   }
 
-  private static SourceText shipped(Path id) {
-    return Library.shippedTests().stream()
+  private static SourceText shipped(Path id, List<SourceText> tests) {
+    return tests.stream()
         .filter(source -> source.file().endsWith(":" + id + TEST))
         .findFirst()
         .orElseThrow(() -> unreadable(Text.of("test.nothing-to-test", id)));
