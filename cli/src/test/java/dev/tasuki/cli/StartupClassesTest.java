@@ -46,6 +46,8 @@ class StartupClassesTest {
     Process process =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
                 "-Xlog:class+load:stdout",
                 "--sun-misc-unsafe-memory-access=allow",
                 "-cp",

@@ -29,6 +29,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -274,8 +275,9 @@ final class ArchitectureTest {
   }
 
   private static Set<String> callersOf(String call) {
+    Predicate<String> wanted = Pattern.compile(call).asMatchPredicate();
     return callsOfTheProduct()
-        .filter(one -> (one.getTargetOwner().getName() + "." + one.getName()).matches(call))
+        .filter(one -> wanted.test(one.getTargetOwner().getName() + "." + one.getName()))
         .map(one -> one.getOriginOwner().getName().replaceAll(".*[.]|[$].*", ""))
         .collect(Collectors.toSet());
   }

@@ -20,9 +20,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** An OpenID provider at which Hanako confirms the device flow, after it was asked once in vain. */
 final class FakeIssuer implements AutoCloseable {
+  /** Making an RSA key takes seconds, so all issuers begin with this one. */
+  private static final RSAKey FIRST_KEY = newKey("first");
+
   final AtomicInteger keyRequests = new AtomicInteger();
   private final AtomicInteger polls = new AtomicInteger();
-  private volatile RSAKey key = newKey("first");
+  private volatile RSAKey key = FIRST_KEY;
   private final LoopbackHttp http =
       LoopbackHttp.start(
           0,

@@ -9,6 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -20,6 +22,8 @@ final class ManualLinksTest {
   private static final Pattern MANUAL_PATH =
       Pattern.compile("(?:(?<=/opt/tasuki/)|(?<![\\w/.-]))docs/[\\w./-]*\\w(#[\\w-]+)?");
 
+  private static final Map<Path, List<String>> ANCHORS = new ConcurrentHashMap<>();
+
   /** Holds a forwarding page for each path that an earlier release printed and stored. */
   private static final Path ARCHIVE = CHECKOUT.resolve("dist/src/main/archive");
 
@@ -28,7 +32,9 @@ final class ManualLinksTest {
     List<String> printed = new ArrayList<>();
     for (String file : Checkout.files("*/src/main/*", "deploy", "runbook-defs/library", ":!*.md")) {
       String text = Files.readString(CHECKOUT.resolve(file), ISO_8859_1);
-      MANUAL_PATH.matcher(text).results().map(MatchResult::group).forEach(printed::add);
+      if (text.contains("docs/")) {
+        MANUAL_PATH.matcher(text).results().map(MatchResult::group).forEach(printed::add);
+      }
     }
     assertThat(printed).contains("docs/reference/configuration.md");
     assertThat(printed).allMatch(path -> exists(CHECKOUT, path) || exists(ARCHIVE, path));
@@ -62,7 +68,11 @@ final class ManualLinksTest {
   private static boolean exists(Path folder, String link) {
     String[] parts = link.split("#", 2);
     Path file = folder.resolve(parts[0]);
-    return Files.exists(file)
-        && (parts.length == 1 || MarkdownPage.of(file.toString()).anchors().contains(parts[1]));
+    return Files.exists(file) && (parts.length == 1 || anchors(file).contains(parts[1]));
+  }
+
+  private static List<String> anchors(Path page) {
+    return ANCHORS.computeIfAbsent(
+        page.normalize(), _ -> MarkdownPage.of(page.toString()).anchors());
   }
 }

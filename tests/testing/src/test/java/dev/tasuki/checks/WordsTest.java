@@ -42,7 +42,7 @@ final class WordsTest {
   private static final Pattern YAML_NAME =
       Pattern.compile(
           "(?m)\\b(when|assert|until|give-up|former\\w*): .*"
-              + "|(?<=^ {0,40}|- |\\{ |, )[-.\\w]+:( [-\\w]+(?=$|,| }| +#)| \\[[-\\w/., ]*])?");
+              + "|(?<![-.\\w])(?=[-.\\w]+:)(?<=^ {0,40}|- |\\{ |, )[-.\\w]+:( [-\\w]+(?=$|,| }| +#)| \\[[-\\w/., ]*])?");
 
   @Test
   void messagesHaveNoReplacedWord() throws IOException {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.activities.kubernetes.certificate.AlternativeName.Kind;
 import dev.tasuki.activities.kubernetes.certificate.CertificateRequest.Legible;
+import dev.tasuki.values.message.ResourceText;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.io.InputStream;
@@ -63,9 +64,17 @@ class CertificateRequestTest {
     }
   }
 
+  /** OpenSSL made the request, because making such a key here takes many seconds. */
+  @Test
+  void aLongRsaKeyProvesItself() {
+    Legible read = legible(Requests.base64(ResourceText.of(getClass(), "rsa-3072.csr")));
+
+    assertThat(read.key()).isEqualTo("RSA 3072");
+    assertThat(read.proven()).isTrue();
+  }
+
   @ParameterizedTest
   @CsvSource({
-    "RSA, 3072, SHA256withRSA, RSA 3072",
     "EC, 256, SHA256withECDSA, EC P-256",
     "EC, 521, SHA512withECDSA, EC P-521",
     "Ed25519, 0, Ed25519, Ed25519",

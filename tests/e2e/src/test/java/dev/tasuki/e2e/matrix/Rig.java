@@ -236,6 +236,8 @@ final class Rig implements AutoCloseable {
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     if (before.isEmpty()) {
       command.addAll(classes.archiving());
+    } else {
+      command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
     }
     command.addAll(
         List.of(

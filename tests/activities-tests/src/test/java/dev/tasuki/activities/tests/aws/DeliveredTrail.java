@@ -34,15 +34,17 @@ final class DeliveredTrail {
   private static final String FINGERPRINT = "31e8b5433410dfb61a9dc45cc65b22ff";
   private static final int X509_HEADER = 24;
 
+  /** Making an RSA key takes seconds, so all trails begin with this one. */
+  private static final KeyPair KEY = newKey();
+
   final String bucket = "trail-" + UUID.randomUUID();
   private final FakeAws aws;
   private final Map<String, String> contents = new HashMap<>();
   private final Map<String, String> signatures = new HashMap<>();
-  private KeyPair key;
+  private KeyPair key = KEY;
 
   DeliveredTrail(FakeAws aws) throws GeneralSecurityException {
     this.aws = aws;
-    signWithANewKey();
     byte[] x509 = key.getPublic().getEncoded();
     aws.play(
         "answers: [{ operation: 'cloudtrail:ListPublicKeys', region: eu-west-1, answer: { PublicKeyList: [{ Fingerprint: %s, Value: '%s' }] } }]"
@@ -57,10 +59,18 @@ final class DeliveredTrail {
     deliver("main");
   }
 
-  void signWithANewKey() throws GeneralSecurityException {
-    KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
-    generator.initialize(2048);
-    key = generator.generateKeyPair();
+  void signWithANewKey() {
+    key = newKey();
+  }
+
+  private static KeyPair newKey() {
+    try {
+      KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
+      generator.initialize(2048);
+      return generator.generateKeyPair();
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException(e);
+    }
   }
 
   /**
