@@ -40,6 +40,8 @@ unchecked.message: >-
   ${params.volume} は ${vars.newGi}Gi になりましたが、空き容量は未確認です。df で確認してください。サイズをマニフェストか volumeClaimTemplates
   に反映し、スナップショット「Tasuki ${run.id}」は不要になったら削除してください。
 before.evidence: 変更前の PVC
+remedy.cases.0: ボリュームが EFS にある
+remedy.cases.1: ボリュームの性能が足りない
 madeElastic.message: >-
   ${steps.disk.id} は Elastic スループットになり、読み書きの量に応じて課金されます。${steps.efsHarm.summary.ja}変更をコードに反映してください。
 spedUp.message: >-

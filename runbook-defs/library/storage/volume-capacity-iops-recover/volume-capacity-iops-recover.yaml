@@ -51,9 +51,11 @@ steps:                                    # a false assert undoes and ends the r
     with: { kind: PersistentVolumeClaim, namespace: "${steps.disk.claim.namespace}", name: "${steps.disk.claim.name}" }
     evidence: The claim before any change
     on-failure: continue                  # an installation may have no store for evidence
-  - lock: volume/${steps.disk.id}
+  - id: remedy
+    lock: volume/${steps.disk.id}
     choose:
-      - when: steps.disk.id.startsWith("fs-")
+      - title: The volume is on EFS
+        when: steps.disk.id.startsWith("fs-")
         steps:
           - { id: efs, run: efs-make-elastic, with: { id: "${steps.disk.id}" } }   # needs approval
           - id: efsHarm                   # a diagnosis does not see a volume that is slow
@@ -66,7 +68,8 @@ steps:                                    # a false assert undoes and ends the r
               message: >-
                 ${steps.disk.id} has elastic throughput, and each GB is billed. ${steps.efsHarm.summary.en} Make the same change in
                 its source code.
-      - when: params.need == "speed"
+      - title: The volume is too slow
+        when: params.need == "speed"
         steps:
           - { id: speed, run: volume-speed-up, with: { id: "${steps.disk.id}", percent: "${params.percent}" } }   # needs approval
           - id: speedHarm

@@ -3,7 +3,6 @@ package dev.tasuki.runbook.plan;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.runbook.definition.Parameter;
-import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.expression.Bindings;
@@ -23,11 +22,11 @@ import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The templates of a runbook on one line each, with the values that are known before it runs. */
 public final class KnownText implements ShownTemplates {
   private static final int LONGEST = 1_500;
-  private static final int NEAR = 20;
   private static final Bindings NOTHING = Bindings.of(Map.of());
 
   private static final Pattern SENTENCE_END = Pattern.compile("[.?](?= )|[。？]");
@@ -35,7 +34,6 @@ public final class KnownText implements ShownTemplates {
       Pattern.compile("\\bparams\\b(?!\\.\\??\\w+\\b(?!\\())");
   private static final Pattern PARAMETER = Pattern.compile("\\bparams\\.\\??(\\w+)");
 
-  private final Body body;
   private final Bindings known;
 
   /** The parameters by which conditions are decided before the run. */
@@ -44,74 +42,72 @@ public final class KnownText implements ShownTemplates {
   private final boolean expressions;
   private final Optional<Call> call;
   private final Locale language;
-  private final ValueWords words;
-  private final ConditionWords conditionWords;
+  private final Placeholders placeholders;
 
   /** The block whose inside this is, and the scope around it. */
   private record Call(Step.Block block, KnownText caller) {}
 
-  /** The steps of one runbook or block. */
-  private record Body(String file, List<Step> steps) {}
-
   private KnownText(
-      Body body,
-      Bindings known,
-      Bindings fixed,
-      boolean expressions,
-      Optional<Call> call,
-      Locale language) {
-    this.body = body;
+      Bindings known, Bindings fixed, boolean expressions, Optional<Call> call, Locale language) {
     this.fixed = fixed;
     this.known = known;
     this.expressions = expressions;
     this.call = call;
     this.language = language;
-    ValueSources sources = new ValueSources(body.file(), body.steps());
-    this.words = new ValueWords(sources, language);
-    this.conditionWords = new ConditionWords(sources, call.isPresent(), language);
+    this.placeholders = new Placeholders(language);
   }
 
-  /** What only the run will know is named in words, such as {@code ‹version›}. */
-  public static KnownText inWords(RunbookDefinition runbook, Bindings known, Locale language) {
-    return new KnownText(body(runbook), known, NOTHING, false, Optional.empty(), language);
+  /** What only the run will know stands as its name, such as {@code ‹version›}. */
+  public static KnownText inWords(Bindings known, Locale language) {
+    return new KnownText(known, NOTHING, false, Optional.empty(), language);
   }
 
   /** Where neither parameters nor a target are given. */
-  public static KnownText beforeAnyStart(RunbookDefinition runbook, Locale language) {
-    return inWords(runbook, NOTHING, language);
+  public static KnownText beforeAnyStart(Locale language) {
+    return inWords(NOTHING, language);
   }
 
   /** What only the run will know is its expression, in angle brackets. */
-  public static KnownText withExpressions(
-      RunbookDefinition runbook, Bindings known, Locale language) {
-    return new KnownText(body(runbook), known, NOTHING, true, Optional.empty(), language);
-  }
-
-  private static Body body(RunbookDefinition runbook) {
-    return new Body(
-        runbook.id(), runbook.body().stream().flatMap(phase -> phase.steps().stream()).toList());
+  public static KnownText withExpressions(Bindings known, Locale language) {
+    return new KnownText(known, NOTHING, true, Optional.empty(), language);
   }
 
   /** The same for a run that has exactly these parameters, so that they decide its conditions. */
   public KnownText decidedBy(SortedMap<String, Object> parameters) {
     return new KnownText(
-        body, known, Bindings.of(Map.of("params", parameters)), expressions, call, language);
+        known, Bindings.of(Map.of("params", parameters)), expressions, call, language);
   }
 
   @Override
   public KnownText inside(Step.Block block) {
-    return new KnownText(
-        new Body(block.block(), block.steps()),
-        known,
-        fixed,
-        expressions,
-        Optional.of(new Call(block, this)),
-        language);
+    return new KnownText(known, fixed, expressions, Optional.of(new Call(block, this)), language);
   }
 
   @Override
-  public String when(Expression condition) {
-    return TerminalText.line(conditionWords.of(condition), LONGEST);
+  public String when(Expression condition, Optional<Template> title) {
+    String when =
+        title
+            .map(it -> Text.of("planned.if.titled", of(it)).in(language))
+            .orElse(StepConditions.untitled(language));
+    List<String> names = parametersIn(condition.text()).distinct().toList();
+    return names.isEmpty()
+        ? when
+        : Text.of(
+                names.size() == 1 ? "planned.if.parameter" : "planned.if.parameters",
+                when,
+                String.join(", ", names))
+            .in(language);
+  }
+
+  /** The runbook's parameters that this code reads, directly or as the inputs of a block. */
+  private Stream<String> parametersIn(String code) {
+    Stream<String> names = PARAMETER.matcher(code).results().map(read -> read.group(1));
+    if (call.isEmpty()) {
+      return names;
+    }
+    return names
+        .map(name -> call.get().block().with().getOrDefault(name, "").toString())
+        .flatMap(call.get().caller()::parametersIn);
   }
 
   public Locale language() {
@@ -121,11 +117,6 @@ public final class KnownText implements ShownTemplates {
   @Override
   public KnownText at(PlacedStep step) {
     return Outline.block(step).map(call -> at(call).inside((Step.Block) call.step())).orElse(this);
-  }
-
-  /** When the last branch of a choice is taken. */
-  String otherwise() {
-    return conditionWords.otherwise();
   }
 
   /** Whether a condition holds whatever the run finds; empty if only the run can tell. */
@@ -140,20 +131,6 @@ public final class KnownText implements ShownTemplates {
     }
   }
 
-  /** Conditions in words that must all hold, as one phrase. */
-  public static String allOf(List<String> conditions, Locale language) {
-    return Terms.spaced(
-        conditions.stream()
-            .reduce((some, next) -> Text.of("planned.words.when.all", some, next).in(language))
-            .orElse(""));
-  }
-
-  /** What a loop is said to go over, by the name of its item. */
-  public static String forEach(String item, Locale language) {
-    String name = new Terms(language).of(Terms.isThing(item) ? item : "item");
-    return Terms.spaced(Text.of("planned.words.when.each", name).in(language));
-  }
-
   @Override
   public String of(Template template) {
     return TerminalText.line(filled(template.text()), LONGEST);
@@ -161,24 +138,10 @@ public final class KnownText implements ShownTemplates {
 
   private String filled(String template) {
     StringBuilder text = new StringBuilder();
-    String lastCode = "";
-    String lastValue = "";
-    int lastEnd = 0;
     for (TemplateText.Part part : TemplateText.parse(template).parts()) {
       switch (part) {
         case TemplateText.Literal literal -> text.append(literal.text());
-        case TemplateText.Code code -> {
-          String value = value(code.text().strip());
-          // "From ‹version› to ‹version›" would read as no change.
-          boolean twin =
-              value.equals(lastValue)
-                  && !code.text().equals(lastCode)
-                  && text.length() - lastEnd <= NEAR;
-          text.append(twin ? words.another(value) : value);
-          lastCode = code.text();
-          lastValue = value;
-          lastEnd = text.length();
-        }
+        case TemplateText.Code code -> text.append(value(code.text().strip()));
       }
     }
     return text.toString();
@@ -191,7 +154,9 @@ public final class KnownText implements ShownTemplates {
           // An empty parameter would leave a hole in its sentence.
           .map(
               text ->
-                  text.isEmpty() && PARAMETER.matcher(code).matches() ? words.inText(code) : text)
+                  text.isEmpty() && PARAMETER.matcher(code).matches()
+                      ? placeholders.of(code)
+                      : text)
           .orElseGet(() -> unknown(code));
     } catch (RunbookException needsTheRun) {
       return unknown(code);
@@ -204,7 +169,7 @@ public final class KnownText implements ShownTemplates {
     }
     Matcher parameter = PARAMETER.matcher(code);
     if (!parameter.matches()) {
-      return words.inText(code);
+      return placeholders.of(code);
     }
     String name = parameter.group(1);
     return call.flatMap(
@@ -213,7 +178,7 @@ public final class KnownText implements ShownTemplates {
                     ? Optional.of(one.caller().filled(given))
                     : Optional.empty())
         .filter(text -> text.chars().anyMatch(Character::isLetterOrDigit))
-        .orElseGet(() -> words.inText(code));
+        .orElseGet(() -> placeholders.of(code));
   }
 
   /** In a block, {@code params} are what its caller gives. Empty if one that is read is unknown. */

@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param title for users; empty if it has none
  * @param words what it does, by {@link Kind}
  * @param when the condition without which it is skipped
- * @param whenInWords that condition, or the condition of a case, for users; otherwise empty
+ * @param whenInWords tells users that the step or case has a condition; otherwise empty
  * @param risk of an action, in one word
  * @param target where it works, if that is not the run's target
  * @param gate the approval request that is asked before it

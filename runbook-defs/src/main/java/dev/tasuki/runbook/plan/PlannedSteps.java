@@ -272,7 +272,7 @@ public final class PlannedSteps {
             cover.allLocks().stream().map(shown::of).toList(),
             cover.guards().stream().map(GuardUse::guard).toList(),
             called.noUndo().orElse(Text.EMPTY),
-            when.map(shown::when).orElse("")));
+            when.map(condition -> shown.when(condition, Optional.empty())).orElse("")));
   }
 
   /** The plan details that apply only to action steps. */

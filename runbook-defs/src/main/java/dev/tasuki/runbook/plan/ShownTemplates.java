@@ -5,14 +5,20 @@ import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.runbook.outline.PlacedStep;
+import java.util.Optional;
 
 /** How a plan writes the templates of a runbook, or of one of its blocks. */
 @FunctionalInterface
 public interface ShownTemplates {
   String of(Template template);
 
-  /** When a step with this condition runs, in words; empty where only expressions are shown. */
-  default String when(Expression condition) {
+  /**
+   * Says that something is conditional, without the expression. It is empty where only expressions
+   * are shown.
+   *
+   * @param title of the group or case that has the condition
+   */
+  default String when(Expression condition, Optional<Template> title) {
     return "";
   }
 

@@ -2,16 +2,20 @@ package dev.tasuki.runbook.plan;
 
 import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.runbook.outline.Slot;
+import dev.tasuki.values.message.Text;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
  * When a step is reached, as far as that is known before the run.
  *
- * @param open the conditions that only the run can decide, in words, the outermost first
+ * @param open the conditions that only the run can decide, by the titles of their groups and cases,
+ *     the outermost first
  * @param ruledOut whether the parameters alone keep the run from reaching it
  */
 public record StepConditions(List<String> open, boolean ruledOut) {
@@ -31,9 +35,34 @@ public record StepConditions(List<String> open, boolean ruledOut) {
       if (around.isPresent() && around.get().step() instanceof Step.Choose choose) {
         all = all.and(ofBranch(choose.cases(), placed.slot().part(), scope));
       }
-      all = all.and(placed.step().head().when().map(when -> ofCondition(when, scope)).orElse(NONE));
+      Optional<Template> title = placed.step().head().title().filter(_ -> !placed.equals(step));
+      all =
+          all.and(
+              placed
+                  .step()
+                  .head()
+                  .when()
+                  .map(when -> ofCondition(when, title, scope))
+                  .orElse(NONE));
     }
     return all;
+  }
+
+  /** What is said of a condition that has no title. */
+  public static String untitled(Locale language) {
+    return Text.of("planned.if").in(language);
+  }
+
+  /**
+   * Joins conditions that must all hold, leaving out those that only repeat the start of another.
+   */
+  public static String allOf(List<String> conditions, Locale language) {
+    return conditions.stream()
+        .filter(
+            one ->
+                conditions.stream().noneMatch(other -> !other.equals(one) && other.startsWith(one)))
+        .reduce((some, next) -> Text.of("planned.if.all", some, next).in(language))
+        .orElse("");
   }
 
   private static StepConditions ofBranch(List<Step.Case> cases, int branch, KnownText scope) {
@@ -43,18 +72,19 @@ public record StepConditions(List<String> open, boolean ruledOut) {
       return NEVER;
     }
     if (branch < cases.size()) {
-      return ofCondition(cases.get(branch).when(), scope);
+      return ofCondition(cases.get(branch).when(), cases.get(branch).title(), scope);
     }
     return earlier.contains(Optional.<Boolean>empty())
-        ? new StepConditions(List.of(scope.otherwise()), false)
+        ? new StepConditions(List.of(Text.of("planned.if.otherwise").in(scope.language())), false)
         : NONE;
   }
 
-  private static StepConditions ofCondition(Expression condition, KnownText scope) {
+  private static StepConditions ofCondition(
+      Expression condition, Optional<Template> title, KnownText scope) {
     Optional<Boolean> holds = scope.decided(condition);
     return holds.orElse(false)
         ? NONE
-        : new StepConditions(List.of(scope.when(condition)), holds.isPresent());
+        : new StepConditions(List.of(scope.when(condition, title)), holds.isPresent());
   }
 
   private StepConditions and(StepConditions inner) {

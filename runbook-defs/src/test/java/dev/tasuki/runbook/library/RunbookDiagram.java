@@ -6,7 +6,6 @@ import dev.tasuki.runbook.plan.PlannedStep;
 import dev.tasuki.runbook.plan.PlannedStep.Kind;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
@@ -16,6 +15,7 @@ import java.util.stream.Stream;
 final class RunbookDiagram {
   private final StringBuilder text = new StringBuilder("flowchart TD\n");
   private final PageLanguage language;
+  private final List<String> conditions = new ArrayList<>();
   private int nodes;
 
   /** An arrow that has no end yet. */
@@ -33,7 +33,30 @@ final class RunbookDiagram {
     if (!open.isEmpty()) {
       diagram.node("([%s])", language.say("done", "完了"), open);
     }
-    return diagram.text.toString();
+    return "```mermaid\n" + diagram.text + "```\n" + diagram.expressions();
+  }
+
+  /** The numbered conditions, folded away until the reader asks for them. */
+  private String expressions() {
+    if (conditions.isEmpty()) {
+      return "";
+    }
+    StringBuilder list = new StringBuilder();
+    for (int i = 0; i < conditions.size(); i++) {
+      list.append("%d. `%s`\n".formatted(i + 1, conditions.get(i).replaceAll("\\s+", " ")));
+    }
+    return "\n<details><summary>%s</summary>\n\n%s\n</details>\n"
+        .formatted(language.say("Conditions", "条件式"), list);
+  }
+
+  /** An arrow's label. It carries the title of a step that has no box of its own. */
+  private String condition(String expression, PlannedStep step) {
+    if (!conditions.contains(expression)) {
+      conditions.add(expression);
+    }
+    String number = language.say("condition ", "条件 ") + (conditions.indexOf(expression) + 1);
+    boolean boxed = drawn(step) || step.kind() == Kind.CHOOSE;
+    return boxed || step.title().isEmpty() ? number : number + ": " + step.title();
   }
 
   /** Each step of the outermost level, followed by those inside it. */
@@ -86,7 +109,8 @@ final class RunbookDiagram {
   private List<Arrow> tree(List<PlannedStep> tree, List<Arrow> from) {
     PlannedStep step = tree.getFirst();
     String name = RunbookPage.name(step);
-    List<Arrow> open = step.when().isPresent() ? labelled(from, step.whenInWords()) : from;
+    List<Arrow> open =
+        step.when().isPresent() ? labelled(from, condition(step.when().get(), step)) : from;
     if (step.gate().isPresent()) {
       open = labelled(node("{{%s}}", step.gate().get(), open), language.say("approved", "承認"));
     }
@@ -123,7 +147,8 @@ final class RunbookDiagram {
           draw(
               inside(tree),
               labelled(
-                  open, KnownText.forEach(step.words().getFirst(), Locale.of(language.code()))));
+                  open,
+                  language.say("for each ‹%s›", "‹%s› ごと").formatted(step.words().getFirst())));
       case FINALLY ->
           draw(inside(tree), labelled(open, language.say("also after a failure", "失敗した場合も実行")));
       default -> draw(inside(tree), open);
@@ -135,9 +160,11 @@ final class RunbookDiagram {
     List<PlannedStep> otherwise = List.of();
     List<PlannedStep> lastly = List.of();
     for (List<PlannedStep> branch : trees(inside(tree))) {
-      switch (branch.getFirst().kind()) {
+      PlannedStep head = branch.getFirst();
+      switch (head.kind()) {
         case CASE ->
-            open.addAll(draw(inside(branch), labelled(fork, branch.getFirst().whenInWords())));
+            open.addAll(
+                draw(inside(branch), labelled(fork, condition(head.words().getFirst(), head))));
         case OTHERWISE -> otherwise = inside(branch);
         default -> lastly = branch;
       }

@@ -40,7 +40,7 @@ final class RunbookPage {
   String of(CheckedRunbook runbook) {
     PinnedRunbook pinned = runbook.pin(language.code());
     RunbookDefinition it = pinned.definition();
-    KnownText known = KnownText.beforeAnyStart(it, Locale.of(language.code()));
+    KnownText known = KnownText.beforeAnyStart(Locale.of(language.code()));
     List<PlannedStep> steps = PlannedSteps.of(pinned, known);
     List<String> premise = it.premise().stream().map(use -> use.guard()).toList();
     String page =
@@ -89,9 +89,8 @@ final class RunbookPage {
                 language.say("What it needs", "必要な権限"),
                 language.say("of | rights", "対象 | 権限"),
                 rights(runbook))
-            + "\n## %s\n\n```mermaid\n".formatted(language.say("Flow", "フロー"))
-            + RunbookDiagram.of(steps, language)
-            + "```\n";
+            + "\n## %s\n\n".formatted(language.say("Flow", "フロー"))
+            + RunbookDiagram.of(steps, language);
     // YAML folds lines with a space, which Japanese does not have after punctuation.
     return page.replaceAll("(?<=[。、？]) (?!\\|)", "");
   }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.check.FilesChecker;
+import dev.tasuki.runbook.definition.Expression;
+import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.expression.Bindings;
 import dev.tasuki.runbook.outline.Outline;
@@ -12,6 +14,7 @@ import dev.tasuki.values.yaml.SourceText;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class KnownTextTest {
@@ -60,12 +63,9 @@ class KnownTextTest {
   @Test
   void aBlockIsToldWithWhatItsCallerGivesAndNotWithTheRunsParameterOfTheSameName() {
     Bindings start = Bindings.of(Map.of("params", Map.of("name", "n1", "nodePool", "web")));
-    assertThat(titles(KnownText.inWords(runbook().definition(), start, Locale.ENGLISH)))
-        .containsExactly("n1 for ‹ID›", "web, ‹ID›, 1m30s");
-    assertThat(
-            PlannedSteps.of(
-                runbook().pin(),
-                KnownText.withExpressions(runbook().definition(), start, Locale.ENGLISH)))
+    assertThat(titles(KnownText.inWords(start, Locale.ENGLISH)))
+        .containsExactly("n1 for ‹run.id›", "web, ‹run.id›, 1m30s");
+    assertThat(PlannedSteps.of(runbook().pin(), KnownText.withExpressions(start, Locale.ENGLISH)))
         .extracting(PlannedStep::title)
         .containsExactly("n1 for <run.id>", "web, <params.why>, 1m30s");
   }
@@ -74,7 +74,7 @@ class KnownTextTest {
   void anEmptyParameterLeavesNoHoleInASentence() {
     Bindings start = Bindings.of(Map.of("params", Map.of("name", "")));
     assertThat(
-            KnownText.inWords(runbook().definition(), start, Locale.ENGLISH)
+            KnownText.inWords(start, Locale.ENGLISH)
                 .of(new Template("Switch to ${params.name} now")))
         .isEqualTo("Switch to ‹name› now");
   }
@@ -97,16 +97,38 @@ class KnownTextTest {
 
   @Test
   void beforeAnyStartAParameterStandsByItsName() {
-    assertThat(titles(KnownText.beforeAnyStart(runbook().definition(), Locale.ENGLISH)))
-        .containsExactly("‹name› for ‹ID›", "‹node pool›, ‹ID›, 1m30s");
+    assertThat(titles(KnownText.beforeAnyStart(Locale.ENGLISH)))
+        .containsExactly("‹name› for ‹run.id›", "‹nodePool›, ‹run.id›, 1m30s");
+  }
+
+  @Test
+  void aWarningThatTheAuthorWroteInsideAnExpressionStays() {
+    Template ask =
+        new Template(
+            "Stop ${counted(size(vars.pods), 'pod')}?${vars.last ? ' It takes ' + vars.app.en + ' down.' : ''}");
+
+    assertThat(KnownText.beforeAnyStart(Locale.ENGLISH).of(ask))
+        .isEqualTo("Stop ‹N› pods? (possibly: It takes ‹app› down.)");
+  }
+
+  @Test
+  void aConditionInABlockNamesTheParametersThatUsersPassToTheRunbook() {
+    Step.Block block =
+        (Step.Block) Outline.of(runbook().definition()).placedSteps().getFirst().step();
+
+    assertThat(
+            KnownText.beforeAnyStart(Locale.ENGLISH)
+                .inside(block)
+                .when(new Expression("params.name != params.why"), Optional.empty()))
+        .isEqualTo("if its condition holds (see the parameter nodePool)");
   }
 
   @Test
   void twoValuesOfOneNameDoNotReadAsTheSameValue() {
-    KnownText known = KnownText.beforeAnyStart(runbook().definition(), Locale.ENGLISH);
+    KnownText known = KnownText.beforeAnyStart(Locale.ENGLISH);
 
     assertThat(known.of(new Template("From ${steps.a.version} to ${vars.version}")))
-        .isEqualTo("From ‹version› to ‹another version›");
+        .isEqualTo("From ‹a.version› to ‹version›");
     assertThat(known.of(new Template("${vars.node}, only ${vars.node}")))
         .isEqualTo("‹node›, only ‹node›");
   }

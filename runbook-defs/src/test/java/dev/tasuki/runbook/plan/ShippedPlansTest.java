@@ -19,8 +19,7 @@ final class ShippedPlansTest {
 
   private static List<PlannedStep> steps(String id, String language) {
     PinnedRunbook pinned = SHIPPED.find(id).orElseThrow().pin(language);
-    return PlannedSteps.of(
-        pinned, KnownText.beforeAnyStart(pinned.definition(), Locale.of(language)));
+    return PlannedSteps.of(pinned, KnownText.beforeAnyStart(Locale.of(language)));
   }
 
   private static Stream<String> texts(PlannedStep step) {
@@ -41,18 +40,13 @@ final class ShippedPlansTest {
                   .flatMap(ShippedPlansTest::texts)
                   .filter(
                       text ->
-                          text.matches("(?s).*(…|‹›|\\$\\{|&&|\\b(steps|vars|params)\\.\\w).*")))
+                          text.matches(
+                              "(?s).*(…|‹\\??›|\\$\\{|&&|\\b(steps|vars|params)\\.\\w).*")))
           .as(id)
           .isEmpty();
       for (PlannedStep step : steps) {
         if (step.kind() != PlannedStep.Kind.FIELD && !step.step().isEmpty()) {
           assertThat(step.title()).as(id).isNotEqualTo(step.step());
-          assertThat(steps.stream().map(PlannedStep::whenInWords))
-              .as(id)
-              .noneMatch(
-                  when ->
-                      when.contains("“" + step.step() + "” has ")
-                          || when.contains("“" + step.step() + "” was "));
         }
       }
       assertThat(steps)
@@ -64,13 +58,15 @@ final class ShippedPlansTest {
   @Test
   void eachChangeOfAPlanSaysWhenItIsMade() {
     PinnedRunbook pinned = SHIPPED.find("lambda-failure-recover").orElseThrow().pin();
-    KnownText known = KnownText.beforeAnyStart(pinned.definition(), Locale.ENGLISH);
+    KnownText known = KnownText.beforeAnyStart(Locale.ENGLISH);
     assertThat(
             Outline.of(pinned.definition()).placedSteps().stream()
                 .filter(placed -> placed.step().gate().isPresent())
                 .map(placed -> StepConditions.of(placed, known).open()))
         .contains(
-            List.of("if the function runs out of memory"),
-            List.of("if the parameter skipRecords is true"));
+            List.of("if its condition holds"),
+            List.of(
+                "if “Let a stream skip records that always fail after approval, and end the run”"
+                    + " applies (see the parameter skipRecords)"));
   }
 }

@@ -60,7 +60,7 @@ public final class Plans {
                         "eks",
                         target.eks().orElse("")))));
 
-    KnownText known = KnownText.inWords(changing.definition(), bindings, language);
+    KnownText known = KnownText.inWords(bindings, language);
     return new PlanAnswer(
         runbook.definition().id(),
         runbook.definition().title(),
@@ -69,9 +69,8 @@ public final class Plans {
         parameters,
         // The targets of a ring may have settings of their own, so nothing is ruled out there.
         PlannedChanges.of(changing, changing.equals(runbook) ? known.decidedBy(bound) : known),
-        PlannedSteps.of(
-            runbook, KnownText.withExpressions(runbook.definition(), bindings, language)),
-        gates.of(runbook, KnownText.inWords(runbook.definition(), bindings, language)),
+        PlannedSteps.of(runbook, KnownText.withExpressions(bindings, language)),
+        gates.of(runbook, KnownText.inWords(bindings, language)),
         open,
         runbook.allSettings());
   }

@@ -57,8 +57,11 @@ final class PlanCardsTest {
       """;
 
   private static PinnedRunbook own() {
-    var checked =
-        RunbookChecker.check(new SourceText("own.yaml", RUNBOOK), StandardCatalogue.get());
+    return pinned(RUNBOOK);
+  }
+
+  private static PinnedRunbook pinned(String yaml) {
+    var checked = RunbookChecker.check(new SourceText("own.yaml", yaml), StandardCatalogue.get());
     assertThat(checked.runbook()).as("%s", checked).isPresent();
     return checked.runbook().orElseThrow().pin();
   }
@@ -94,12 +97,41 @@ final class PlanCardsTest {
         .extracting(ChangeRow::title, ChangeRow::when)
         .containsExactly(
             tuple("Forced", ""),
-            tuple("Both", "Only if the parameter force is true and the API server is not ready"),
+            tuple("Both", "Only if its condition holds (see the parameter force)"),
             tuple("Either", ""),
-            tuple("There", "Only if the target is “other”"),
+            tuple("There", "Only if its condition holds"),
             tuple("First", ""));
     assertThat(card(true).changes().rows().getFirst().details())
         .containsExactly("Does not ask first", "Undo: Uncordon the node");
+  }
+
+  @Test
+  void aChangeHasTheTitleOfItsCaseOrGroupAndStaysConditionalIfSeveralHaveIt() {
+    PinnedRunbook runbook =
+        pinned(
+            RUNBOOK
+                + """
+          - choose:
+              - title: The API is down
+                when: "!steps.look.ok"
+                steps:
+                  - { id: g, title: In a case, action: kubernetes.cordon, with: { node: g } }
+                  - { id: h, title: Twice, action: kubernetes.cordon, with: { node: h } }
+            otherwise: [{ id: i, title: In no case, action: kubernetes.cordon, with: { node: i } }]
+          - title: Practise
+            when: run.drill
+            steps:
+              - { id: j, title: In a group, action: kubernetes.cordon, with: { node: j } }
+              - { id: k, title: Twice, action: kubernetes.cordon, with: { node: h } }
+        """);
+
+    assertThat(PlanCard.of(plan(runbook, runbook, true), Locale.ENGLISH).changes().rows())
+        .extracting(ChangeRow::title, ChangeRow::when)
+        .endsWith(
+            tuple("In a case", "Only if “The API is down” applies"),
+            tuple("Twice", "Only if its condition holds"),
+            tuple("In no case", "Only if no other case applies"),
+            tuple("In a group", "Only if “Practise” applies"));
   }
 
   @Test
@@ -132,7 +164,7 @@ final class PlanCardsTest {
     Locale language = Locale.of(code);
     for (CheckedRunbook runbook : SHIPPED.runbooks().values()) {
       PinnedRunbook pinned = runbook.pin(code);
-      KnownText known = KnownText.beforeAnyStart(pinned.definition(), language);
+      KnownText known = KnownText.beforeAnyStart(language);
       List<PlannedStep> steps = PlannedSteps.of(pinned, known);
       Set<String> ids =
           steps.stream()

@@ -50,7 +50,8 @@ public record PlanAnswer(
    * @param title as far as it is known before the run
    * @param gate the approval request that is asked before it; empty if none is
    * @param undo the action, or {@code none} with the reason, as the runbook says it
-   * @param when the conditions without which it is not made, in words
+   * @param when the conditions without which it is not made, by their titles; the steps have the
+   *     expressions
    * @param undoTitles of the steps, or the action, that take it back
    * @param ruledOut whether the parameters keep this run from making it
    */

@@ -2,6 +2,7 @@ package dev.tasuki.protocol.plan;
 
 import dev.tasuki.protocol.api.PlanAnswer.Change;
 import dev.tasuki.runbook.plan.PlannedStep;
+import dev.tasuki.runbook.plan.StepConditions;
 import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -21,7 +22,7 @@ public record ChangeList(String heading, List<ChangeRow> rows, List<String> runb
   public static ChangeList of(List<Change> changes, List<PlannedStep> steps, Locale language) {
     List<ChangeRow> rows = new ArrayList<>();
     Optional<String> lastGate = Optional.empty();
-    for (Change change : distinct(changes)) {
+    for (Change change : distinct(changes, language)) {
       rows.add(ChangeRow.of(change, change.gate().equals(lastGate), language));
       lastGate = change.gate();
     }
@@ -49,21 +50,24 @@ public record ChangeList(String heading, List<ChangeRow> rows, List<String> runb
   }
 
   /** Branches often have the same change, which then keeps the conditions that they share. */
-  private static List<Change> distinct(List<Change> changes) {
+  private static List<Change> distinct(List<Change> changes, Locale language) {
     Map<List<Object>, Change> distinct = new LinkedHashMap<>();
     for (Change it : changes) {
       if (!it.ruledOut()) {
         distinct.merge(
             List.of(it.title(), it.action(), it.risk(), it.gate(), it.undoText(), it.undoTitles()),
             it,
-            ChangeList::merged);
+            (one, other) -> merged(one, other, language));
       }
     }
     return List.copyOf(distinct.values());
   }
 
-  private static Change merged(Change one, Change other) {
+  private static Change merged(Change one, Change other, Locale language) {
     List<String> shared = one.when().stream().filter(other.when()::contains).toList();
+    if (shared.isEmpty() && !one.when().isEmpty() && !other.when().isEmpty()) {
+      shared = List.of(StepConditions.untitled(language));
+    }
     return new Change(
         one.step(),
         one.title(),

@@ -2,7 +2,7 @@ package dev.tasuki.protocol.plan;
 
 import dev.tasuki.incidents.text.Bookkeeping;
 import dev.tasuki.protocol.api.PlanAnswer.Change;
-import dev.tasuki.runbook.plan.KnownText;
+import dev.tasuki.runbook.plan.StepConditions;
 import dev.tasuki.runs.view.StepHeading;
 import dev.tasuki.values.message.Text;
 import java.util.List;
@@ -78,7 +78,7 @@ public record ChangeRow(
     }
     return change.when().isEmpty()
         ? ""
-        : Text.of("planned.when", KnownText.allOf(change.when(), language)).in(language);
+        : Text.of("planned.when", StepConditions.allOf(change.when(), language)).in(language);
   }
 
   private static String undo(Change change, Locale language) {

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  *     or with boxes inside {@code gate}, {@code loop}, {@code group}, {@code finally}, {@code fork}
  *     with its {@code branch} boxes, and {@code cases}, of whose boxes at most one runs
  * @param word the risk of a change, the outcome of an end; otherwise empty
- * @param when the condition without which it is skipped, in words; otherwise empty
+ * @param when the expression without which it is skipped; otherwise empty
  * @param next the runbook that an end hands over to; otherwise empty
  */
 public record FlowNode(
@@ -68,7 +68,9 @@ public record FlowNode(
                         nodes.stream()
                             .map(
                                 node ->
-                                    node.when().equals(step.whenInWords()) ? node.always() : node)
+                                    node.when().equals(step.when().orElse(""))
+                                        ? node.always()
+                                        : node)
                             .toList())))
         .orElse(nodes);
   }
@@ -95,7 +97,7 @@ public record FlowNode(
                   "end",
                   cut(step.title().isEmpty() ? step.words().get(1) : name),
                   step.words().getFirst(),
-                  step.whenInWords(),
+                  step.when().orElse(""),
                   step.words().size() > 2 ? step.words().get(2) : "",
                   List.of()));
       case WAIT ->
@@ -146,11 +148,9 @@ public record FlowNode(
         branches.add(
             new FlowNode(
                 "branch",
-                head.kind() == Kind.CASE
-                    ? cut(head.title().isEmpty() ? head.whenInWords() : head.title())
-                    : "",
+                head.kind() == Kind.CASE ? cut(head.title()) : "",
                 word,
-                "",
+                head.kind() == Kind.CASE ? head.words().getFirst() : "",
                 "",
                 of(tree)));
       }
@@ -172,7 +172,7 @@ public record FlowNode(
 
   private static FlowNode node(
       String shape, String label, String word, PlannedStep step, List<FlowNode> inside) {
-    return new FlowNode(shape, cut(label), word, step.whenInWords(), "", inside);
+    return new FlowNode(shape, cut(label), word, step.when().orElse(""), "", inside);
   }
 
   /** The whole sentences that fit, and at least the first. */

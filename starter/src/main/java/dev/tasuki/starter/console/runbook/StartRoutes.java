@@ -147,9 +147,7 @@ final class StartRoutes {
         new RunbookScreen(
             runbook,
             startable.risk(),
-            FlowNode.of(
-                PlannedSteps.of(
-                    pinned, KnownText.beforeAnyStart(pinned.definition(), words.language()))),
+            FlowNode.of(PlannedSteps.of(pinned, KnownText.beforeAnyStart(words.language()))),
             form));
   }
 
