@@ -71,6 +71,8 @@ public final class UnpackedArchives {
   /** Types the lines, and fails at the first that does not end as expected. */
   public void play(String transcript, Map<String, String> variables) throws IOException {
     SortedMap<String, String> environment = environment(variables);
+    // One transcript must not find the credentials of another.
+    environment.put("XDG_CONFIG_HOME", folder.resolve(".config").resolve(transcript).toString());
 
     List<ChildProcess> services = new ArrayList<>();
     try {
@@ -102,7 +104,6 @@ public final class UnpackedArchives {
     SortedMap<String, String> all = new TreeMap<>(variables);
     all.put("PATH", folder.resolve("small/bin") + ":" + System.getenv("PATH"));
     all.put("HOME", folder.toString());
-    all.put("XDG_CONFIG_HOME", folder.resolve(".config").toString());
     all.put("XDG_STATE_HOME", folder.resolve(".state").toString());
     all.put("XDG_CACHE_HOME", folder.resolve(".cache").toString());
     all.put("JAVA_HOME", System.getProperty("java.home"));
