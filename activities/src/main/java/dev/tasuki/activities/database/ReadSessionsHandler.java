@@ -6,7 +6,6 @@ import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.catalogue.database.ReadSessions.Input;
 import dev.tasuki.catalogue.database.ReadSessions.Output;
-import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
 import dev.tasuki.configuration.systems.DeclaredDatabase;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Target;
@@ -35,8 +34,8 @@ public record ReadSessionsHandler(
             "",
             "",
             "",
-            Bilingual.of(Text.of("sessions.undeclared")),
-            Bilingual.of(Text.EMPTY),
+            Text.of("sessions.undeclared"),
+            Text.EMPTY,
             List.of(),
             List.of(),
             Instant.EPOCH);

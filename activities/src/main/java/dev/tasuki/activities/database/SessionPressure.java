@@ -1,7 +1,6 @@
 package dev.tasuki.activities.database;
 
 import dev.tasuki.catalogue.database.ReadSessions;
-import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
 import dev.tasuki.configuration.systems.DeclaredDatabase;
 import dev.tasuki.diagnosis.rule.Phrases;
 import dev.tasuki.values.message.ShortList;
@@ -161,8 +160,8 @@ record SessionPressure(
         database.name(),
         database.namespaces().stream().findFirst().orElse(""),
         cause,
-        Bilingual.of(summary),
-        Bilingual.of(Text.join(" ", holders)),
+        summary,
+        Text.join(" ", holders),
         offered.stream().map(DatabaseSession::key).toList(),
         namesOf(offered),
         listed.at());

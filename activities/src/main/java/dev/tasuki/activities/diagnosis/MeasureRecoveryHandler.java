@@ -85,7 +85,7 @@ public record MeasureRecoveryHandler(
         result.by(),
         result.before(),
         result.after(),
-        result.summary().followedBy(note),
+        Text.join(" ", result.summary(), note),
         result.series());
   }
 }

@@ -85,10 +85,7 @@ public record FindingOrigins(Tracer tracer, long deadline) {
   }
 
   private static FaultOrigin origin(TraceFault.Output traced) {
-    Text commit =
-        traced.origin().en().isEmpty()
-            ? Text.EMPTY
-            : Text.translated(traced.origin().en(), traced.origin().ja());
+    Text commit = traced.origin().isEmpty() ? Text.EMPTY : traced.origin();
     if (!traced.way().equals("git")) {
       return new FaultOrigin(commit, Text.EMPTY, Optional.of(traced));
     }

@@ -8,7 +8,6 @@ import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.catalogue.argocd.ReadPauseStatus;
 import dev.tasuki.catalogue.gitops.TraceFault;
-import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.util.Optional;
@@ -24,7 +23,7 @@ public record ReadPauseStatusHandler(KubernetesClients clients, GitRepositories 
             .filter(one -> one.isInForce() || one.isOver());
     if (found.isEmpty()) {
       return new ReadPauseStatus.Output(
-          "gone", false, "", false, Bilingual.of(Text.of("pause.gone", input.application())));
+          "gone", false, "", false, Text.of("pause.gone", input.application()));
     }
     AutosyncPause pause = found.get();
     if (pause.isOver()) {
@@ -61,6 +60,6 @@ public record ReadPauseStatusHandler(KubernetesClients clients, GitRepositories 
         seen,
         pause.revision(),
         pause.differing().isEmpty(),
-        Bilingual.of(Text.join(" ", summary, pause.effectOfSync())));
+        Text.join(" ", summary, pause.effectOfSync()));
   }
 }

@@ -14,7 +14,6 @@ import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.catalogue.gitops.ReadSyncStatus;
-import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Text;
@@ -55,7 +54,7 @@ public record ReadSyncStatusHandler(KubernetesClients clients, GitRepositories r
                   : seen
                       ? Text.of("gitops.not-deployed", controller, hash, says(source.deployer()))
                       : Text.of("gitops.not-seen", controller, hash, says(source.deployer()));
-          return new ReadSyncStatus.Output(seen, deployed, Bilingual.of(summary));
+          return new ReadSyncStatus.Output(seen, deployed, summary);
         });
   }
 

@@ -14,7 +14,6 @@ import dev.tasuki.activities.outbound.OutsideText;
 import dev.tasuki.activities.outbound.SystemFailure;
 import dev.tasuki.catalogue.git.GitContracts;
 import dev.tasuki.catalogue.gitops.TraceFault;
-import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Offer;
 import dev.tasuki.catalogue.kubernetes.fixes.Offers;
 import dev.tasuki.record.Target;
@@ -66,8 +65,8 @@ public record Tracer(
     if (control.chain().isEmpty() || !control.chain().getFirst().deploys()) {
       return new TraceFault.Output(
           control.reverts() ? "manual" : "direct",
-          Bilingual.of(Text.EMPTY),
-          Bilingual.of(notice),
+          Text.EMPTY,
+          notice.rendered(),
           NOBODY,
           TraceFault.GitFix.NONE,
           Offer.none());
@@ -102,8 +101,8 @@ public record Tracer(
     Optional<FaultySync> sync = finding.sync().filter(_ -> found.deployer().equals(nearest));
     return new TraceFault.Output(
         way,
-        Bilingual.of(finding.origin()),
-        Bilingual.of(Text.join(" ", notes.stream().filter(one -> !one.isEmpty()).toList())),
+        finding.origin().rendered(),
+        Text.join(" ", notes.stream().filter(one -> !one.isEmpty()).toList()).rendered(),
         deployer(found.deployer(), pauseHolds && found.deployer().equals(nearest), sync),
         finding.fix(),
         Offer.none());

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.tasuki.catalogue.ContractSchema.Input;
 import dev.tasuki.catalogue.ContractSchema.Output;
+import dev.tasuki.values.message.BothLanguages;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.ValueType;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
@@ -41,6 +43,16 @@ final class SchemaReader {
         }
       };
 
+  /** Describes the JSON of a text in {@link BothLanguages}. It has no instances. */
+  @TypeName("kubernetes.Diagnose.Wording")
+  record TextSchema(
+      @Describe(value = "In English.", example = "Service/api selects no pod.")
+          @Bounds(max = "" + Text.LONGEST_RENDERED)
+          String en,
+      @Describe(value = "In Japanese.", example = "Service/api に一致する Pod がありません。")
+          @Bounds(max = "" + Text.LONGEST_RENDERED)
+          String ja) {}
+
   private SchemaReader() {}
 
   static ContractSchema read(Class<? extends Record> input, Class<?> output) {
@@ -53,6 +65,11 @@ final class SchemaReader {
 
   /** The component that has the annotations of this one. */
   private static RecordComponent declared(RecordComponent component) {
+    if (inner(component.getGenericType()).equals(Optional.of(TextSchema.class))
+        && !component.isAnnotationPresent(BothLanguages.class)) {
+      throw new IllegalArgumentException(
+          component + " needs @BothLanguages, so that runbooks can read it");
+    }
     SameAs same = component.getAnnotation(SameAs.class);
     if (same == null) {
       return component;
@@ -170,7 +187,7 @@ final class SchemaReader {
       }
     }
     if (type instanceof Class<?> plain) {
-      return type(plain);
+      return type(plain == Text.class ? TextSchema.class : plain);
     }
     throw unknown(type);
   }
@@ -231,6 +248,9 @@ final class SchemaReader {
 
   /** The record within a type: itself, what is optional, or the items of a list. */
   private static Optional<Class<?>> inner(Type type) {
+    if (type == Text.class) {
+      return Optional.of(TextSchema.class);
+    }
     if (type instanceof Class<?> plain) {
       return plain.isRecord() || plain.isSealed() ? Optional.of(plain) : Optional.empty();
     }

@@ -1,6 +1,5 @@
 package dev.tasuki.diagnosis;
 
-import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Cause;
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Change;
@@ -130,8 +129,8 @@ public final class Diagnoser {
         workload.map(Workload::desired).orElse(0L),
         workload.map(Workload::available).orElse(0L),
         found,
-        Bilingual.of(paragraphs.finding()),
-        Bilingual.of(paragraphs.details(changes)),
+        paragraphs.finding().rendered(),
+        paragraphs.details(changes).rendered(),
         changes,
         Stream.concat(situation.path().stream().map(Workload::resource), services.stream())
             .map(ApiObject::key)
@@ -142,12 +141,12 @@ public final class Diagnoser {
         more.size(),
         more.stream().limit(20).toList(),
         harm.seen(),
-        Bilingual.of(harm.text()),
+        harm.text().rendered(),
         leads.stream()
             .map(
                 one ->
                     new Lead(
-                        one.namespace(), ShortText.of(one.object(), 400), Bilingual.of(one.text())))
+                        one.namespace(), ShortText.of(one.object(), 400), one.text().rendered()))
             .toList(),
         Stream.concat(
                 harm.series().stream(),
@@ -238,7 +237,7 @@ public final class Diagnoser {
             suspect.pod(),
             suspect.container(),
             ranked.depth >= 0,
-            Bilingual.of(suspect.summary()),
+            suspect.summary().rendered(),
             worded(
                 Stream.concat(context.revert(suspect).stream(), context.evidence(suspect).stream())
                     .toList()),
@@ -252,7 +251,7 @@ public final class Diagnoser {
     return cause.with(offers.of(cause, context.origin(suspect).trace()));
   }
 
-  private static List<Bilingual> worded(Collection<Text> texts) {
-    return texts.stream().limit(LISTED).map(Bilingual::of).toList();
+  private static List<Text> worded(Collection<Text> texts) {
+    return texts.stream().limit(LISTED).map(Text::rendered).toList();
   }
 }

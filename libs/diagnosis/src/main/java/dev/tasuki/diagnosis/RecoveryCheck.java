@@ -1,6 +1,5 @@
 package dev.tasuki.diagnosis;
 
-import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Cause;
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
@@ -47,7 +46,7 @@ public final class RecoveryCheck {
     // A fix may delete a pod or a Job, but a workload that has vanished has not recovered.
     if (!situation.subject().exists()
         && asked.of().matches("(Deployment|StatefulSet|DaemonSet)/.+")) {
-      Bilingual missing = Bilingual.of(Text.of("diagnosis.gone", asked.of(), asked.namespace()));
+      Text missing = Text.of("diagnosis.gone", asked.of(), asked.namespace()).rendered();
       return new MeasureRecovery.Output(false, false, "diagnosis", "", "", missing, List.of());
     }
     SnapshotMetrics measured = new SnapshotMetrics(situation);
@@ -119,7 +118,7 @@ public final class RecoveryCheck {
               series.signal().word(),
               before,
               "",
-              Bilingual.of(Text.of("recovery.no-data", series.title(), before)),
+              Text.of("recovery.no-data", series.title(), before).rendered(),
               kept));
     }
     double value = lately.getAsDouble();
@@ -142,7 +141,7 @@ public final class RecoveryCheck {
             series.signal().word(),
             before,
             series.shown(value),
-            Bilingual.of(summary),
+            summary.rendered(),
             kept));
   }
 
@@ -153,7 +152,7 @@ public final class RecoveryCheck {
             .filter(one -> one.related() && !hasPassed(snapshot, one))
             .findFirst();
     if (found.harmed() || cause.isPresent()) {
-      Bilingual seen = found.harmed() ? found.harm() : cause.orElseThrow().summary();
+      Text seen = found.harmed() ? found.harm() : cause.orElseThrow().summary();
       // In a whole namespace, a cause that harms nobody may have nothing to do with the change.
       boolean remains = found.harmed() || !snapshot.asked().of().isEmpty();
       return new MeasureRecovery.Output(false, remains, "diagnosis", "", "", seen, List.of());
@@ -170,7 +169,7 @@ public final class RecoveryCheck {
             ? Phrases.sentences(Text.of("recovery.no-cause"), untried(situation))
             : Text.of("recovery.unread", Phrases.some(unread));
     return new MeasureRecovery.Output(
-        unread.isEmpty(), false, "diagnosis", "", "", Bilingual.of(summary), List.of());
+        unread.isEmpty(), false, "diagnosis", "", "", summary.rendered(), List.of());
   }
 
   private static Text untried(Situation situation) {

@@ -77,7 +77,8 @@ class DiagnosisTest {
         .singleElement()
         .satisfies(
             cause ->
-                assertThat(cause.symptoms().getFirst().en()).contains(logged.substring(0, 20)));
+                assertThat(cause.symptoms().getFirst().english())
+                    .contains(logged.substring(0, 20)));
   }
 
   @Test
@@ -106,7 +107,7 @@ class DiagnosisTest {
         Diagnoser.of(
             Recordings.about(Recordings.of("release-crashes.broken"), "Pod/db-7c9d8b6f5d-x2x4z"));
     assertThat(answer.workload()).isEqualTo("Deployment/db");
-    assertThat(answer.finding().en())
+    assertThat(answer.finding().english())
         .startsWith("Pod/db-7c9d8b6f5d-x2x4z does not exist")
         .contains("would roll back");
   }
@@ -201,7 +202,7 @@ class DiagnosisTest {
             snapshot.logs(),
             Stream.concat(snapshot.answered().stream(), Stream.of("billing/Service")).toList(),
             List.of());
-    assertThat(Diagnoser.of(read).finding().en())
+    assertThat(Diagnoser.of(read).finding().english())
         .contains("Service/ledger does not exist in namespace billing");
   }
 
@@ -238,6 +239,6 @@ class DiagnosisTest {
         ApiObject.MANAGED_BY, Json.mapper().valueToTree(new ManagedBy("argocd", "shop", "")));
     Cause cause = Diagnoser.of(Recordings.with(snapshot, service.toString())).causes().getFirst();
     assertThat(cause.managedBy().tool()).isEqualTo("argocd");
-    assertThat(cause.fix().text().en()).contains("Argo CD (shop) manages it");
+    assertThat(cause.fix().text().english()).contains("Argo CD (shop) manages it");
   }
 }

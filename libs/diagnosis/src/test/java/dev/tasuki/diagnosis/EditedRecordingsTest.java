@@ -137,7 +137,7 @@ class EditedRecordingsTest {
     Snapshot whole = Recordings.of(fault + ".broken");
     Snapshot slow = Recordings.without(whole, kind, Unread.Why.SLOW);
     assertThat(causes(slow)).isEqualTo(causes(whole));
-    assertThat(Diagnoser.of(slow).finding().en()).contains(kind + " (too slow)");
+    assertThat(Diagnoser.of(slow).finding().english()).contains(kind + " (too slow)");
     assertThat(Reads.next(slow)).doesNotContain(new Read.All(kind, whole.asked().namespace()));
   }
 }

@@ -82,6 +82,6 @@ class JobRerunTest {
 
   private static String advice(Snapshot snapshot) {
     assertThat(fix(snapshot).action()).isEqualTo(Fix.Action.MANUAL);
-    return fix(snapshot).text().en();
+    return fix(snapshot).text().english();
   }
 }

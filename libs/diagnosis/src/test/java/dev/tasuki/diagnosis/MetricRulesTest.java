@@ -80,7 +80,7 @@ final class MetricRulesTest {
         Diagnoser.of(new MeasuredShop(1).slow(1, "inventory", "api", "web").snapshot());
 
     assertThat(found.harmed()).isTrue();
-    assertThat(found.finding().en())
+    assertThat(found.finding().english())
         .startsWith("Since ")
         .containsSubsequence("latency of Deployment/web", "begins in Deployment/inventory");
     assertThat(found.series())
@@ -153,7 +153,8 @@ final class MetricRulesTest {
         .singleElement()
         .satisfies(
             lead ->
-                assertThat(lead.summary().en()).contains("CPU throttling", "Deployment/inventory"));
+                assertThat(lead.summary().english())
+                    .contains("CPU throttling", "Deployment/inventory"));
   }
 
   @Test
@@ -221,7 +222,7 @@ final class MetricRulesTest {
             .slow(.5, "payments", "api", "web")
             .snapshot();
     assertThat(Recordings.causes(snapshot)).containsExactly("slow Deployment/payments manual");
-    assertThat(Diagnoser.of(snapshot).finding().en().contains("Pod/batch-x2x4z"))
+    assertThat(Diagnoser.of(snapshot).finding().english().contains("Pod/batch-x2x4z"))
         .isEqualTo(mentioned);
   }
 
@@ -320,7 +321,7 @@ final class MetricRulesTest {
     assertThat(result)
         .extracting("by", "gone", "remains")
         .containsExactly("latency", gone, remains);
-    assertThat(result.summary().en())
+    assertThat(result.summary().english())
         .contains("Before the change, the latency of Deployment/api was " + result.before());
   }
 
@@ -363,7 +364,7 @@ final class MetricRulesTest {
     MeasureRecovery.Output result = RecoveryCheck.of(snapshot, snapshot.at());
 
     assertThat(result.gone()).isFalse();
-    assertThat(result.summary().en()).contains("Deployment/car does not exist");
+    assertThat(result.summary().english()).contains("Deployment/car does not exist");
   }
 
   @Test
@@ -460,7 +461,7 @@ final class MetricRulesTest {
     assertThat(first.source()).isEqualTo(mistake == null ? "rpc" : "Istio");
     assertThat(Diagnoser.of(snapshot).leads())
         .hasSize(mistake == null ? 0 : 1)
-        .allSatisfy(lead -> assertThat(lead.summary().en()).contains(mistake));
+        .allSatisfy(lead -> assertThat(lead.summary().english()).contains(mistake));
   }
 
   @ParameterizedTest

@@ -37,7 +37,8 @@ class NoisyClusterTest {
     assertThat(Diagnoser.of(snapshot).leads())
         .extracting(Lead::object)
         .containsExactly("Deployment/web");
-    assertThat(Diagnoser.of(snapshot).finding().en()).contains("app:v2", "Only its time links");
+    assertThat(Diagnoser.of(snapshot).finding().english())
+        .contains("app:v2", "Only its time links");
   }
 
   @ParameterizedTest

@@ -66,7 +66,7 @@ final class OverloadTest {
   void callsThatTimeOutSinceASurgeAreItsEffectAndNoLead() {
     Snapshot snapshot = surge(3).logging("web", timeouts(90, 25, 60)).snapshot();
     assertThat(Recordings.causes(snapshot)).containsExactly(MORE_REPLICAS);
-    assertThat(Diagnoser.of(snapshot).finding().en())
+    assertThat(Diagnoser.of(snapshot).finding().english())
         .contains("upstream timed out", "wait before it takes them up");
     assertThat(Diagnoser.of(snapshot).leads()).isEmpty();
   }
@@ -87,7 +87,7 @@ final class OverloadTest {
         new MeasuredShop(1)
             .with(REQUESTS, "api", ago -> ago > 12 ? 4 : ago > 3 ? 10 : 40)
             .logging("web", timeouts(90, 25, 60));
-    assertThat(Diagnoser.of(shop.snapshot()).finding().en())
+    assertThat(Diagnoser.of(shop.snapshot()).finding().english())
         .contains("Since " + NOW.minusSeconds(180) + ", the request rate");
   }
 
@@ -133,7 +133,7 @@ final class OverloadTest {
                 .logging("web", answers(status, until + 30, until, count))
                 .snapshot());
     assertThat(found.harmed()).isFalse();
-    assertThat(found.harm().en())
+    assertThat(found.harm().english())
         .contains(
             told
                 ? "Deployment/web answered at least 60 requests"

@@ -10,6 +10,7 @@ import dev.tasuki.diagnosis.snapshot.ApiFields;
 import dev.tasuki.diagnosis.snapshot.Snapshot;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
@@ -30,11 +31,12 @@ class RealSoftwareTest {
     Diagnose.Output found = Diagnoser.of(snapshot);
 
     assertThat(Recordings.causes(snapshot))
-        .as(found.finding().en())
+        .as(found.finding().english())
         .isEqualTo(ApiFields.texts(recorded.path("causes")));
-    assertThat(found.finding().en()).contains(recorded.path("says").asText());
+    assertThat(found.finding().english()).contains(recorded.path("says").asText());
     assertThat(found.harmed()).isEqualTo(recorded.path("harmed").asBoolean());
-    assertThat(found.finding().ja()).doesNotContain(" has answered ", " times since ");
+    assertThat(found.finding().in(Locale.JAPANESE))
+        .doesNotContain(" has answered ", " times since ");
   }
 
   @Test
@@ -63,7 +65,7 @@ class RealSoftwareTest {
 
     assertThat(Recordings.causes(marked)).isEmpty();
     assertThat(Diagnoser.of(marked).harmed()).isTrue();
-    assertThat(Diagnoser.of(marked).finding().en())
+    assertThat(Diagnoser.of(marked).finding().english())
         .contains("has answered 500", "No rule names a cause", "A lead: ")
         .doesNotContain("No cause was found");
   }
@@ -96,9 +98,9 @@ class RealSoftwareTest {
     Cause cause = Diagnoser.of(snapshot).causes().getFirst();
 
     assertThat(cause.error()).isEqualTo("ConfigMap/rows:pay-1");
-    assertThat(cause.summary().en()).contains("api.cardpay.example", "The provider is down.");
-    assertThat(cause.summary().ja()).contains("決済事業者");
-    assertThat(cause.fix().text().en()).endsWith("./status");
+    assertThat(cause.summary().english()).contains("api.cardpay.example", "The provider is down.");
+    assertThat(cause.summary().in(Locale.JAPANESE)).contains("決済事業者");
+    assertThat(cause.fix().text().english()).endsWith("./status");
   }
 
   @ParameterizedTest
@@ -116,6 +118,7 @@ class RealSoftwareTest {
 
     assertThat(Recordings.causes(snapshot))
         .containsExactly("dependency Deployment/payments manual");
-    assertThat(Diagnoser.of(snapshot).leads().getFirst().summary().en()).contains("rows.yaml", why);
+    assertThat(Diagnoser.of(snapshot).leads().getFirst().summary().english())
+        .contains("rows.yaml", why);
   }
 }

@@ -3,12 +3,13 @@ package dev.tasuki.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
 import dev.tasuki.diagnosis.snapshot.ApiFields;
 import dev.tasuki.diagnosis.snapshot.Snapshot;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,24 +24,24 @@ class RecordedFaultsTest {
   @MethodSource("cases")
   void aFaultGetsItsCausesAndNoOthers(JsonNode fault) {
     Snapshot snapshot = Recordings.of(fault.path("name").asText() + ".broken");
-    Bilingual finding = Diagnoser.of(snapshot).finding();
+    Text finding = Diagnoser.of(snapshot).finding();
     assertThat(Recordings.causes(snapshot))
-        .as(finding.en())
+        .as(finding.english())
         .isEqualTo(
             ApiFields.texts(fault.path("causes")).stream()
                 .map(cause -> cause.replace("$NS", snapshot.asked().namespace()))
                 .toList());
     assertThat(ApiFields.texts(fault.path("says")))
-        .allSatisfy(part -> assertThat(finding.en()).contains(part));
-    assertThat(finding.en()).contains(snapshot.asked().namespace()).hasSizeLessThan(1100);
-    assertThat(finding.ja()).contains("。");
+        .allSatisfy(part -> assertThat(finding.english()).contains(part));
+    assertThat(finding.english()).contains(snapshot.asked().namespace()).hasSizeLessThan(1100);
+    assertThat(finding.in(Locale.JAPANESE)).contains("。");
   }
 
   @ParameterizedTest
   @MethodSource("cases")
   void whatLooksAlikeAndIsHealthyHasNoCauseAndGetsNoAllClear(JsonNode fault) {
     Snapshot snapshot = Recordings.of(fault.path("name").asText() + ".healthy");
-    assertThat(Diagnoser.of(snapshot).finding().en())
+    assertThat(Diagnoser.of(snapshot).finding().english())
         .startsWith("No cause was found")
         .contains("not an all-clear");
     assertThat(Recordings.causes(Recordings.about(snapshot, ""))).isEmpty();
@@ -54,7 +55,7 @@ class RecordedFaultsTest {
         List.of("Service", "EndpointSlice", "ConfigMap", "Event", "ReplicaSet", "Deployment")) {
       Diagnose.Output answer = Diagnoser.of(Recordings.denying(healthy, kind));
       assertThat(answer.causes()).as(kind).isEmpty();
-      assertThat(answer.finding().en())
+      assertThat(answer.finding().english())
           .contains(kind + " (denied)")
           .doesNotContain("does not exist");
     }

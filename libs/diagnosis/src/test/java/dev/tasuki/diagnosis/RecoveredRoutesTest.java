@@ -33,9 +33,9 @@ final class RecoveredRoutesTest {
     scanner();
 
     assertThat(Recordings.causes(snapshot())).isEmpty();
-    assertThat(Diagnoser.of(snapshot()).harm().en()).startsWith("No route keeps failing now");
+    assertThat(Diagnoser.of(snapshot()).harm().english()).startsWith("No route keeps failing now");
     assertThat(recovery().gone()).isTrue();
-    assertThat(recovery().summary().en()).doesNotContain("/admin.php");
+    assertThat(recovery().summary().english()).doesNotContain("/admin.php");
   }
 
   @Test
@@ -45,7 +45,7 @@ final class RecoveredRoutesTest {
     requests("/checkout", 504, 650, 800, 1_090);
 
     assertThat(recovery().gone()).isTrue();
-    assertThat(recovery().summary().en()).endsWith("since: GET /checkout.");
+    assertThat(recovery().summary().english()).endsWith("since: GET /checkout.");
   }
 
   @Test
@@ -135,7 +135,8 @@ final class RecoveredRoutesTest {
   private void assertCheckoutFails() {
     MeasureRecovery.Output result = recovery();
     assertThat(result.remains()).isTrue();
-    assertThat(result.summary().en()).startsWith("GET /checkout of Deployment/web has answered");
+    assertThat(result.summary().english())
+        .startsWith("GET /checkout of Deployment/web has answered");
   }
 
   private void outageOf(String path) {

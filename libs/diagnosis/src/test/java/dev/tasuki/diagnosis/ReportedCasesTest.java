@@ -20,7 +20,7 @@ class ReportedCasesTest {
   @MethodSource("cases")
   void aReportedCaseGetsItsRightAnswer(JsonNode report) {
     Snapshot snapshot = Recordings.reported(report.path("name").asText());
-    String finding = Diagnoser.of(snapshot).finding().en();
+    String finding = Diagnoser.of(snapshot).finding().english();
     assertThat(Recordings.causes(snapshot))
         .as(finding)
         .isEqualTo(ApiFields.texts(report.path("causes")));

@@ -2,8 +2,9 @@ package dev.tasuki.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
+import dev.tasuki.values.message.Text;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -46,7 +47,7 @@ final class RouteAndTitleTest {
           """)
   void aFixHasATitleUnlessItIsAdvice(String recording, String english, String japanese) {
     assertThat(Diagnoser.of(Recordings.software(recording)).causes().getFirst().fix().title())
-        .extracting(Bilingual::en, Bilingual::ja)
+        .extracting(Text::english, text -> text.in(Locale.JAPANESE))
         .containsExactly(english, japanese);
   }
 
@@ -71,7 +72,7 @@ final class RouteAndTitleTest {
                 .getFirst()
                 .fix()
                 .title()
-                .en())
+                .english())
         .isEqualTo(title);
   }
 }

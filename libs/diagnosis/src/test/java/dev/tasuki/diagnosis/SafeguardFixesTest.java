@@ -83,7 +83,7 @@ class SafeguardFixesTest {
   void aPolicyThatCameWithItsPodsKeepsItsRulesAndAdmitsTheCaller() {
     Fix fix = fix(policyCreated(BEFORE_ITS_PODS));
 
-    assertThat(fix.title().en()).isEqualTo("Allow Deployment/web in NetworkPolicy/db");
+    assertThat(fix.title().english()).isEqualTo("Allow Deployment/web in NetworkPolicy/db");
     assertThat(fix.after()).isEqualTo(fix.before().replaceFirst("]$", "," + WEB_RULE + "]"));
     assertThat(fix.known()).isFalse();
     assertThat(
@@ -134,7 +134,7 @@ class SafeguardFixesTest {
             "{'podSelector':{'matchLabels':{'app':'web'}},'policyTypes':['Egress']}");
     Fix fix = fix(closed);
 
-    assertThat(fix.text().en()).contains("Deployment/db on port 5432", "DNS on port 53");
+    assertThat(fix.text().english()).contains("Deployment/db on port 5432", "DNS on port 53");
     assertThat(Recordings.causes(setting(closed, fix.object(), fix.field(), fix.after())))
         .noneMatch(cause -> cause.startsWith("network-policy"));
   }
@@ -218,6 +218,6 @@ class SafeguardFixesTest {
 
   private static String advice(Snapshot snapshot) {
     assertThat(fix(snapshot).action()).isEqualTo(Fix.Action.MANUAL);
-    return fix(snapshot).text().en();
+    return fix(snapshot).text().english();
   }
 }

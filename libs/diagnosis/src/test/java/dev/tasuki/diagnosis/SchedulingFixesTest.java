@@ -53,7 +53,8 @@ class SchedulingFixesTest {
             "/spec/nodeSelector",
             "{'kubernetes.io/hostname':'node-b'}");
     assertThat(causes(pinned)).containsExactly("node-cordoned Node/node-b manual");
-    assertThat(Diagnoser.of(pinned).finding().en()).contains("compromised-workload-quarantine");
+    assertThat(Diagnoser.of(pinned).finding().english())
+        .contains("compromised-workload-quarantine");
   }
 
   @ParameterizedTest
@@ -156,6 +157,6 @@ class SchedulingFixesTest {
   void whatAWholePodRequestsIsComparedWithTheNodes() {
     Snapshot snapshot = setting(cordoned(), "Pod/", "/spec/resources", "{'requests':{'cpu':'8'}}");
     assertThat(causes(snapshot)).containsExactly("request-too-large Deployment/api manual");
-    assertThat(Diagnoser.of(snapshot).finding().en()).contains("cpu 8");
+    assertThat(Diagnoser.of(snapshot).finding().english()).contains("cpu 8");
   }
 }

@@ -28,14 +28,14 @@ final class SlownessSourceTest {
   void aNodeIsNamedIfOnlyTheCallsThatEnterOrLeaveItAreSlow() {
     Snapshot snapshot = slowAroundN2("n1", "n3").snapshot();
     assertThat(Recordings.causes(snapshot)).containsExactly("node-slow Node/n2 manual");
-    assertThat(Diagnoser.of(snapshot).finding().en())
+    assertThat(Diagnoser.of(snapshot).finding().english())
         .contains("enter or leave node n2")
         .doesNotContain("just as well");
   }
 
   @Test
   void betweenTwoNodesBothAreNamed() {
-    assertThat(Diagnoser.of(slowAroundN2("n1", "n1").snapshot()).finding().en())
+    assertThat(Diagnoser.of(slowAroundN2("n1", "n1").snapshot()).finding().english())
         .contains("just as well", "node n1", "node n2");
   }
 

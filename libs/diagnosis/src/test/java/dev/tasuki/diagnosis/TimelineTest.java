@@ -53,7 +53,7 @@ class TimelineTest {
                   .put("name", "shop")
                   .put("namespace", "");
             });
-    assertThat(Diagnoser.of(snapshot).details().en())
+    assertThat(Diagnoser.of(snapshot).details().english())
         .contains("Service/db in Secrets, which are not read", "helm get manifest shop");
   }
 

@@ -193,7 +193,7 @@ class WorkloadFixesTest {
       snapshot = setting(snapshot, set, "/metadata/ownerReferences/0/kind", "'Canary'");
     }
     assertThat(causes(snapshot)).containsExactly("release Canary/api manual");
-    assertThat(Diagnoser.of(snapshot).finding().en())
+    assertThat(Diagnoser.of(snapshot).finding().english())
         .contains("template of ReplicaSet/api-ccccccccc");
   }
 
@@ -202,7 +202,7 @@ class WorkloadFixesTest {
     Snapshot snapshot =
         setting(
             crashing("panic: nil map"), "Pod/", "/metadata/ownerReferences/0/kind", "'CloneSet'");
-    assertThat(Diagnoser.of(snapshot).finding().en())
+    assertThat(Diagnoser.of(snapshot).finding().english())
         .contains("panic: nil map")
         .doesNotContain("release");
   }
@@ -235,6 +235,6 @@ class WorkloadFixesTest {
             "/metadata/managedFields",
             "[{'manager':'helm','time':'%s','fieldsV1':{'f:spec':{%s}}}]"
                 .formatted(snapshot.at(), owned));
-    assertThat(Diagnoser.of(snapshot).finding().en()).contains(said);
+    assertThat(Diagnoser.of(snapshot).finding().english()).contains(said);
   }
 }

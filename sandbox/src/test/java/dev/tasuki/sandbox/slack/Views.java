@@ -5,7 +5,6 @@ import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
-import dev.tasuki.runs.finding.FindingText;
 import dev.tasuki.runs.finding.RunFinding;
 import dev.tasuki.runs.signed.AlertOrigin;
 import dev.tasuki.runs.signed.Person;
@@ -298,7 +297,7 @@ public final class Views {
             List.of(),
             List.of(),
             List.of(both("A node is busy.")),
-            List.of(new FindingText("events", "")),
+            List.of(Text.translated("events", "")),
             Optional.empty());
     SortedMap<String, Object> json =
         Json.tree(view(started, "ApiErrors", state, StepState.DONE, List.of()));
@@ -317,7 +316,7 @@ public final class Views {
     return Json.convert(json, RunView.class);
   }
 
-  private static FindingText both(String text) {
-    return new FindingText(text, text);
+  private static Text both(String text) {
+    return Text.translated(text, text);
   }
 }

@@ -80,7 +80,7 @@ final class FindingAnswers {
   record Series(String title, String unit, Instant since, double usual, double latest) {
     static Series of(RunFinding.Measured it) {
       return new Series(
-          line(it.title().en()),
+          line(it.title().english()),
           it.unit(),
           it.since(),
           rounded(it.usual()),

@@ -35,9 +35,12 @@ final class OpenApiTest {
           "openapi.yml");
   private static final String SCHEMAS = "\n  schemas:\n";
 
-  /** These have no record: Temporal's codec protocol, and a kind of string. */
+  /**
+   * These have no record: Temporal's codec protocol, a kind of string, and a text in both
+   * languages.
+   */
   private static final List<String> WRITTEN_BY_HAND =
-      List.of("ClickId", "TemporalPayload", "TemporalPayloads");
+      List.of("ClickId", "FindingText", "TemporalPayload", "TemporalPayloads");
 
   private enum Color {
     RED,

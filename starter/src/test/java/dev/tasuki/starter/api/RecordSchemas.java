@@ -13,6 +13,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.incidents.model.IncidentCommand;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.json.LeavesOutEmpty;
+import dev.tasuki.values.message.BothLanguages;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.time.Instant;
@@ -149,6 +150,11 @@ final class RecordSchemas {
 
   private static ObjectNode field(BeanPropertyDefinition field, ObjectNode owner) {
     JsonNode written = owner.path("properties").path(field.getName());
+    if (field.getAccessor().hasAnnotation(BothLanguages.class)) {
+      ObjectNode schema = use(field.getPrimaryType(), written);
+      schema.findParent("$ref").put("$ref", REFERENCE + "FindingText");
+      return schema;
+    }
     boolean clickId = written.path("$ref").asText().equals(REFERENCE + "ClickId");
     return clickId && field.getRawPrimaryType() == String.class
         ? written.deepCopy()

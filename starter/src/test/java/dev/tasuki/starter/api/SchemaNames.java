@@ -48,7 +48,6 @@ import dev.tasuki.protocol.oncall.OnCallView;
 import dev.tasuki.protocol.oncall.ShiftRequest;
 import dev.tasuki.record.Target;
 import dev.tasuki.runs.breaker.Breaker;
-import dev.tasuki.runs.finding.FindingText;
 import dev.tasuki.runs.finding.RunFinding;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.FixOrigin;
@@ -133,7 +132,6 @@ final class SchemaNames {
           entry(FixOrigin.class, "FixOrigin"),
           entry(RunFinding.class, "RunFinding"),
           entry(RunFinding.Measured.class, "FindingSeries"),
-          entry(FindingText.class, "FindingText"),
           entry(LockSummary.class, "LockSummary"),
           entry(LockSummary.Standing.class, "LockStanding"),
           entry(Breaker.class, "Breaker"),

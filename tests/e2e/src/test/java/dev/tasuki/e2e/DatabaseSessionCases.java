@@ -102,7 +102,8 @@ abstract class DatabaseSessionCases {
     assertThat(
             Await.until(
                 PATIENCE,
-                () -> read(Duration.ZERO).summary().en().matches(".* has 0 of .* a session\\.")))
+                () ->
+                    read(Duration.ZERO).summary().english().matches(".* has 0 of .* a session\\.")))
         .isTrue();
   }
 
@@ -121,7 +122,9 @@ abstract class DatabaseSessionCases {
 
     waiters.forEach(CompletableFuture::join);
     assertThat(holder.isValid(0)).isFalse();
-    assertThat(Await.until(PATIENCE, () -> read(Duration.ZERO).summary().en().contains("has 3 of")))
+    assertThat(
+            Await.until(
+                PATIENCE, () -> read(Duration.ZERO).summary().english().contains("has 3 of")))
         .isTrue();
     assertThat(end(found, () -> {})).isFalse();
     assertThat(bystander.isValid(0)).isTrue();
@@ -189,7 +192,7 @@ abstract class DatabaseSessionCases {
     Connection working = session("begin", UPDATE);
     int limit =
         Integer.parseInt(
-            await("1 (0 idle").summary().en().replaceFirst(".* of its (\\d+) .*", "$1"));
+            await("1 (0 idle").summary().english().replaceFirst(".* of its (\\d+) .*", "$1"));
     while (opened.size() < limit * 0.8) {
       var _ = session();
     }
@@ -215,7 +218,7 @@ abstract class DatabaseSessionCases {
 
     ReadSessions.Output found = read(Duration.ZERO);
     assertThat(found.cause()).isEmpty();
-    assertThat(found.holders().en()).isEmpty();
+    assertThat(found.holders().english()).isEmpty();
     assertThat(preview(ofBilling)).contains("does not end the session");
     assertThat(end(ofBilling, () -> {})).isFalse();
     assertThat(holder.isValid(0)).isTrue();
@@ -226,7 +229,7 @@ abstract class DatabaseSessionCases {
     var _ = session();
     int limit =
         Integer.parseInt(
-            await("1 (1 idle").summary().en().replaceFirst(".* of its (\\d+) .*", "$1"));
+            await("1 (1 idle").summary().english().replaceFirst(".* of its (\\d+) .*", "$1"));
     String own = database.database();
     declare("billing");
     while (opened.size() < limit * 0.9) {

@@ -72,6 +72,6 @@ final class PostgresSessionsIT extends DatabaseSessionCases {
         .hasMessageContaining("grant it pg_read_all_stats");
 
     server.execute("grant pg_read_all_stats to reader");
-    assertThat(read(Duration.ZERO).holders().en()).contains("probe@127.0.0.1");
+    assertThat(read(Duration.ZERO).holders().english()).contains("probe@127.0.0.1");
   }
 }

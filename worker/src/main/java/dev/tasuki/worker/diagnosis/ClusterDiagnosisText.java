@@ -1,7 +1,6 @@
 package dev.tasuki.worker.diagnosis;
 
 import dev.tasuki.activities.diagnosis.ClusterSurvey;
-import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Cause;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Unread;
@@ -122,8 +121,8 @@ final class ClusterDiagnosisText {
         : first;
   }
 
-  private String said(Bilingual wording) {
-    return language.equals(Locale.JAPANESE) ? wording.ja() : wording.en();
+  private String said(Text wording) {
+    return wording.in(language);
   }
 
   private void paragraph(String line) {

@@ -1,6 +1,5 @@
 package dev.tasuki.worker.diagnosis;
 
-import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Cause;
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Change;
@@ -255,12 +254,12 @@ final class DiagnosisText {
     }
   }
 
-  private List<String> said(List<Bilingual> wordings) {
+  private List<String> said(List<Text> wordings) {
     return wordings.stream().map(this::said).toList();
   }
 
-  private String said(Bilingual wording) {
-    return language.equals(Locale.JAPANESE) ? wording.ja() : wording.en();
+  private String said(Text wording) {
+    return wording.in(language);
   }
 
   private void line(int depth, String line) {

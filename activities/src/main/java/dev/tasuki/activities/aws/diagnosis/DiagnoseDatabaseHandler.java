@@ -12,7 +12,6 @@ import dev.tasuki.catalogue.aws.DiagnoseDatabase;
 import dev.tasuki.catalogue.aws.DiagnoseDatabase.Input;
 import dev.tasuki.catalogue.aws.DiagnoseDatabase.Kind;
 import dev.tasuki.catalogue.aws.DiagnoseDatabase.Output;
-import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
 import dev.tasuki.catalogue.kubernetes.diagnosis.FindingDetails;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -91,7 +90,7 @@ public record DiagnoseDatabaseHandler(AwsCalls aws, InstantSource clock)
     parts.addAll(leads);
     return new Output(
         causes,
-        Bilingual.of(Text.join(" ", parts.stream().filter(part -> !part.isEmpty()).toList())),
+        Text.join(" ", parts.stream().filter(part -> !part.isEmpty()).toList()),
         db.name(),
         db.cluster(),
         new DatabaseStorage(db, input).growth(),

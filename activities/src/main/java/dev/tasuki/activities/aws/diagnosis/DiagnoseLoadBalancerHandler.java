@@ -9,7 +9,6 @@ import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.catalogue.aws.DiagnoseLoadBalancer.Input;
 import dev.tasuki.catalogue.aws.DiagnoseLoadBalancer.Kind;
 import dev.tasuki.catalogue.aws.DiagnoseLoadBalancer.Output;
-import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
 import dev.tasuki.catalogue.kubernetes.diagnosis.FindingDetails;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -107,7 +106,7 @@ public record DiagnoseLoadBalancerHandler(AwsCalls aws, InstantSource clock)
     double requests = traffic.map(one -> one.sum(BalancerTraffic.REQUESTS, groups)).orElse(0.0);
     return new Output(
         found.stream().map(Found::kind).distinct().toList(),
-        Bilingual.of(Text.join(" ", parts.stream().filter(part -> !part.isEmpty()).toList())),
+        Text.join(" ", parts.stream().filter(part -> !part.isEmpty()).toList()),
         first.map(TargetGroup::arn).orElse(""),
         first.map(TargetGroup::outliers).orElse(List.of()),
         requests > 0 && traffic.orElseThrow().complete(),

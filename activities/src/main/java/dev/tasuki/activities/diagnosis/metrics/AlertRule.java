@@ -3,7 +3,6 @@ package dev.tasuki.activities.diagnosis.metrics;
 import dev.tasuki.activities.outbound.SystemAnswer;
 import dev.tasuki.activities.outbound.SystemFailure;
 import dev.tasuki.catalogue.alert.QueryPrometheus;
-import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
 import dev.tasuki.catalogue.kubernetes.diagnosis.KeptSeries;
 import dev.tasuki.catalogue.kubernetes.diagnosis.MeasureRecovery;
 import dev.tasuki.values.message.ShortText;
@@ -104,8 +103,7 @@ public record AlertRule(
             .flatMap(it -> course(it, compared, since, now))
             .stream()
             .toList();
-    return Optional.of(
-        new MeasureRecovery.Output(gone, !gone, "alert", was, is, Bilingual.of(summary), series));
+    return Optional.of(new MeasureRecovery.Output(gone, !gone, "alert", was, is, summary, series));
   }
 
   /**
@@ -163,7 +161,7 @@ public record AlertRule(
             KeptSeries.OF_AN_ALERT,
             Unit.COUNT.word(),
             ShortText.of(of, 320),
-            Bilingual.of(Text.of("recovery.alert-series", alert)),
+            Text.of("recovery.alert-series", alert),
             fired,
             threshold.limit(),
             points));

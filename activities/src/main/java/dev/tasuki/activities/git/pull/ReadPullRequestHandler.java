@@ -5,7 +5,6 @@ import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.catalogue.git.GitContracts;
 import dev.tasuki.catalogue.git.ReadPullRequest;
-import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
 import java.util.Locale;
 
 /** Tells whether a pull request can be merged. */
@@ -18,6 +17,6 @@ public record ReadPullRequestHandler(GitRepositories repositories)
             repositories.named(input.repository(), attempt.call().target()),
             new GitContracts.Branches(input.repository(), input.base(), input.branch()));
     return new ReadPullRequest.Output(
-        state.standing().name().toLowerCase(Locale.ROOT), Bilingual.of(state.summary()));
+        state.standing().name().toLowerCase(Locale.ROOT), state.summary());
   }
 }

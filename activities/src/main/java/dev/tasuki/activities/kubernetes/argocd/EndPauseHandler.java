@@ -6,7 +6,6 @@ import dev.tasuki.activities.kubernetes.object.OneObject;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
 import dev.tasuki.catalogue.argocd.EndPause;
-import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +20,7 @@ public record EndPauseHandler(KubernetesClients clients)
     ArgoApplication read = new ArgoApplication(place.getToChange(contract().name()));
     AutosyncPause pause = new AutosyncPause(read);
     Map<String, Object> facts = PauseAutosyncHandler.identity(read);
-    EndPause.Output on = new EndPause.Output(true, Bilingual.of(Text.EMPTY));
+    EndPause.Output on = new EndPause.Output(true, Text.EMPTY);
     if (pause.isOver()) {
       return Prepared.nothing(
           facts,
@@ -31,8 +30,7 @@ public record EndPauseHandler(KubernetesClients clients)
     }
     Text because = pause.reasonToAsk(input.revision(), input.objects());
     if (!because.isEmpty()) {
-      return Prepared.nothing(
-          facts, List.of(because), new EndPause.Output(false, Bilingual.of(because)), false);
+      return Prepared.nothing(facts, List.of(because), new EndPause.Output(false, because), false);
     }
     return Prepared.change(
         facts,

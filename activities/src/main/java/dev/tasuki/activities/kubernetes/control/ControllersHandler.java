@@ -4,7 +4,6 @@ import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.catalogue.gitops.FindControllers;
-import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
 import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Optional;
@@ -36,11 +35,9 @@ public record ControllersHandler(KubernetesClients clients)
         control.chain().stream().map(Controller::shown).toList(),
         first.filter(one -> one.kind().equals(Controller.APPLICATION)).isPresent()
             && againstPause.isEmpty(),
-        Bilingual.of(
-            Text.join(
-                " ",
-                Stream.concat(
-                        control.notice().stream(), againstPause.map(Control::whyNoPause).stream())
-                    .toList())));
+        Text.join(
+            " ",
+            Stream.concat(control.notice().stream(), againstPause.map(Control::whyNoPause).stream())
+                .toList()));
   }
 }

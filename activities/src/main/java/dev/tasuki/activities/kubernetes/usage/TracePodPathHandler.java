@@ -3,7 +3,6 @@ package dev.tasuki.activities.kubernetes.usage;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHandler;
-import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Change;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
 import dev.tasuki.catalogue.kubernetes.traffic.TestConnection;
@@ -75,8 +74,8 @@ public record TracePodPathHandler(KubernetesClients clients, PodWork allowed)
         caller.isPresent() && !addresses.isEmpty() && mayTestIn(input.namespace()),
         policy.map(ApiObject::name).orElse(""),
         policy.map(ApiObject::namespace).orElse(""),
-        Bilingual.of(cause),
-        Bilingual.of(policy.map(TracePodPathHandler::lastWrite).orElse(Text.EMPTY)));
+        cause,
+        policy.map(TracePodPathHandler::lastWrite).orElse(Text.EMPTY));
   }
 
   private boolean mayTestIn(String namespace) {

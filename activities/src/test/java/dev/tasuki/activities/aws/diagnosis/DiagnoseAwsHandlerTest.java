@@ -8,8 +8,8 @@ import dev.tasuki.activities.dispatch.Calls;
 import dev.tasuki.activities.dispatch.RecordingAttempt;
 import dev.tasuki.catalogue.aws.DiagnoseAws;
 import dev.tasuki.catalogue.kubernetes.diagnosis.AwsResource;
-import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
 import dev.tasuki.catalogue.kubernetes.diagnosis.FindingDetails;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -74,9 +74,10 @@ class DiagnoseAwsHandlerTest {
         .satisfies(
             cause -> {
               assertThat(cause.object()).isEqualTo("orders");
-              assertThat(cause.summary().en()).startsWith("taro called RebootDBInstance on orders");
+              assertThat(cause.summary().english())
+                  .startsWith("taro called RebootDBInstance on orders");
               assertThat(cause.evidence())
-                  .extracting(Bilingual::en)
+                  .extracting(Text::english)
                   .containsExactly("An error of Deployment/api points at orders: \"refused\".");
             });
     assertThat(found.details().changes())
@@ -84,8 +85,8 @@ class DiagnoseAwsHandlerTest {
         .containsExactly("ModifyDBInstance", "RebootDBInstance");
     assertThat(found.details().leads())
         .singleElement()
-        .satisfies(lead -> assertThat(lead.en()).contains("reports"));
-    assertThat(found.finding().en())
+        .satisfies(lead -> assertThat(lead.english()).contains("reports"));
+    assertThat(found.finding().english())
         .containsSubsequence("taro called RebootDBInstance on orders", "by time only", "reports")
         .doesNotContain("AddTags", "DeleteDB", "StopDB");
     assertThat(aws.asked()).filteredOn(one -> !one.contains("GetMetricData")).hasSize(2);
@@ -100,7 +101,9 @@ class DiagnoseAwsHandlerTest {
     Instant began = attempt.instant();
     DiagnoseAws.Output found = read(database("orders", "refused"));
     assertThat(found.complete()).isFalse();
-    assertThat(found.finding().en()).contains("not read to its end").doesNotContain("no recent");
+    assertThat(found.finding().english())
+        .contains("not read to its end")
+        .doesNotContain("no recent");
     assertThat(Duration.between(began, attempt.instant()))
         .isEqualTo(
             Duration.ofMillis(500)
@@ -115,11 +118,11 @@ class DiagnoseAwsHandlerTest {
         .thenError(400, "AccessDeniedException", "no right");
     DiagnoseAws.Output found = read(database("orders", "refused"));
     assertThat(found.complete()).isFalse();
-    assertThat(found.finding().en())
+    assertThat(found.finding().english())
         .contains("AWS Health could not be checked", "CloudTrail could not be checked")
         .doesNotContain("no recent change", "no open issue");
     assertThat(found.details().unchecked())
-        .extracting(Bilingual::en)
+        .extracting(Text::english)
         .contains("CloudTrail could not be checked (AccessDeniedException).");
   }
 
@@ -162,8 +165,8 @@ class DiagnoseAwsHandlerTest {
     DiagnoseAws.Output found = read(database("orders", error));
 
     assertThat(found.causes()).hasSize(cause ? 1 : 0);
-    assertThat(found.finding().en().contains("CPUUtilization of orders rose from 17% to 97%"))
-        .as(found.finding().en())
+    assertThat(found.finding().english().contains("CPUUtilization of orders rose from 17% to 97%"))
+        .as(found.finding().english())
         .isEqualTo(lately > 90);
   }
 
@@ -171,7 +174,7 @@ class DiagnoseAwsHandlerTest {
   void aCloudWatchThatGivesNoAnswerIsNamedAndFailsNothing() {
     aws.then(200, NONE).then(200, NONE).then(HttpExchange::close);
 
-    assertThat(read(database("orders", "refused")).finding().en())
+    assertThat(read(database("orders", "refused")).finding().english())
         .contains("CloudWatch could not be checked");
   }
 }

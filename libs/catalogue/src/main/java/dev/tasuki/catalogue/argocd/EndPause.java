@@ -8,7 +8,8 @@ import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.TypeName;
-import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
+import dev.tasuki.values.message.BothLanguages;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 
 /**
@@ -55,5 +56,6 @@ public final class EndPause {
       @Describe(
               value = "Why it needs an approval; empty if it is on.",
               example = "{ en: A sync would also change Deployment/web. }")
-          Bilingual because) {}
+          @BothLanguages
+          Text because) {}
 }

@@ -8,7 +8,8 @@ import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.git.GitContracts;
 import dev.tasuki.catalogue.gitops.TraceFault;
-import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
+import dev.tasuki.values.message.BothLanguages;
+import dev.tasuki.values.message.Text;
 
 /** {@code argocd.pause-status}: whether the reason for a pause of auto-sync is gone. */
 public final class ReadPauseStatus {
@@ -65,5 +66,6 @@ public final class ReadPauseStatus {
       @Describe(
               value = "The state in a sentence, and what a sync would change.",
               example = "{ en: Git still has the fault. }")
-          Bilingual summary) {}
+          @BothLanguages
+          Text summary) {}
 }

@@ -7,8 +7,9 @@ import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Timing;
 import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.kubernetes.diagnosis.AwsResource;
-import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
 import dev.tasuki.catalogue.kubernetes.diagnosis.FindingDetails;
+import dev.tasuki.values.message.BothLanguages;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.List;
 
@@ -60,7 +61,8 @@ public final class DiagnoseAws {
               value =
                   "The causes, other events with the latest first, and what could not be checked, to be shown as it is.",
               example = "{ en: CloudTrail has no change of orders. }")
-          Bilingual finding,
+          @BothLanguages
+          Text finding,
       @Describe(
               value = "The same finding in parts, which the run keeps and shows as a card.",
               example = "{ causes: [ { object: orders } ] }")

@@ -8,8 +8,9 @@ import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.Timing;
 import dev.tasuki.catalogue.TypeName;
-import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
 import dev.tasuki.catalogue.kubernetes.diagnosis.FindingDetails;
+import dev.tasuki.values.message.BothLanguages;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.List;
 
@@ -60,7 +61,8 @@ public final class DiagnoseDatabase {
               value =
                   "The causes with what to do, and what could not be read, to be shown as it is.",
               example = "{ en: orders has 3 of 100 GiB free. }")
-          Bilingual finding,
+          @BothLanguages
+          Text finding,
       @Describe(
               value = "The instance that has the first cause; otherwise the writer.",
               example = "orders-1")

@@ -8,8 +8,9 @@ import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.Timing;
 import dev.tasuki.catalogue.TypeName;
-import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
 import dev.tasuki.catalogue.kubernetes.diagnosis.FindingDetails;
+import dev.tasuki.values.message.BothLanguages;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.List;
 
@@ -63,7 +64,8 @@ public final class DiagnoseLoadBalancer {
               value =
                   "The causes with what to do, and what could not be read, to be shown as it is.",
               example = "{ en: The target group api has no target. }")
-          Bilingual finding,
+          @BothLanguages
+          Text finding,
       @Describe(
               value = "The ARN of the target group that has the first cause; empty for none.",
               example =

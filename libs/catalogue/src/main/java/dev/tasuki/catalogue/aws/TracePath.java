@@ -6,7 +6,8 @@ import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Timing;
 import dev.tasuki.catalogue.TypeName;
-import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
+import dev.tasuki.values.message.BothLanguages;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.List;
 
@@ -68,11 +69,13 @@ public final class TracePath {
       @Describe(
               value = "That in one sentence.",
               example = "{ en: No rule of sg-0123abcd admits it. }")
-          Bilingual cause,
+          @BothLanguages
+          Text cause,
       @Describe(
               value = "What else blocks, and what was not checked.",
               example = "{ en: NetworkPolicies were not checked. }")
-          Bilingual more,
+          @BothLanguages
+          Text more,
       @Describe(
               value =
                   "The network interfaces of the source and of the destination; empty unless both are in this region of the account.",

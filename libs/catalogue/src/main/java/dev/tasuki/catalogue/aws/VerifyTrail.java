@@ -6,7 +6,8 @@ import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Timing;
 import dev.tasuki.catalogue.TypeName;
-import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
+import dev.tasuki.values.message.BothLanguages;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.List;
 
@@ -58,7 +59,8 @@ public final class VerifyTrail {
       @Describe(
               value = "That in words, with the first problems.",
               example = "{ en: All logs are valid. }")
-          Bilingual summary,
+          @BothLanguages
+          Text summary,
       @Describe(
               value =
                   "The gaps, and the files that are altered, missing or in no digest; the first 100.",
@@ -72,7 +74,8 @@ public final class VerifyTrail {
       @Describe(
               value = "How long they are kept, in words.",
               example = "{ en: No lifecycle rule expires them. }")
-          Bilingual retention) {
+          @BothLanguages
+          Text retention) {
     public Output {
       problems = List.copyOf(problems);
     }

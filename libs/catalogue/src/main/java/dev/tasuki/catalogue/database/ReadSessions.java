@@ -5,7 +5,8 @@ import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.TypeName;
-import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
+import dev.tasuki.values.message.BothLanguages;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -63,11 +64,13 @@ public final class ReadSessions {
           @Bounds(max = "20")
           String cause,
       @Describe(value = "That in one sentence.", example = "{ en: Job/backfill holds a lock. }")
-          Bilingual summary,
+          @BothLanguages
+          Text summary,
       @Describe(
               value = "Who holds the connections, the most first.",
               example = "{ en: Deployment/api has 40. }")
-          Bilingual holders,
+          @BothLanguages
+          Text holders,
       @Describe(
               value =
                   "The sessions whose end would remove the cause, for `sql.end-sessions`. Empty without a `change-login`.",

@@ -4,7 +4,8 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.TypeName;
-import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
+import dev.tasuki.values.message.BothLanguages;
+import dev.tasuki.values.message.Text;
 
 /** {@code git.pull-request}: whether the pull request of a branch can be merged. */
 public final class ReadPullRequest {
@@ -42,5 +43,6 @@ public final class ReadPullRequest {
       @Describe(
               value = "The same in a sentence, with what it waits for.",
               example = "{ en: The pull request waits for 1 more approving review. }")
-          Bilingual summary) {}
+          @BothLanguages
+          Text summary) {}
 }

@@ -7,7 +7,8 @@ import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.TypeName;
-import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
+import dev.tasuki.values.message.BothLanguages;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 
 /**
@@ -96,7 +97,8 @@ public final class FindControllers {
               value =
                   "What becomes of a change in the cluster, and the place to edit; empty if nobody controls the field.",
               example = "{ en: Change spec.maxReplicaCount of ScaledObject shop/api. }")
-          Bilingual where) {
+          @BothLanguages
+          Text where) {
     public Output {
       chain = List.copyOf(chain);
     }

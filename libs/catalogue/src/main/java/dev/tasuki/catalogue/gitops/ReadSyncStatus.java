@@ -8,7 +8,8 @@ import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.git.GitContracts;
 import dev.tasuki.catalogue.git.ReadPullRequest;
-import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
+import dev.tasuki.values.message.BothLanguages;
+import dev.tasuki.values.message.Text;
 
 /** {@code gitops.status}: whether a commit, or a later one that contains it, has arrived. */
 public final class ReadSyncStatus {
@@ -43,5 +44,6 @@ public final class ReadSyncStatus {
       @Describe(
               value = "The same in a sentence, with what the controller says.",
               example = "{ en: Application argocd/shop has deployed 5be3d10. }")
-          Bilingual summary) {}
+          @BothLanguages
+          Text summary) {}
 }

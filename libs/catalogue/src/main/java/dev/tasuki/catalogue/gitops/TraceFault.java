@@ -9,8 +9,9 @@ import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.git.CommitFix;
 import dev.tasuki.catalogue.git.GitContracts;
-import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Offer;
+import dev.tasuki.values.message.BothLanguages;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 
 /**
@@ -82,12 +83,14 @@ public final class TraceFault {
       @Describe(
               value = "The commit and what it changed; empty if none is to blame.",
               example = "{ en: Commit 286a068 changed spec.replicas from 2 to 0. }")
-          Bilingual origin,
+          @BothLanguages
+          Text origin,
       @Describe(
               value =
                   "Why Tasuki cannot fix it in Git, and the place to edit; for the way `git`, what else a revert takes back.",
               example = "{ en: The value stands in 2 places. }")
-          Bilingual note,
+          @BothLanguages
+          Text note,
       @Describe(value = "What deploys it.", example = "{ kind: Application, name: shop }")
           Deployer deployer,
       @Describe(

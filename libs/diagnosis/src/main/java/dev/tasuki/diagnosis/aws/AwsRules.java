@@ -2,7 +2,6 @@ package dev.tasuki.diagnosis.aws;
 
 import dev.tasuki.catalogue.aws.DiagnoseAws;
 import dev.tasuki.catalogue.kubernetes.diagnosis.AwsResource;
-import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
 import dev.tasuki.catalogue.kubernetes.diagnosis.FindingDetails;
 import dev.tasuki.diagnosis.aws.AwsFacts.HealthEvent;
 import dev.tasuki.diagnosis.aws.AwsFacts.TrailChange;
@@ -86,7 +85,7 @@ public final class AwsRules {
     return new DiagnoseAws.Output(
         causes.stream().map(cause -> cause.resource().id()).toList(),
         facts.trailGaps().isEmpty() && facts.healthGaps().isEmpty(),
-        Bilingual.of(Text.join(" ", parts)),
+        Text.join(" ", parts).rendered(),
         details(causes, entries, facts));
   }
 

@@ -1,6 +1,5 @@
 package dev.tasuki.diagnosis.capacity;
 
-import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
 import dev.tasuki.catalogue.kubernetes.diagnosis.DiagnoseCapacity;
 import dev.tasuki.catalogue.kubernetes.diagnosis.DiagnoseCapacity.Action;
 import dev.tasuki.catalogue.kubernetes.diagnosis.DiagnoseCapacity.Kind;
@@ -56,7 +55,7 @@ public record CapacityRules(ClusterObjects cluster, DiagnoseCapacity.Input asked
     parts.add(totals);
     return new DiagnoseCapacity.Output(
         List.copyOf(first.keySet()),
-        Bilingual.of(Text.join(" ", parts.stream().filter(part -> !part.isEmpty()).toList())),
+        Text.join(" ", parts.stream().filter(part -> !part.isEmpty()).toList()).rendered(),
         cluster.unread().isEmpty(),
         waiting(cluster).count(),
         // A higher limit does not help while launches fail.

@@ -1,6 +1,5 @@
 package dev.tasuki.diagnosis.capacity;
 
-import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
 import dev.tasuki.catalogue.kubernetes.diagnosis.DiagnoseNodeLoad;
 import dev.tasuki.catalogue.kubernetes.diagnosis.DiagnoseNodeLoad.Kind;
 import dev.tasuki.catalogue.kubernetes.diagnosis.DiagnoseNodeLoad.Output;
@@ -217,7 +216,7 @@ public record NodeLoadRules(ClusterObjects cluster, ApiObject node, DiagnoseNode
     return new Output(
         node.name(),
         kind,
-        Bilingual.of(Text.join(" ", paragraph)),
+        Text.join(" ", paragraph).rendered(),
         "",
         "",
         FindingDetails.of(Text.EMPTY, causes, List.of(), List.of(), List.of(cluster.gaps())));

@@ -1,7 +1,6 @@
 package dev.tasuki.diagnosis.metrics;
 
 import dev.tasuki.catalogue.alert.QueryPrometheus;
-import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
 import dev.tasuki.catalogue.kubernetes.diagnosis.KeptSeries;
 import dev.tasuki.values.message.ShortText;
 import java.time.Duration;
@@ -41,7 +40,7 @@ public final class SeriesExcerpt {
         series.signal().word(),
         series.signal().unit().word(),
         ShortText.of(series.object(), 320),
-        Bilingual.of(series.title()),
+        series.title().rendered(),
         since,
         usual,
         points);

@@ -3,7 +3,6 @@ package dev.tasuki.diagnosis.rule;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.LongNode;
 import dev.tasuki.catalogue.answer.Masks;
-import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Fix;
 import dev.tasuki.diagnosis.change.WorkloadRelease;
 import dev.tasuki.diagnosis.change.Writes;
@@ -285,8 +284,8 @@ public final class ProposedFix {
         known,
         names,
         thenRestart,
-        Bilingual.of(words),
-        Bilingual.of(title()));
+        words.rendered(),
+        title().rendered());
   }
 
   private Text title() {

@@ -45,7 +45,8 @@ final class CapacityRulesTest {
     assertThat(judge().fix())
         .isEqualTo(
             new Remedy(Action.RAISE_POOL_LIMIT, "", "general", "memory", "1000Gi", "1500Gi"));
-    assertThat(judge().finding().en()).contains("general uses 980Gi of its memory limit of 1000Gi");
+    assertThat(judge().finding().english())
+        .contains("general uses 980Gi of its memory limit of 1000Gi");
   }
 
   @ParameterizedTest
@@ -99,7 +100,7 @@ final class CapacityRulesTest {
         "'status':{'nodeName':'n2'}");
     cluster.warning(
         "n2", "FailedDraining", "Failed to drain node, 1 pods are waiting to be evicted");
-    assertThat(judge().finding().en())
+    assertThat(judge().finding().english())
         .contains("1 pods are waiting to be evicted", "do-not-disrupt");
   }
 
@@ -125,7 +126,7 @@ final class CapacityRulesTest {
         "nodeGroups:\\n- name: own\\n  scaleUp:\\n    status: Backoff\\n    backoffInfo:\\n      errorMessage: no\\n        capacity\\n    lastProbeTime: x";
     cluster.add(
         "ConfigMap", "cluster-autoscaler-status", "", "'data':{'status':'%s'}".formatted(status));
-    assertThat(judge().finding().en())
+    assertThat(judge().finding().english())
         .contains("(no capacity)", "asg-scale-recover with group=own");
   }
 
@@ -133,7 +134,7 @@ final class CapacityRulesTest {
   void overcommitAddsANodeOnlyWhereNoAutoscalerWouldRemoveIt() {
     cluster.pod("api", "'cpu':'5500m'");
     assertThat(judge().fix()).isEqualTo(new Remedy(Action.ADD_NODES, "", "workers", "", "2", "3"));
-    assertThat(judge().finding().en()).contains("short of 1.5 cpu", "shop 5.5");
+    assertThat(judge().finding().english()).contains("short of 1.5 cpu", "shop 5.5");
     assertThat(judge("NodePool").fix()).isEqualTo(Remedy.MANUAL);
     cluster.pod("karpenter", "");
     assertThat(judge().causes()).containsExactly(Kind.OVERCOMMIT);
@@ -157,13 +158,13 @@ final class CapacityRulesTest {
     cluster.add(
         "ResourceQuota", "compute", "'namespace':'shop'", "'spec':{'hard':{'requests.cpu':'20'}}");
     assertThat(judge().causes()).containsExactly(Kind.QUOTA_OVERCOMMIT);
-    assertThat(judge().finding().en()).contains("shop/compute with 20");
+    assertThat(judge().finding().english()).contains("shop/compute with 20");
   }
 
   @Test
   void aKindThatWasNotReadIsNamedFirst() {
     assertThat(judge("NodeClaim").complete()).isFalse();
-    assertThat(judge("NodeClaim").finding().en())
+    assertThat(judge("NodeClaim").finding().english())
         .startsWith("These kinds could not be read")
         .contains("NodeClaim");
   }
@@ -176,8 +177,8 @@ final class CapacityRulesTest {
     FindingDetails details = judge("ConfigMap").details();
 
     FindingDetails.Cause first = details.causes().getFirst();
-    assertThat(details.harm().en()).isEqualTo("Pods that wait for a node: 1.");
-    assertThat(List.of(first.object(), first.summary().en(), first.before(), first.after()))
+    assertThat(details.harm().english()).isEqualTo("Pods that wait for a node: 1.");
+    assertThat(List.of(first.object(), first.summary().english(), first.before(), first.after()))
         .containsExactly(
             "NodePool/general",
             "The NodePool general uses 96 of its cpu limit of 100.",
@@ -186,8 +187,9 @@ final class CapacityRulesTest {
     assertThat(details.causes().get(1).namespace()).isEqualTo("shop");
     assertThat(details.unchecked())
         .singleElement()
-        .satisfies(line -> assertThat(line.en()).contains("ConfigMap"));
-    assertThat(judge().finding().en()).startsWith(first.summary().en() + " " + first.advice().en());
+        .satisfies(line -> assertThat(line.english()).contains("ConfigMap"));
+    assertThat(judge().finding().english())
+        .startsWith(first.summary().english() + " " + first.advice().english());
   }
 
   @Test
@@ -195,6 +197,6 @@ final class CapacityRulesTest {
     pool("general", "'cpu':'100'", "'cpu':'20'");
 
     assertThat(judge().details().causes()).isEmpty();
-    assertThat(judge().details().harm().en()).isEmpty();
+    assertThat(judge().details().harm().english()).isEmpty();
   }
 }

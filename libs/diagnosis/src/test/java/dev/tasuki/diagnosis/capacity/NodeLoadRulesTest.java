@@ -49,14 +49,14 @@ final class NodeLoadRulesTest {
         .hasSize(cause == Kind.CALM ? 0 : 1)
         .allSatisfy(
             it ->
-                assertThat(found.finding().en())
+                assertThat(found.finding().english())
                     .isEqualTo(
-                        it.evidence().getFirst().en()
+                        it.evidence().getFirst().english()
                             + " "
-                            + it.summary().en()
+                            + it.summary().english()
                             + " "
-                            + it.advice().en()));
-    assertThat(found.finding().en()).contains("shop/api-7c9d8-x2x4z");
+                            + it.advice().english()));
+    assertThat(found.finding().english()).contains("shop/api-7c9d8-x2x4z");
   }
 
   @Test
@@ -75,6 +75,6 @@ final class NodeLoadRulesTest {
             "n1", "FreeDiskSpaceFailed", "Failed to garbage collect required amount of images");
     assertThat(judge("io").cause()).isEqualTo(Kind.IO);
     assertThat(judge("disk").cause()).isEqualTo(Kind.DISK);
-    assertThat(judge("disk").finding().en()).contains("stats/summary", "FreeDiskSpaceFailed");
+    assertThat(judge("disk").finding().english()).contains("stats/summary", "FreeDiskSpaceFailed");
   }
 }

@@ -1,11 +1,12 @@
 package dev.tasuki.incidents.model;
 
-import dev.tasuki.runs.finding.FindingText;
 import dev.tasuki.runs.finding.RunFinding;
 import dev.tasuki.runs.signed.FixOrigin;
 import dev.tasuki.runs.view.FindingCard;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.values.message.BothLanguages;
 import dev.tasuki.values.message.ShortText;
+import dev.tasuki.values.message.Text;
 import java.util.Optional;
 
 /**
@@ -19,9 +20,9 @@ import java.util.Optional;
  */
 public record IncidentFinding(
     String object,
-    Optional<FindingText> cause,
+    @BothLanguages Optional<Text> cause,
     Optional<RunFinding.Measured> series,
-    Optional<FindingText> recovery) {
+    @BothLanguages Optional<Text> recovery) {
   private static final int TEXT = 400;
 
   /**
@@ -31,8 +32,7 @@ public record IncidentFinding(
   static Optional<IncidentFinding> of(RunView run) {
     Optional<RunFinding.FoundFault> fault =
         run.results().finding().flatMap(it -> it.causes().stream().findFirst());
-    Optional<FindingText> cause =
-        fault.map(RunFinding.FoundFault::summary).or(() -> causeInOwnWords(run));
+    Optional<Text> cause = fault.map(RunFinding.FoundFault::summary).or(() -> causeInOwnWords(run));
     Optional<RunFinding.Remeasured> recovery =
         run.results().finding().flatMap(RunFinding::recovery);
     Optional<RunFinding.Measured> series =
@@ -52,16 +52,16 @@ public record IncidentFinding(
   }
 
   /** The last message of a diagnosis is a cause only if the diagnosis names a fix for it. */
-  private static Optional<FindingText> causeInOwnWords(RunView run) {
+  private static Optional<Text> causeInOwnWords(RunView run) {
     String words = run.start().origin().map(FixOrigin::finding).orElse("");
     if (words.isEmpty() && run.results().fix().isPresent() && run.changes().isEmpty()) {
       words = run.result().english();
     }
-    return words.isEmpty() ? Optional.empty() : Optional.of(new FindingText(words, ""));
+    return words.isEmpty() ? Optional.empty() : Optional.of(Text.translated(words, ""));
   }
 
-  private static FindingText cut(FindingText text) {
-    return new FindingText(ShortText.of(text.en(), TEXT), ShortText.of(text.ja(), TEXT));
+  private static Text cut(Text text) {
+    return text.rewritten(words -> ShortText.of(words, TEXT));
   }
 
   IncidentFinding withoutSeries() {

@@ -1,7 +1,7 @@
 package dev.tasuki.incidents.model;
 
 import dev.tasuki.record.Mode;
-import dev.tasuki.runs.finding.FindingText;
+import dev.tasuki.values.message.Text;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -27,10 +27,10 @@ public record SuspectedCause(String object, String text, IncidentRun run) {
     }
     Map<String, SuspectedCause> causes = new LinkedHashMap<>();
     for (IncidentRun run : view.runs()) {
-      Optional<FindingText> cause = run.finding().flatMap(IncidentFinding::cause);
+      Optional<Text> cause = run.finding().flatMap(IncidentFinding::cause);
       if (cause.isPresent()) {
         String object = run.finding().orElseThrow().object();
-        String subject = run.target() + " " + (object.isEmpty() ? cause.get().en() : object);
+        String subject = run.target() + " " + (object.isEmpty() ? cause.get().english() : object);
         // A fix only repeats what its diagnosis has found.
         if (!run.mode().equals(Mode.EXECUTE.word()) || !causes.containsKey(subject)) {
           causes.put(subject, new SuspectedCause(object, cause.get().in(language), run));

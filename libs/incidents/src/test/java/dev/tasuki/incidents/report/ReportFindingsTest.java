@@ -9,11 +9,11 @@ import dev.tasuki.incidents.model.IncidentRun;
 import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.incidents.model.SimulatedNight;
 import dev.tasuki.incidents.text.Wording;
-import dev.tasuki.runs.finding.FindingText;
 import dev.tasuki.runs.finding.RunFinding;
 import dev.tasuki.runs.finding.SeriesChart;
 import dev.tasuki.runs.view.UndoState;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 final class ReportFindingsTest {
   private SimulatedNight night = SimulatedNight.whole();
 
-  private static IncidentFinding measured(Optional<FindingText> recovery, double... values) {
+  private static IncidentFinding measured(Optional<Text> recovery, double... values) {
     List<RunFinding.Sample> points =
         IntStream.range(0, values.length)
             .mapToObj(i -> new RunFinding.Sample(minute(3 + 10 * i), values[i]))
@@ -38,7 +38,7 @@ final class ReportFindingsTest {
                 "errors",
                 "share",
                 "Service/web",
-                new FindingText("failing requests", "失敗率"),
+                Text.translated("failing requests", "失敗率"),
                 minute(10),
                 0,
                 points)),
@@ -81,7 +81,7 @@ final class ReportFindingsTest {
     add(
         "execute",
         "done",
-        measured(Optional.of(new FindingText("No request fails.", "")), 0, 0.35, 0.35, 0, 0));
+        measured(Optional.of(Text.translated("No request fails.", "")), 0, 0.35, 0.35, 0, 0));
     add("diagnose", "done", measured(Optional.empty(), 0.1, 0.1));
     ReportChart chart = chart().orElseThrow();
     assertThat(chart.series().changes()).containsExactly(SeriesChart.WIDTH / 2.0);

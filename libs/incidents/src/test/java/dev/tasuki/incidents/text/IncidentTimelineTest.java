@@ -9,7 +9,6 @@ import dev.tasuki.incidents.model.IncidentFinding;
 import dev.tasuki.incidents.model.IncidentRun;
 import dev.tasuki.incidents.model.IncidentWords;
 import dev.tasuki.incidents.model.SimulatedNight;
-import dev.tasuki.runs.finding.FindingText;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.util.List;
@@ -35,7 +34,7 @@ final class IncidentTimelineTest {
     IncidentFinding finding =
         new IncidentFinding(
             "shop/Deployment/web",
-            Optional.of(new FindingText(CAUSE, "Deployment/web がクラッシュしています。")),
+            Optional.of(Text.translated(CAUSE, "Deployment/web がクラッシュしています。")),
             Optional.empty(),
             Optional.empty());
     night.runs.add(

@@ -1,5 +1,6 @@
 package dev.tasuki.runs.finding;
 
+import dev.tasuki.values.message.BothLanguages;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.metrics.Unit;
 import java.time.Instant;
@@ -22,14 +23,14 @@ import java.util.stream.Stream;
  */
 public record RunFinding(
     Instant at,
-    List<FindingText> texts,
-    Optional<FindingText> harm,
+    @BothLanguages List<Text> texts,
+    @BothLanguages Optional<Text> harm,
     List<FoundFault> causes,
     List<String> route,
     List<RecentChange> changes,
     List<Measured> series,
-    List<FindingText> leads,
-    List<FindingText> unchecked,
+    @BothLanguages List<Text> leads,
+    @BothLanguages List<Text> unchecked,
     Optional<Remeasured> recovery,
     Optional<Text> remark) {
   private static final int MOST_OF_A_LIST = 16;
@@ -37,14 +38,14 @@ public record RunFinding(
   /** One with which no run has ended yet. */
   public RunFinding(
       Instant at,
-      List<FindingText> texts,
-      Optional<FindingText> harm,
+      List<Text> texts,
+      Optional<Text> harm,
       List<FoundFault> causes,
       List<String> route,
       List<RecentChange> changes,
       List<Measured> series,
-      List<FindingText> leads,
-      List<FindingText> unchecked,
+      List<Text> leads,
+      List<Text> unchecked,
       Optional<Remeasured> recovery) {
     this(
         at,
@@ -85,9 +86,9 @@ public record RunFinding(
       String object,
       String pod,
       String container,
-      FindingText summary,
-      List<FindingText> evidence,
-      FindingText fix,
+      @BothLanguages Text summary,
+      @BothLanguages List<Text> evidence,
+      @BothLanguages Text fix,
       String before,
       String after) {
     public FoundFault {
@@ -110,7 +111,7 @@ public record RunFinding(
       String signal,
       String unit,
       String object,
-      FindingText title,
+      @BothLanguages Text title,
       Instant since,
       double usual,
       List<Sample> points) {
@@ -123,7 +124,7 @@ public record RunFinding(
   public record Sample(Instant at, double value) {}
 
   /** The harm after a change, with its series up to then. */
-  public record Remeasured(boolean gone, FindingText summary, Optional<Measured> series) {}
+  public record Remeasured(boolean gone, @BothLanguages Text summary, Optional<Measured> series) {}
 
   public RunFinding with(Remeasured measured) {
     return new RunFinding(

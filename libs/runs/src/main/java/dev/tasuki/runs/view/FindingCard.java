@@ -1,7 +1,6 @@
 package dev.tasuki.runs.view;
 
 import dev.tasuki.record.Mode;
-import dev.tasuki.runs.finding.FindingText;
 import dev.tasuki.runs.finding.RunFinding;
 import dev.tasuki.runs.signed.AlertOrigin;
 import dev.tasuki.runs.signed.FixOrigin;
@@ -145,11 +144,11 @@ public record FindingCard(
    * A {@code finish} without the key {@code finding}, as in the runs of earlier releases, quotes
    * its diagnoses in its message, which may have been cut within one of them.
    */
-  private static String without(String message, List<FindingText> quoted) {
+  private static String without(String message, List<Text> quoted) {
     String rest = message;
     for (String paragraph :
         quoted.stream()
-            .flatMap(it -> Stream.of(it.en(), it.ja()))
+            .flatMap(it -> Stream.of(it.english(), it.in(Locale.JAPANESE)))
             .filter(it -> !it.isEmpty())
             .toList()) {
       rest = rest.replace(paragraph, "").strip();

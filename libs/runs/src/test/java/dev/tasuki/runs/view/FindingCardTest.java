@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.tasuki.record.Mode;
-import dev.tasuki.runs.finding.FindingText;
 import dev.tasuki.runs.finding.RunFinding;
 import dev.tasuki.runs.finding.SeriesChart;
 import dev.tasuki.runs.signed.FixOrigin;
@@ -25,8 +24,8 @@ class FindingCardTest {
   private static final String PARAGRAPH =
       "POST /cart fails. Deployment/api crashes. Its log says so.";
 
-  private static FindingText both(String text) {
-    return new FindingText(text, "和 " + text);
+  private static Text both(String text) {
+    return Text.translated(text, "和 " + text);
   }
 
   private static RunFinding finding(String pod) {

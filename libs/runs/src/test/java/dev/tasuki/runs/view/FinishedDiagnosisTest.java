@@ -2,11 +2,11 @@ package dev.tasuki.runs.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.runs.finding.FindingText;
 import dev.tasuki.runs.finding.RunFinding;
 import dev.tasuki.runs.signed.Triage;
 import dev.tasuki.runs.view.parts.RunProposal;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -111,7 +111,7 @@ class FinishedDiagnosisTest {
 
   @Test
   void aFindingIsLaidOutInRowsInsteadOfItsParagraph() {
-    FindingText paragraph = new FindingText("All of it in one paragraph.", "");
+    Text paragraph = Text.translated("All of it in one paragraph.", "");
     RunFinding.FoundFault cause =
         new RunFinding.FoundFault(
             "crash",
@@ -119,26 +119,26 @@ class FinishedDiagnosisTest {
             "Deployment/api",
             "api-1",
             "app",
-            new FindingText("Revision 4 crashes.", "リビジョン 4 がクラッシュしています。"),
-            List.of(new FindingText("12 × \u001b[2Jpanic", "")),
-            new FindingText("A fix would roll back.", ""),
+            Text.translated("Revision 4 crashes.", "リビジョン 4 がクラッシュしています。"),
+            List.of(Text.translated("12 × \u001b[2Jpanic", "")),
+            Text.translated("A fix would roll back.", ""),
             "4",
             "3");
     RunFinding finding =
         new RunFinding(
             SampleRuns.START,
             List.of(paragraph),
-            Optional.of(new FindingText("35% of requests fail.", "")),
+            Optional.of(Text.translated("35% of requests fail.", "")),
             List.of(cause),
             List.of("Service/api", "Deployment/api"),
             List.of(),
             List.of(),
             List.of(),
-            List.of(new FindingText("events", "")),
+            List.of(Text.translated("events", "")),
             Optional.empty());
     SortedMap<String, Object> json =
         Json.tree(diagnosis(RunState.DONE, Map.of("finding", finding, "fix", "Roll back api")));
-    json.put("now", "done: " + paragraph.en());
+    json.put("now", "done: " + paragraph.english());
     json.remove("nowText");
     RunView view = Json.convert(json, RunView.class);
 
@@ -159,7 +159,7 @@ class FinishedDiagnosisTest {
       Waits for  nobody
       Your next  ./tasuki fix 7f3ak29q5d   (Roll back api)
       """)
-        .doesNotContain(paragraph.en());
+        .doesNotContain(paragraph.english());
     assertThat(text(view, Locale.JAPANESE)).containsPattern("原因 +リビジョン 4 が");
   }
 

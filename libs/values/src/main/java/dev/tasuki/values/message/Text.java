@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -42,6 +44,9 @@ import org.jspecify.annotations.Nullable;
 public final class Text {
   /** Says nothing. */
   public static final Text EMPTY = literal("");
+
+  /** The most characters that {@link #rendered} keeps of each language. */
+  public static final int LONGEST_RENDERED = 1600;
 
   private static final Pattern CONTROLS = Pattern.compile("\\p{Cntrl}+");
 
@@ -100,7 +105,7 @@ public final class Text {
     return Bundles.keyInCatalogue(english).map(Text::of).orElseGet(() -> unkeyed(english));
   }
 
-  /** A sentence of a table that has both languages itself. */
+  /** A sentence that comes in both languages. If its Japanese is empty, the English is shown. */
   public static Text translated(String english, String japanese) {
     return new Text(List.of(TextForm.TRANSLATED, english, japanese), english);
   }
@@ -234,6 +239,16 @@ public final class Text {
     return new Text(TextForm.rewrite(form, change), change.apply(english));
   }
 
+  /**
+   * As one line of bounded length in each language, without its keys. See {@link BothLanguages}.
+   */
+  public Text rendered() {
+    Text line = oneLine();
+    return translated(
+        ShortText.of(line.english, LONGEST_RENDERED),
+        ShortText.of(line.in(Locale.JAPANESE).replace("。 ", "。"), LONGEST_RENDERED));
+  }
+
   /** With spaces in place of line breaks and other control characters. */
   public Text oneLine() {
     return new Text(
@@ -268,6 +283,9 @@ public final class Text {
 
   @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
   static Text read(Object form) {
+    if (form instanceof Map<?, ?> both && both.get("en") instanceof String english) {
+      return translated(english, Objects.toString(both.get("ja"), ""));
+    }
     return new Text(form, TextForm.english(form).orElseGet(form::toString));
   }
 

@@ -49,7 +49,13 @@ final class TextForm {
       case SENTENCES -> arguments.stream().reduce((said, next) -> ended(said, language) + next);
       case TIME -> first.map(times);
       case TRANSLATED ->
-          Bundles.isJapanese(language) ? arguments.stream().skip(1).findFirst() : first;
+          Bundles.isJapanese(language)
+              ? arguments.stream()
+                  .skip(1)
+                  .filter(japanese -> !japanese.isEmpty())
+                  .findFirst()
+                  .or(() -> first)
+              : first;
       default -> Bundles.fill(StoredKeys.key(key), arguments, language);
     };
   }

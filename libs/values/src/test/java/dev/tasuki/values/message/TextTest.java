@@ -8,6 +8,7 @@ import dev.tasuki.values.json.Json;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,6 +19,34 @@ class TextTest {
       whyText = Text.beside(why, whyText);
       texts = Text.beside(lines, texts);
     }
+  }
+
+  record Found(
+      @BothLanguages Text summary,
+      @BothLanguages List<Text> leads,
+      @BothLanguages Optional<Text> harm) {}
+
+  @Test
+  void aTextForRunbooksIsWrittenAsOneBoundedLineInEachLanguage() {
+    Found found =
+        new Found(Text.of("tested.cases", 2), List.of(Text.literal("a\nb")), Optional.empty());
+
+    assertThat(Json.write(found))
+        .isEqualTo(
+            """
+        {"summary":{"en":"2 cases","ja":"ケース 2 件"},"leads":[{"en":"a b","ja":"a b"}]}""");
+    assertThat(Text.literal("x".repeat(5000)).rendered().in(Locale.JAPANESE)).hasSize(1600);
+  }
+
+  @Test
+  void bothLanguagesAreWrittenAgainExactlyAsAReleaseStoredThem() {
+    String stored =
+        """
+        {"summary":{"en":" a\\nb","ja":""},"leads":[],"harm":{"en":"","ja":"あ。 い"}}""";
+    Found found = Json.read(stored, Found.class);
+
+    assertThat(Json.write(found)).isEqualTo(stored);
+    assertThat(found.summary().in(Locale.JAPANESE)).isEqualTo(" a\nb");
   }
 
   @Test

@@ -3,6 +3,7 @@ package dev.tasuki.e2e.upgrade;
 import com.fasterxml.jackson.databind.JavaType;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Beside;
+import dev.tasuki.values.message.BothLanguages;
 import dev.tasuki.values.message.Text;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.RecordComponent;
@@ -48,6 +49,10 @@ record RecordSamples(Map<String, List<?>> given) {
           Text.class,
           List.of(Text.of("template.nothing"), Text.unkeyed("a"), Text.EMPTY));
 
+  private static final RecordSamples TRANSLATED =
+      new RecordSamples(
+          Map.of("Text", List.of(Text.translated("a", "あ"), Text.translated("", ""))));
+
   List<?> of(JavaType type) {
     Class<?> raw = type.getRawClass();
     List<?> known = given.getOrDefault(raw.getSimpleName(), SCALARS.get(raw));
@@ -80,7 +85,8 @@ record RecordSamples(Map<String, List<?>> given) {
           Json.mapper()
               .getTypeFactory()
               .resolveMemberType(field.getGenericType(), type.getBindings());
-      fields.add(known == null ? of(itsType) : known);
+      RecordSamples samples = field.isAnnotationPresent(BothLanguages.class) ? TRANSLATED : this;
+      fields.add(known == null ? samples.of(itsType) : known);
     }
     List<Object> samples = new ArrayList<>();
     for (int i = 0; i < fields.size(); i++) {

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.BothLanguages;
 import java.lang.reflect.Type;
 import java.util.Map;
 import java.util.TreeMap;
@@ -20,6 +21,10 @@ import java.util.TreeMap;
  */
 record StoredName(JavaType owner, String name) {
   static final JavaType NOTHING = typeOf(void.class);
+  private static final JavaType TEXT_SCHEMA =
+      Json.mapper()
+          .getTypeFactory()
+          .constructFromCanonical("dev.tasuki.catalogue.SchemaReader$TextSchema");
 
   static JavaType typeOf(Type type) {
     return content(Json.mapper().constructType(type));
@@ -65,7 +70,10 @@ record StoredName(JavaType owner, String name) {
     Map<String, JavaType> fields = new TreeMap<>();
     for (BeanPropertyDefinition field : bean.findProperties()) {
       if (field.couldSerialize()) {
-        JavaType type = content(field.getAccessor().getType());
+        JavaType type =
+            field.getAccessor().hasAnnotation(BothLanguages.class)
+                ? TEXT_SCHEMA
+                : content(field.getAccessor().getType());
         boolean unwrapped = field.getAccessor().hasAnnotation(JsonUnwrapped.class);
         fields.putAll(unwrapped ? in(type) : Map.of("." + field.getName(), type));
       }

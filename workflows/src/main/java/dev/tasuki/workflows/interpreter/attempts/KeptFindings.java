@@ -8,10 +8,10 @@ import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
 import dev.tasuki.catalogue.kubernetes.diagnosis.DiagnoseCapacity;
 import dev.tasuki.catalogue.kubernetes.diagnosis.DiagnoseNodeLoad;
 import dev.tasuki.catalogue.kubernetes.diagnosis.MeasureRecovery;
-import dev.tasuki.runs.finding.FindingText;
 import dev.tasuki.runs.finding.RunFinding;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.ShortText;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.Run;
 import java.time.Instant;
 import java.util.List;
@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * trees, because those in the history of an earlier release lack fields.
  */
 final class KeptFindings {
-  private static final FindingText NOTHING = new FindingText("", "");
+  private static final Text NOTHING = Text.translated("", "");
   private static final int LONGEST_VALUE = 200;
   private static final int MOST_CHANGES = 8;
   private static final List<String> WITH_DETAILS =
@@ -105,7 +105,7 @@ final class KeptFindings {
             .map(one -> text(one.path("summary")))
             .toList(),
         Stream.concat(each(answer, "unread"), each(answer, "unchecked"))
-            .map(one -> new FindingText(one.path("what").asText(), ""))
+            .map(one -> Text.translated(one.path("what").asText(), ""))
             .toList(),
         Optional.empty());
   }
@@ -113,7 +113,7 @@ final class KeptFindings {
   /** An earlier release has answered with the paragraph alone, which is then kept as a lead. */
   private static RunFinding ofDetails(String action, JsonNode answer, Instant now) {
     JsonNode details = answer.path("details");
-    List<FindingText> said = List.of(text(answer.path("finding")));
+    List<Text> said = List.of(text(answer.path("finding")));
     return new RunFinding(
         now,
         said,
@@ -205,8 +205,8 @@ final class KeptFindings {
             .toList());
   }
 
-  private static FindingText text(JsonNode both) {
-    return new FindingText(both.path("en").asText(), both.path("ja").asText());
+  private static Text text(JsonNode both) {
+    return Text.translated(both.path("en").asText(), both.path("ja").asText());
   }
 
   private static Instant time(JsonNode time) {

@@ -1,6 +1,5 @@
 package dev.tasuki.workflows.interpreter.walking;
 
-import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Offer;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -18,6 +17,7 @@ import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.context.StepBindings;
 import dev.tasuki.workflows.interpreter.state.Hold;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -120,8 +120,10 @@ final class ExpressionSteps {
     return Json.convert(Expressions.renderTree(template.text(), run.scope.of(node)), Offer.class);
   }
 
-  private static String inLanguageOf(Step.Finish finish, Bilingual text) {
-    return finish.finding().orElseThrow().language().equals("ja") ? text.ja() : text.en();
+  private static String inLanguageOf(Step.Finish finish, Text text) {
+    return finish.finding().orElseThrow().language().equals("ja")
+        ? text.in(Locale.JAPANESE)
+        : text.english();
   }
 
   /**

@@ -4,7 +4,6 @@ import dev.tasuki.runbook.definition.FinishFinding;
 import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.expression.Bindings;
 import dev.tasuki.runbook.expression.Expressions;
-import dev.tasuki.runs.finding.FindingText;
 import dev.tasuki.runs.finding.RunFinding;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
@@ -83,8 +82,8 @@ final class FinishFindings {
   }
 
   private RunFinding stated(FinishFinding.Stated stated, Bindings bindings) {
-    Function<Template, FindingText> line =
-        template -> new FindingText(text(template, bindings, LONGEST_LINE), "");
+    Function<Template, Text> line =
+        template -> Text.translated(text(template, bindings, LONGEST_LINE), "");
     Function<Template, String> value = template -> text(template, bindings, LONGEST_VALUE);
     RunFinding.FoundFault cause =
         new RunFinding.FoundFault(
@@ -96,7 +95,7 @@ final class FinishFindings {
             line.apply(stated.cause()),
             stated.evidence().stream()
                 .map(line)
-                .filter(it -> !it.en().isEmpty())
+                .filter(it -> !it.english().isEmpty())
                 .limit(MOST_EVIDENCE)
                 .toList(),
             line.apply(stated.advice().orElseGet(() -> new Template(""))),
@@ -105,7 +104,7 @@ final class FinishFindings {
     return new RunFinding(
         run.now,
         List.of(),
-        stated.harm().map(line).filter(it -> !it.en().isEmpty()),
+        stated.harm().map(line).filter(it -> !it.english().isEmpty()),
         List.of(cause),
         List.of(),
         List.of(),

@@ -3,9 +3,9 @@ package dev.tasuki.workflows.interpreter.attempts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.runs.finding.FindingText;
 import dev.tasuki.runs.finding.RunFinding;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -40,7 +40,7 @@ class KeptFindingsTest {
     assertThat(found.causes())
         .extracting(RunFinding.FoundFault::object)
         .containsExactly("Service/api");
-    assertThat(found.leads()).extracting(FindingText::en).containsExactly("Elsewhere.");
+    assertThat(found.leads()).extracting(Text::english).containsExactly("Elsewhere.");
     assertThat(found.harm()).isEmpty();
   }
 
@@ -71,7 +71,7 @@ class KeptFindingsTest {
         .extracting(RunFinding.FoundFault::object)
         .containsExactly("Deployment/api", "orders");
     assertThat(found.changes()).extracting(RunFinding.RecentChange::by).containsExactly("taro");
-    assertThat(found.unchecked()).extracting(FindingText::en).containsExactly("Routes.");
+    assertThat(found.unchecked()).extracting(Text::english).containsExactly("Routes.");
   }
 
   @Test
@@ -84,7 +84,7 @@ class KeptFindingsTest {
                 false)
             .orElseThrow();
 
-    assertThat(found.leads()).extracting(FindingText::en).contains("It was rebooted.");
+    assertThat(found.leads()).extracting(Text::english).contains("It was rebooted.");
   }
 
   @Test

@@ -6,7 +6,6 @@ import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.catalogue.aws.TracePath.Input;
 import dev.tasuki.catalogue.aws.TracePath.Output;
-import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Optional;
@@ -35,11 +34,10 @@ public record TracePathHandler(AwsSteps steps) implements ReadingHandler<Input, 
             .toList();
     return new Output(
         first.map(PathRules.Obstacle::resources).orElse(List.of()),
-        Bilingual.of(
-            first
-                .map(PathRules.Obstacle::why)
-                .orElse(Text.of("vpc-path.open", from.address(), to.address()))),
-        Bilingual.of(Text.join(" ", more)),
+        first
+            .map(PathRules.Obstacle::why)
+            .orElse(Text.of("vpc-path.open", from.address(), to.address())),
+        Text.join(" ", more),
         from.isKnown() && to.isKnown()
             ? List.of(from.networkInterface(), to.networkInterface())
             : List.of(),

@@ -7,7 +7,6 @@ import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.catalogue.aws.VerifyTrail.Input;
 import dev.tasuki.catalogue.aws.VerifyTrail.Output;
-import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
 import dev.tasuki.values.message.Text;
 import java.util.Map;
 import java.util.Optional;
@@ -30,17 +29,14 @@ public record VerifyTrailHandler(AwsSteps steps) implements ReadingHandler<Input
     Optional<DayVerification.Result> result = DayVerification.of(step, input.bucket(), day);
     return new Output(
         result.map(found -> verdict(found, day)).orElse("unsigned"),
-        Bilingual.of(result.map(VerifyTrailHandler::summary).orElse(Text.of("digest.none"))),
+        result.map(VerifyTrailHandler::summary).orElse(Text.of("digest.none")),
         result.stream()
             .flatMap(found -> found.problems().stream())
             .limit(LISTED)
             .map(Text::english)
             .toList(),
         retention.filter(kept -> kept.days() < input.retentionDays()).isPresent(),
-        Bilingual.of(
-            retention
-                .map(kept -> kept.against(input.retentionDays()))
-                .orElse(Text.of("digest.kept"))));
+        retention.map(kept -> kept.against(input.retentionDays())).orElse(Text.of("digest.kept")));
   }
 
   private static String verdict(DayVerification.Result result, TrailDay day) {

@@ -10,7 +10,6 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.tasuki.catalogue.aws.state.ComposedRequest.Call;
 import dev.tasuki.catalogue.aws.state.ReadAuditRecording.Input;
 import dev.tasuki.catalogue.aws.state.ReadAuditRecording.Output;
-import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
@@ -62,7 +61,7 @@ final class AuditRecording {
             .orElse(Text.EMPTY);
     return new Output(
         List.copyOf(faults.keySet()),
-        Bilingual.of(inWords),
+        inWords,
         stops.stream().filter(Instant.EPOCH::isBefore).toList(),
         recorder,
         bucket,

@@ -13,7 +13,6 @@ import dev.tasuki.catalogue.aws.ReadMetric;
 import dev.tasuki.catalogue.aws.state.ComposedRequest.Call;
 import dev.tasuki.catalogue.aws.state.ReadDatabase.Input;
 import dev.tasuki.catalogue.aws.state.ReadDatabase.Output;
-import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.time.Instant;
@@ -175,11 +174,10 @@ final class DatabaseRoles {
         : UNKNOWN_LAG;
   }
 
-  private static Bilingual inWords(long lag) {
-    return Bilingual.of(
-        lag == UNKNOWN_LAG
-            ? Text.of("aws-state.lag.unknown")
-            : Text.of("aws-state.lag.known", lag));
+  private static Text inWords(long lag) {
+    return lag == UNKNOWN_LAG
+        ? Text.of("aws-state.lag.unknown")
+        : Text.of("aws-state.lag.known", lag);
   }
 
   private List<String> risks(long lag, Instant restorable, boolean pending) {

@@ -7,7 +7,6 @@ import static dev.tasuki.catalogue.aws.state.AnswerFields.text;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.catalogue.aws.state.ReadLaunchFailure.Input;
 import dev.tasuki.catalogue.aws.state.ReadLaunchFailure.Output;
-import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
 import java.util.List;
@@ -37,10 +36,10 @@ final class LaunchFailure {
             1_000);
     for (Cause cause : causes()) {
       if (Pattern.compile(cause.pattern()).matcher(error).find()) {
-        return new Output(error, cause.word(), Bilingual.of(cause.advice()));
+        return new Output(error, cause.word(), cause.advice());
       }
     }
-    return new Output(error, "other", Bilingual.of(Text.of("launch-failure.other")));
+    return new Output(error, "other", Text.of("launch-failure.other"));
   }
 
   /** AWS lists the newest activities first. */

@@ -7,7 +7,8 @@ import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.aws.CallAws;
-import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
+import dev.tasuki.values.message.BothLanguages;
+import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.List;
 
@@ -63,7 +64,8 @@ public final class ReadAuditRecording {
           @Bounds(max = "11")
           List<String> faults,
       @Describe(value = "`faults`, to be shown.", example = "{ en: the trail is stopped }")
-          Bilingual inWords,
+          @BothLanguages
+          Text inWords,
       @Describe(
               value = "When the trail and the recorder were stopped, if they still are.",
               example = "[ 2026-11-22T09:00:00Z ]")

@@ -7,7 +7,8 @@ import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.aws.CallAws;
-import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
+import dev.tasuki.values.message.BothLanguages;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -74,7 +75,8 @@ public final class ReadDatabase {
               example = "18")
           long lagMillis,
       @Describe(value = "`lagMillis`, to be shown.", example = "{ en: 18 ms behind }")
-          Bilingual lagInWords,
+          @BothLanguages
+          Text lagInWords,
       @Describe(
               value =
                   "The latest time to which it can be restored; the epoch without continuous backups.",

@@ -6,7 +6,8 @@ import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.aws.CallAws;
-import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
+import dev.tasuki.values.message.BothLanguages;
+import dev.tasuki.values.message.Text;
 
 /** {@code aws.autoscaling.launch-failure}: why the last launch of an Auto Scaling group failed. */
 public final class ReadLaunchFailure {
@@ -41,6 +42,6 @@ public final class ReadLaunchFailure {
               example = "spot")
           @Bounds(max = "20")
           String cause,
-      @Describe(value = "What to do about it.", example = "{ en: Spot is short }")
-          Bilingual advice) {}
+      @Describe(value = "What to do about it.", example = "{ en: Spot is short }") @BothLanguages
+          Text advice) {}
 }

@@ -6,7 +6,8 @@ import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.aws.CallAws;
-import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
+import dev.tasuki.values.message.BothLanguages;
+import dev.tasuki.values.message.Text;
 
 /** {@code aws.backup.restore-access}: whether the policy of a backup vault denies a restore. */
 public final class ReadRestoreAccess {
@@ -43,5 +44,6 @@ public final class ReadRestoreAccess {
       @Describe(
               value = "What to do about it; empty for `not-denied`.",
               example = "{ en: Edit the policy }")
-          Bilingual advice) {}
+          @BothLanguages
+          Text advice) {}
 }

@@ -7,7 +7,8 @@ import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.aws.CallAws;
-import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
+import dev.tasuki.values.message.BothLanguages;
+import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.List;
 
@@ -73,8 +74,10 @@ public final class ReadRuleDrift {
           @Bounds(max = "2000")
           List<String> denials,
       @Describe(value = "`lost`, to be shown.", example = "{ en: TCP 5432 from sg-app }")
-          Bilingual lostInWords,
-      @Describe(value = "`added`, to be shown.", example = "{ en: none }") Bilingual addedInWords) {
+          @BothLanguages
+          Text lostInWords,
+      @Describe(value = "`added`, to be shown.", example = "{ en: none }") @BothLanguages
+          Text addedInWords) {
     public Output {
       present = List.copyOf(present);
       lost = List.copyOf(lost);

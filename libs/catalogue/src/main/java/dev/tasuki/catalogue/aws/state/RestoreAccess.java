@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.google.re2j.Pattern;
 import dev.tasuki.catalogue.aws.state.ReadRestoreAccess.Input;
 import dev.tasuki.catalogue.aws.state.ReadRestoreAccess.Output;
-import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
@@ -18,13 +17,12 @@ final class RestoreAccess {
       new ComposedRequest.Call("policy", "backup", "GetBackupVaultAccessPolicy");
   static final List<ComposedRequest> REQUESTS = List.of(POLICY);
 
-  private static final Output NOT_DENIED = new Output("not-denied", Bilingual.of(Text.EMPTY));
+  private static final Output NOT_DENIED = new Output("not-denied", Text.EMPTY);
 
   private RestoreAccess() {}
 
   static Output read(Input input, AwsReads aws) {
-    Output unread =
-        new Output("unknown", Bilingual.of(Text.of("restore-access.unread", input.vault())));
+    Output unread = new Output("unknown", Text.of("restore-access.unread", input.vault()));
     if (input.vault().isEmpty()) {
       return unread;
     }
@@ -55,8 +53,8 @@ final class RestoreAccess {
       return NOT_DENIED;
     }
     return denials.stream().anyMatch(denial -> isCertain(denial, input))
-        ? new Output("denied", Bilingual.of(Text.of("restore-access.denied", input.vault())))
-        : new Output("unknown", Bilingual.of(Text.of("restore-access.conditional", input.vault())));
+        ? new Output("denied", Text.of("restore-access.denied", input.vault()))
+        : new Output("unknown", Text.of("restore-access.conditional", input.vault()));
   }
 
   private static boolean namesAVault(JsonNode statement) {

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.catalogue.aws.state.ComposedRequest.Call;
 import dev.tasuki.catalogue.aws.state.ReadRuleDrift.Input;
 import dev.tasuki.catalogue.aws.state.ReadRuleDrift.Output;
-import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.util.List;
@@ -123,10 +122,9 @@ final class RuleDrift {
     return rules.stream().map(NetworkRule::line).toList();
   }
 
-  private static Bilingual inWords(List<NetworkRule> rules, Text none) {
-    return Bilingual.of(
-        rules.isEmpty()
-            ? none
-            : Text.join(", ", rules.stream().map(NetworkRule::inWords).toList()));
+  private static Text inWords(List<NetworkRule> rules, Text none) {
+    return rules.isEmpty()
+        ? none
+        : Text.join(", ", rules.stream().map(NetworkRule::inWords).toList());
   }
 }

@@ -4,6 +4,8 @@ import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.kubernetes.ManagedBy;
+import dev.tasuki.values.message.BothLanguages;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 
 /** One cause of a failure. */
@@ -40,18 +42,22 @@ public record Cause(
     @Describe(
             value = "The cause in a sentence or two.",
             example = "{ en: Service/api selects no pod. }")
-        Bilingual summary,
+        @BothLanguages
+        Text summary,
     @Describe(value = "What shows it.", example = "[ { en: kubectl-edit changed it 3m ago. } ]")
         @Bounds(max = "6")
-        List<Bilingual> evidence,
+        @BothLanguages
+        List<Text> evidence,
     @Describe(value = "The rivals that were ruled out.", example = "[ { en: node n1 is Ready } ]")
         @Bounds(max = "6")
-        List<Bilingual> ruledOut,
+        @BothLanguages
+        List<Text> ruledOut,
     @Describe(
             value = "What fails because of it.",
             example = "[ { en: Deployment/frontend logs errors. } ]")
         @Bounds(max = "6")
-        List<Bilingual> symptoms,
+        @BothLanguages
+        List<Text> symptoms,
     @Describe(value = "The proposed fix.", example = "{ action: roll-back, toRevision: 40 }")
         Fix fix,
     @Describe(

@@ -7,6 +7,8 @@ import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.TypeName;
+import dev.tasuki.values.message.BothLanguages;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.List;
 
@@ -98,12 +100,14 @@ public final class Diagnose {
       @Describe(
               value = "The causes with their evidence and fixes, to be shown as it is.",
               example = "{ en: Service/api selects no pod. }")
-          Bilingual finding,
+          @BothLanguages
+          Text finding,
       @Describe(
               value =
                   "What was ruled out, what changed and what was checked, to be shown as it is.",
               example = "{ en: Checked 3 workloads. }")
-          Bilingual details,
+          @BothLanguages
+          Text details,
       @Describe(
               value = "Recent changes of the objects on the path, the latest first.",
               example = "[ { object: Service/api, field: spec.selector } ]")
@@ -136,7 +140,8 @@ public final class Diagnose {
       @Describe(
               value = "What fails for users and since when, or that no failed request was seen.",
               example = "{ en: POST /cart has answered 500 for 3m. }")
-          Bilingual harm,
+          @BothLanguages
+          Text harm,
       @Describe(
               value = "What no rule explains, the likeliest first.",
               example = "[ { object: Deployment/api } ]")

@@ -7,6 +7,8 @@ import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Timing;
 import dev.tasuki.catalogue.TypeName;
+import dev.tasuki.values.message.BothLanguages;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.List;
 
@@ -56,7 +58,8 @@ public final class DiagnoseCapacity {
               value =
                   "The causes with what to do, and what could not be read, to be shown as it is.",
               example = "{ en: The NodePool general uses 96 of its 100 cpu. }")
-          Bilingual finding,
+          @BothLanguages
+          Text finding,
       @Describe(value = "Every read succeeded.", example = "true") boolean complete,
       @Describe(value = "The pods that the scheduler finds no node for.", example = "4")
           long waiting,

@@ -8,6 +8,8 @@ import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Timing;
 import dev.tasuki.catalogue.TypeName;
+import dev.tasuki.values.message.BothLanguages;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 
 /** {@code kubernetes.node-load}: what uses up a node's CPU or memory. */
@@ -61,7 +63,8 @@ public final class DiagnoseNodeLoad {
       @Describe(
               value = "The cause with what to do, to be shown as it is.",
               example = "{ en: n1 uses 95 % of its memory. }")
-          Bilingual finding,
+          @BothLanguages
+          Text finding,
       @Describe(value = "The namespace of `deployment`.", example = "shop") @Bounds(max = "63")
           String namespace,
       @Describe(

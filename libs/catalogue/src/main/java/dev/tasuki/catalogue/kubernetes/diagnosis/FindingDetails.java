@@ -3,6 +3,7 @@ package dev.tasuki.catalogue.kubernetes.diagnosis;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.TypeName;
+import dev.tasuki.values.message.BothLanguages;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
@@ -14,7 +15,8 @@ public record FindingDetails(
     @Describe(
             value = "What users suffer; empty if nothing was measured.",
             example = "{ en: 240 requests failed with 5xx. }")
-        Bilingual harm,
+        @BothLanguages
+        Text harm,
     @Describe(value = "The likeliest first.", example = "[ { object: orders } ]") @Bounds(max = "3")
         List<Cause> causes,
     @Describe(
@@ -26,12 +28,14 @@ public record FindingDetails(
             value = "What was seen and is not blamed.",
             example = "[ { en: AWS Health reports an issue in the region. } ]")
         @Bounds(max = "4")
-        List<Bilingual> leads,
+        @BothLanguages
+        List<Text> leads,
     @Describe(
             value = "What could not be checked, and why.",
             example = "[ { en: CloudTrail gave no answer. } ]")
         @Bounds(max = "6")
-        List<Bilingual> unchecked) {
+        @BothLanguages
+        List<Text> unchecked) {
   public FindingDetails {
     causes = causes.stream().limit(3).toList();
     changes = changes.stream().limit(5).toList();
@@ -42,11 +46,11 @@ public record FindingDetails(
   /** Empty texts are left out of the lists. */
   public static FindingDetails of(
       Text harm, List<Cause> causes, List<Change> changes, List<Text> leads, List<Text> unchecked) {
-    return new FindingDetails(Bilingual.of(harm), causes, changes, lines(leads), lines(unchecked));
+    return new FindingDetails(harm.rendered(), causes, changes, lines(leads), lines(unchecked));
   }
 
-  private static List<Bilingual> lines(List<Text> texts) {
-    return texts.stream().filter(text -> !text.isEmpty()).map(Bilingual::of).distinct().toList();
+  private static List<Text> lines(List<Text> texts) {
+    return texts.stream().filter(text -> !text.isEmpty()).map(Text::rendered).distinct().toList();
   }
 
   /** One cause. */
@@ -60,14 +64,17 @@ public record FindingDetails(
       @Describe(
               value = "One sentence.",
               example = "{ en: The database orders is running out of storage. }")
-          Bilingual summary,
+          @BothLanguages
+          Text summary,
       @Describe(
               value = "What shows it.",
               example = "[ { en: orders has 3 of 100 GiB of storage free. } ]")
           @Bounds(max = "4")
-          List<Bilingual> evidence,
+          @BothLanguages
+          List<Text> evidence,
       @Describe(value = "What to check or do; may be empty.", example = "{ en: Stop bulk writes. }")
-          Bilingual advice,
+          @BothLanguages
+          Text advice,
       @Describe(
               value = "The present value of what a fix would change; empty for none.",
               example = "100 GiB")
@@ -82,9 +89,9 @@ public record FindingDetails(
       return new Cause(
           "",
           ShortText.of(object, 255),
-          Bilingual.of(summary),
+          summary.rendered(),
           lines(evidence),
-          Bilingual.of(advice),
+          advice.rendered(),
           "",
           "");
     }

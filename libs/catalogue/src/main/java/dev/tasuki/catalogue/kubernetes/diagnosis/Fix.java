@@ -4,6 +4,8 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.TypeName;
+import dev.tasuki.values.message.BothLanguages;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 
 /** A proposed fix with its parameters. Those that its action does not use are empty or 0. */
@@ -57,11 +59,13 @@ public record Fix(
     @Describe(
             value = "The fix in words, or the instructions.",
             example = "{ en: A fix would uncordon n1. }")
-        Bilingual text,
+        @BothLanguages
+        Text text,
     @Describe(
             value = "The fix in a few words, for a button; empty for `manual`.",
             example = "{ en: Uncordon n1 }")
-        Bilingual title) {
+        @BothLanguages
+        Text title) {
   public Fix {
     names = List.copyOf(names);
   }

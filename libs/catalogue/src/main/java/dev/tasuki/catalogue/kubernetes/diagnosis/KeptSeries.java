@@ -4,6 +4,8 @@ import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.alert.QueryPrometheus;
+import dev.tasuki.values.message.BothLanguages;
+import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.List;
 
@@ -26,7 +28,8 @@ public record KeptSeries(
     @Describe(
             value = "The signal and the object in words.",
             example = "{ en: the latency of Deployment/api }")
-        Bilingual title,
+        @BothLanguages
+        Text title,
     @Describe(value = "When it began to change.", example = "2026-11-22T08:01:30Z") Instant since,
     @Describe(value = "Its value before that; for an alert, its threshold.", example = "0.025")
         double usual,

@@ -3,6 +3,8 @@ package dev.tasuki.catalogue.kubernetes.diagnosis;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.TypeName;
+import dev.tasuki.values.message.BothLanguages;
+import dev.tasuki.values.message.Text;
 
 /** An observation worth investigating that no rule explains. It has no fix. */
 @TypeName("kubernetes.Diagnose.Lead")
@@ -13,4 +15,5 @@ public record Lead(
         @Bounds(max = "400")
         String object,
     @Describe(value = "What was seen.", example = "{ en: Deployment/api logs a new error. }")
-        Bilingual summary) {}
+        @BothLanguages
+        Text summary) {}

@@ -7,6 +7,8 @@ import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.Timing;
 import dev.tasuki.catalogue.TypeName;
+import dev.tasuki.values.message.BothLanguages;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -57,7 +59,8 @@ public final class MeasureRecovery {
       @Describe(
               value = "The result, to be shown as it is.",
               example = "{ en: The latency of Deployment/api has gone from 2.1s to 30ms. }")
-          Bilingual summary,
+          @BothLanguages
+          Text summary,
       @Describe(
               value = "The series that was compared, up to now.",
               example = "[ { signal: latency, object: Deployment/api } ]")

@@ -3,6 +3,7 @@ package dev.tasuki.catalogue.kubernetes.diagnosis;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.TypeName;
+import dev.tasuki.values.message.BothLanguages;
 import dev.tasuki.values.message.Text;
 import java.util.Collections;
 import java.util.Map;
@@ -20,11 +21,13 @@ public record Offer(
     @Describe(
             value = "The label of its button; empty for the runbook's title.",
             example = "{ en: Replace the node n1 }")
-        Bilingual title,
+        @BothLanguages
+        Text title,
     @Describe(
             value = "What else responders need to know, such as the place to edit; may be empty.",
             example = "{ en: The value stands in 2 places. }")
-        Bilingual note,
+        @BothLanguages
+        Text note,
     @Describe(value = "Kind and name of the object to fix.", example = "Node/n1")
         @Bounds(max = "320")
         String object,
@@ -51,15 +54,6 @@ public record Offer(
 
   /** The answer if there is no cause. */
   public static Offer none() {
-    return new Offer(
-        "",
-        Map.of(),
-        Bilingual.of(Text.EMPTY),
-        Bilingual.of(Text.EMPTY),
-        "",
-        false,
-        "",
-        false,
-        false);
+    return new Offer("", Map.of(), Text.EMPTY, Text.EMPTY, "", false, "", false, false);
   }
 }

@@ -1,7 +1,6 @@
 package dev.tasuki.catalogue.kubernetes.fixes;
 
 import dev.tasuki.catalogue.gitops.TraceFault;
-import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Cause;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Offer;
 import dev.tasuki.values.message.Text;
@@ -36,8 +35,8 @@ public record Offers(List<TeamRow> teamRows, String namespace, String asked, Str
         return new Offer(
             row.runbook(),
             values.fill(row.parameters()),
-            Bilingual.of(Text.EMPTY),
-            Bilingual.of(Text.of("offer.of-team", row.runbook())),
+            Text.EMPTY,
+            Text.of("offer.of-team", row.runbook()),
             object,
             true,
             shipped.shipped(),
@@ -111,8 +110,8 @@ public record Offers(List<TeamRow> teamRows, String namespace, String asked, Str
     return new Offer(
         row.runbook(),
         values.fill(row.parameters()),
-        Bilingual.of(title(row, values, proposed)),
-        Bilingual.of(provisional ? Text.of("offer.git-unread") : note),
+        title(row, values, proposed),
+        provisional ? Text.of("offer.git-unread") : note,
         object,
         false,
         row.runbook(),
@@ -122,15 +121,7 @@ public record Offers(List<TeamRow> teamRows, String namespace, String asked, Str
 
   private static Offer nothing(String object, Text note, String withheld) {
     return new Offer(
-        "",
-        Map.of(),
-        Bilingual.of(Text.EMPTY),
-        Bilingual.of(note),
-        object,
-        false,
-        withheld,
-        !withheld.isEmpty(),
-        false);
+        "", Map.of(), Text.EMPTY, note, object, false, withheld, !withheld.isEmpty(), false);
   }
 
   /** Only some runbooks make exactly the proposed change. The others show their own title. */
@@ -152,8 +143,8 @@ public record Offers(List<TeamRow> teamRows, String namespace, String asked, Str
     };
   }
 
-  private static Text text(Bilingual both) {
-    return Text.translated(both.en(), both.ja());
+  private static Text text(Text both) {
+    return both;
   }
 
   private static String or(String value, String otherwise) {

@@ -6,7 +6,8 @@ import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.TypeName;
-import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
+import dev.tasuki.values.message.BothLanguages;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 
 /** {@code kubernetes.pod-path}: it sends no packet; {@link TestConnection} does. */
@@ -68,11 +69,13 @@ public final class TracePodPath {
       @Describe(
               value = "What blocks, or why nothing was found.",
               example = "{ en: NetworkPolicy/deny-all blocks ingress. }")
-          Bilingual cause,
+          @BothLanguages
+          Text cause,
       @Describe(
               value = "When that policy was last written, and by what.",
               example = "{ en: It was last written by kubectl-edit. }")
-          Bilingual change) {
+          @BothLanguages
+          Text change) {
     public Output {
       addresses = List.copyOf(addresses);
     }

@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -104,7 +105,7 @@ final class ComposedReadTest implements AwsReads {
     ReadDatabase.Output found = database("mysql", Duration.ofHours(1));
 
     assertThat(found.risks()).containsExactly("unknown-lag", "no-backup");
-    assertThat(found.lagInWords().ja()).isEqualTo("遅延は不明");
+    assertThat(found.lagInWords().in(Locale.JAPANESE)).isEqualTo("遅延は不明");
   }
 
   @Test

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -63,14 +64,14 @@ final class DiagnoseDatabaseIT {
     DiagnoseDatabase.Output found = read("");
     assertThat(found.causes()).containsExactly(Kind.STORAGE);
     assertThat(found.growth()).isEqualTo(new DiagnoseDatabase.Growth(true, 100, 125, 0, 0));
-    assertThat(found.finding().en())
+    assertThat(found.finding().english())
         .containsSubsequence(
             "12 of 100 GiB", "full in 1.5 h", "pg_replication_slots", "choose a higher percentage");
-    assertThat(found.finding().ja()).contains("1.5 時間で満杯");
+    assertThat(found.finding().in(Locale.JAPANESE)).contains("1.5 時間で満杯");
     FindingDetails.Cause cause = found.details().causes().getFirst();
-    assertThat(List.of(cause.summary().en(), cause.before(), cause.after()))
+    assertThat(List.of(cause.summary().english(), cause.before(), cause.after()))
         .containsExactly("The database orders is running out of storage.", "100 GiB", "125 GiB");
-    assertThat(cause.advice().en()).contains("choose a higher percentage");
+    assertThat(cause.advice().english()).contains("choose a higher percentage");
   }
 
   @ParameterizedTest
@@ -106,7 +107,7 @@ final class DiagnoseDatabaseIT {
     account.aws.play(FakeMetrics.answer("mFreeStorageSpace_orders " + GIB));
     DiagnoseDatabase.Output found = read("FreeStorageSpace");
     assertThat(found.growth().possible()).isFalse();
-    assertThat(found.finding().en()).contains(said);
+    assertThat(found.finding().english()).contains(said);
   }
 
   @Test
@@ -128,7 +129,7 @@ final class DiagnoseDatabaseIT {
         """);
     DiagnoseDatabase.Output found = read("DatabaseConnections");
     assertThat(found.causes()).containsExactly(Kind.CONNECTIONS, Kind.CPU);
-    assertThat(found.finding().en())
+    assertThat(found.finding().english())
         .containsSubsequence(
             "is 820 (two hours ago: 90)",
             "pg_stat_activity",
@@ -155,7 +156,7 @@ final class DiagnoseDatabaseIT {
     account.aws.play(FakeMetrics.answer("mAuroraReplicaLag_orders_2 9000"));
     DiagnoseDatabase.Output found = read("AuroraReplicaLag");
     assertThat(found.instance()).isEqualTo("orders-2");
-    assertThat(found.finding().en()).contains("do not promote it", "SHOW FULL PROCESSLIST");
+    assertThat(found.finding().english()).contains("do not promote it", "SHOW FULL PROCESSLIST");
   }
 
   @Test
@@ -165,7 +166,7 @@ final class DiagnoseDatabaseIT {
     account.aws.play(FakeMetrics.answer("mReplicaLag_orders -1"));
     DiagnoseDatabase.Output found = read("ReplicaLag");
     assertThat(found.causes()).containsExactly(Kind.REPLICATION_STOPPED);
-    assertThat(found.finding().en()).contains("Apply Error 1062");
+    assertThat(found.finding().english()).contains("Apply Error 1062");
   }
 
   @Test
@@ -174,7 +175,7 @@ final class DiagnoseDatabaseIT {
     account.aws.play("faults: [{ operation: 'cloudwatch:GetMetricData', fault: denied }]");
     DiagnoseDatabase.Output found = read("FreeStorageSpace");
     assertThat(found.growth().possible()).isFalse();
-    assertThat(found.finding().en())
+    assertThat(found.finding().english())
         .contains("GetMetricData could not be checked", "no recent FreeStorageSpace");
   }
 }

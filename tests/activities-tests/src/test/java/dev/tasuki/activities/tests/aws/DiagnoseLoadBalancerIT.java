@@ -91,11 +91,11 @@ final class DiagnoseLoadBalancerIT {
             "TargetHealth: { State: %s, Reason: %s, Description: '%s' }"
                 .formatted(state, reason, description));
     assertThat(found.causes()).containsExactly(kind);
-    assertThat(found.finding().en()).contains("1 of 2 targets of api", description, advice);
+    assertThat(found.finding().english()).contains("1 of 2 targets of api", description, advice);
     FindingDetails.Cause cause = found.details().causes().getFirst();
     assertThat(cause.object()).isEqualTo("api");
-    assertThat(cause.summary().en()).contains(description).doesNotContain(advice);
-    assertThat(cause.advice().en()).contains(advice);
+    assertThat(cause.summary().english()).contains(description).doesNotContain(advice);
+    assertThat(cause.advice().english()).contains(advice);
     assertThat(found.outliers()).isEmpty();
   }
 
@@ -108,7 +108,7 @@ final class DiagnoseLoadBalancerIT {
     DiagnoseLoadBalancer.Output found =
         read("TargetHealth: { State: draining, Reason: Target.DeregistrationInProgress }");
     assertThat(found.causes()).containsExactly(Kind.NO_TARGETS, Kind.BALANCER_ERRORS);
-    assertThat(found.finding().en()).contains("1 draining", "900 responses with 503");
+    assertThat(found.finding().english()).contains("1 draining", "900 responses with 503");
   }
 
   @Test
@@ -139,7 +139,7 @@ final class DiagnoseLoadBalancerIT {
             .formatted(ARN));
     DiagnoseLoadBalancer.Output found = read(HEALTHY, HEALTHY, ANOMALOUS);
     assertThat(found.outliers()).isEmpty();
-    assertThat(found.finding().en()).contains("cluster prod-a", "namespace=shop");
+    assertThat(found.finding().english()).contains("cluster prod-a", "namespace=shop");
   }
 
   @Test
@@ -149,7 +149,7 @@ final class DiagnoseLoadBalancerIT {
     DiagnoseLoadBalancer.Output found = read(HEALTHY, HEALTHY, ANOMALOUS);
     assertThat(found.outliers()).isEmpty();
     assertThat(found.measured()).isFalse();
-    assertThat(found.finding().en())
+    assertThat(found.finding().english())
         .contains("DescribeTags could not be checked", "error rate is not known");
   }
 }

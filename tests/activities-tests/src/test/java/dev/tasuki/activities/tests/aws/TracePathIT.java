@@ -87,7 +87,7 @@ final class TracePathIT {
     Output found = trace(HEALTHY, "10.0.1.17");
 
     assertThat(found.resources()).isEmpty();
-    assertThat(found.more().en()).isEmpty();
+    assertThat(found.more().english()).isEmpty();
   }
 
   @ParameterizedTest
@@ -108,7 +108,7 @@ final class TracePathIT {
     Output found = trace(HEALTHY.replace(healthy, faulty), "10.0.1.17");
 
     assertThat(found.resources()).containsExactly(resource);
-    assertThat(found.cause().en()).contains(cause);
+    assertThat(found.cause().english()).contains(cause);
   }
 
   @Test
@@ -124,7 +124,7 @@ final class TracePathIT {
     Output found = trace(HEALTHY, "192.168.0.5");
 
     assertThat(found.resources()).isEmpty();
-    assertThat(found.more().en())
+    assertThat(found.more().english())
         .contains(
             "only if 192.168.0.5 is in a security group",
             "through tgw-1",

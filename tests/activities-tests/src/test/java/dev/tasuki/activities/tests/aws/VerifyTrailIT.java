@@ -56,7 +56,7 @@ final class VerifyTrailIT {
 
     assertThat(found.problems()).isEmpty();
     assertThat(found.verdict()).isEqualTo("valid");
-    assertThat(found.summary().en()).contains("up to 2026-01-05T00:00:00Z", "(6)");
+    assertThat(found.summary().english()).contains("up to 2026-01-05T00:00:00Z", "(6)");
     assertThat(found.expiresEarly()).isFalse();
   }
 
@@ -115,7 +115,7 @@ final class VerifyTrailIT {
     Output found = verify(NEXT_WEEK);
 
     assertThat(found.verdict()).isEqualTo("invalid");
-    assertThat(found.summary().en()).contains(named);
+    assertThat(found.summary().english()).contains(named);
   }
 
   @Test

@@ -169,10 +169,10 @@ final class GitFixture implements AutoCloseable {
             () -> {
               seen.add(read().act().output());
               return seen.getLast().state().equals(state)
-                  && !seen.getLast().summary().en().contains("finish checking");
+                  && !seen.getLast().summary().english().contains("finish checking");
             });
     assertThat(seen.getLast().state()).as("%s", seen.getLast()).isEqualTo(state);
-    return seen.getLast().summary().en();
+    return seen.getLast().summary().english();
   }
 
   /** What the handlers have asked the server to change, whatever came of it. */

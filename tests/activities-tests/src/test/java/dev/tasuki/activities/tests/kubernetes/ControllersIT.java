@@ -147,7 +147,7 @@ class ControllersIT {
         .extracting(
             FindControllers.Output::reverts,
             FindControllers.Output::tool,
-            found -> found.where().en())
+            found -> found.where().english())
         .containsExactly(false, "", "");
   }
 
@@ -162,7 +162,7 @@ class ControllersIT {
         """);
 
     assertThat(controllersOf("/spec/replicas").reverts()).isTrue();
-    assertThat(controllersOf("/spec/replicas").where().en())
+    assertThat(controllersOf("/spec/replicas").where().english())
         .contains("HorizontalPodAutoscaler %s/load (spec.minReplicas".formatted(shop.namespace()));
     assertThat(controllersOf("/spec/template").reverts()).isFalse();
   }
@@ -175,10 +175,10 @@ class ControllersIT {
         List.of(Map.of("kind", "Deployment", "jsonPointers", List.of("/spec/replicas"))));
 
     assertThat(controllersOf("/spec/template").reverts()).isTrue();
-    assertThat(controllersOf("/spec/template").where().en())
+    assertThat(controllersOf("/spec/template").where().english())
         .contains("https://git.example.com/shop.git, at main, in deploy/");
     assertThat(controllersOf("/spec/replicas").reverts()).isFalse();
-    assertThat(controllersOf("/spec/replicas").where().en()).contains("The next release");
+    assertThat(controllersOf("/spec/replicas").where().english()).contains("The next release");
   }
 
   @Test
@@ -249,14 +249,14 @@ class ControllersIT {
     deployedByArgo("{ prune: true }");
     pause();
     compared("ddd444");
-    assertThat(endPause().because().en()).contains("the commit that was checked");
+    assertThat(endPause().because().english()).contains("the commit that was checked");
     compared("ccc333", "api", "web");
-    assertThat(endPause().because().en())
+    assertThat(endPause().because().english())
         .contains("Deployment/web")
         .doesNotContain("Deployment/api");
     compared("ccc333");
     editSpec("project", "other");
-    assertThat(endPause().because().en()).contains("has been changed since");
+    assertThat(endPause().because().english()).contains("has been changed since");
     assertThat(automated()).containsEntry("enabled", false);
 
     RestoreAutosync.Input restore = new RestoreAutosync.Input(APP, shop.namespace());
@@ -320,7 +320,7 @@ class ControllersIT {
             new FindControllers.Input(
                 "", "Deployment", shop.namespace(), "api", "/spec/replicas", "argocd"));
 
-    assertThat(found.where().en())
+    assertThat(found.where().english())
         .contains("may not list objects of the kind HorizontalPodAutoscaler,")
         .doesNotContain("Canary");
   }

@@ -49,7 +49,7 @@ class DiagnoseIT {
         """
             .formatted(shop.node(1)));
     shop.await(
-        () -> reading.output(Diagnose.CONTRACT, api).finding().en().contains("must specify"));
+        () -> reading.output(Diagnose.CONTRACT, api).finding().english().contains("must specify"));
     Fix fix = reading.output(Diagnose.CONTRACT, api).causes().getFirst().fix();
     assertThat(fix.object()).isEqualTo("Deployment/api");
 

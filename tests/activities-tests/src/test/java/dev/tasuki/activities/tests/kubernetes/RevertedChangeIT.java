@@ -246,7 +246,7 @@ class RevertedChangeIT {
 
   private String finding(String of) {
     Diagnose.Input input = new Diagnose.Input(shop.namespace(), of, Duration.ofHours(2));
-    return handlers.output(Diagnose.CONTRACT, input).finding().en();
+    return handlers.output(Diagnose.CONTRACT, input).finding().english();
   }
 
   @Test

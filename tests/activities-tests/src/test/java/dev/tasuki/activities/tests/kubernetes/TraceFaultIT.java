@@ -100,19 +100,19 @@ class TraceFaultIT {
     TraceFault.Output found = git.release();
     assertThat(found.way()).isEqualTo("git");
     assertThat(found.fix().revert()).startsWith(bad);
-    assertThat(found.origin().en())
+    assertThat(found.origin().english())
         .contains(
             bad + " by chen (\"Tune the api\")",
             "containers.api.image from registry.example/api:v2 to registry.example/api:v9",
             FILE + ":15",
             "synced at");
-    assertThat(found.note().en()).isEmpty();
+    assertThat(found.note().english()).isEmpty();
     assertThat(found.deployer().goodSync()).isZero();
     assertThat(found.deployer().laterSyncs()).containsExactly(harmless);
 
     TraceFault.Output hashOnly = git.releaseWithoutRepository();
     assertThat(hashOnly.way()).isEqualTo("pause");
-    assertThat(hashOnly.origin().en()).contains("to " + bad).doesNotContain(harmless, "chen");
+    assertThat(hashOnly.origin().english()).contains("to " + bad).doesNotContain(harmless, "chen");
     assertThat(hashOnly.deployer().goodSync()).isZero();
   }
 
@@ -125,7 +125,7 @@ class TraceFaultIT {
     git.sync(BAD);
 
     assertThat(git.release().way()).isEqualTo("pause");
-    assertThat(git.release().origin().en()).contains("from 1.7.0 to 1.8.0-rc.12");
+    assertThat(git.release().origin().english()).contains("from 1.7.0 to 1.8.0-rc.12");
     assertThat(git.release().deployer().goodSync()).isZero();
   }
 
@@ -143,7 +143,7 @@ class TraceFaultIT {
     git.sync(BAD);
 
     assertThat(git.release().fix().revert()).isEqualTo(merge);
-    assertThat(git.release().origin().en()).contains("by chen (\"Tune the api\")", "/pull/1");
+    assertThat(git.release().origin().english()).contains("by chen (\"Tune the api\")", "/pull/1");
   }
 
   @Test
@@ -155,7 +155,7 @@ class TraceFaultIT {
     git.sync(both);
 
     TraceFault.Output found = git.release();
-    assertThat(found.note().en())
+    assertThat(found.note().english())
         .contains(
             "Deployment/api spec.replicas",
             "apps/shop/notes.txt",
@@ -171,7 +171,7 @@ class TraceFaultIT {
 
     TraceFault.Output found = git.release();
     assertThat(found.fix()).isEqualTo(TraceFault.GitFix.NONE);
-    assertThat(found.note().en())
+    assertThat(found.note().english())
         .contains("a person has to choose", first, second, FILE + ":15", FILE + ":18");
   }
 
@@ -185,7 +185,8 @@ class TraceFaultIT {
 
     git.sync(next);
     assertThat(git.release().way()).isEqualTo("pause");
-    assertThat(git.release().note().en()).contains("conflicts with the fix at " + FILE + ":15");
+    assertThat(git.release().note().english())
+        .contains("conflicts with the fix at " + FILE + ":15");
   }
 
   @Test
@@ -243,7 +244,8 @@ class TraceFaultIT {
     assertThat(git.replicas(4).fix())
         .extracting(TraceFault.GitFix::file, TraceFault.GitFix::field, TraceFault.GitFix::to)
         .containsExactly("apps/shop/values-prod.yaml", "api.replicaCount", "4");
-    assertThat(git.memory("144Mi").note().en()).contains("was not found in Git", "in apps/shop/");
+    assertThat(git.memory("144Mi").note().english())
+        .contains("was not found in Git", "in apps/shop/");
   }
 
   @Test
@@ -256,7 +258,7 @@ class TraceFaultIT {
     git.sync(BAD);
 
     assertThat(git.release().fix().revert()).startsWith(bad);
-    assertThat(git.release().origin().en()).contains("Only its time links it");
+    assertThat(git.release().origin().english()).contains("Only its time links it");
   }
 
   @Test
@@ -276,7 +278,8 @@ class TraceFaultIT {
     deploy("path: apps/shop", Map.of(FILE, GOOD, "apps/shop/patch.yaml", GOOD));
 
     assertThat(git.memory("144Mi").way()).isEqualTo("pause");
-    assertThat(git.memory("144Mi").note().en()).contains(FILE + ":18", "apps/shop/patch.yaml:18");
+    assertThat(git.memory("144Mi").note().english())
+        .contains(FILE + ":18", "apps/shop/patch.yaml:18");
   }
 
   @Test
@@ -286,8 +289,8 @@ class TraceFaultIT {
     shop.edit(shop.deployed("api"), deployment -> deployment.getSpec().setReplicas(0));
 
     assertThat(git.replicas(3).way()).isEqualTo("corrected");
-    assertThat(git.replicas(3).origin().en()).isEmpty();
-    assertThat(git.replicas(3).note().en())
+    assertThat(git.replicas(3).origin().english()).isEmpty();
+    assertThat(git.replicas(3).note().english())
         .contains("Git has another value than the cluster: 3, at " + FILE + ":6");
   }
 
@@ -302,6 +305,7 @@ class TraceFaultIT {
     String bad = git.commit("chen", "Tune the edge", Map.of("apps/shop/edge.yaml", typo));
     TraceFault.Output found = git.editOf(typo);
     assertThat(found.fix().revert()).startsWith(bad);
-    assertThat(found.origin().en()).contains("changed data.proxy.cfg, at apps/shop/edge.yaml:7");
+    assertThat(found.origin().english())
+        .contains("changed data.proxy.cfg, at apps/shop/edge.yaml:7");
   }
 }

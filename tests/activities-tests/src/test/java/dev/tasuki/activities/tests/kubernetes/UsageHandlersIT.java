@@ -172,15 +172,15 @@ class UsageHandlersIT {
     shop.awaitRunning(2);
 
     var blocked = trace("Deployment/web", "api." + shop.namespace() + ".svc.cluster.local:80");
-    assertThat(blocked.cause().en())
+    assertThat(blocked.cause().english())
         .isEqualTo(
             "NetworkPolicy/wrong-port blocks ingress to Deployment/api on port 8080 from Deployment/web.");
-    assertThat(blocked.change().en()).contains("was last written");
+    assertThat(blocked.change().english()).contains("was last written");
     assertThat(blocked.testable()).isFalse();
-    assertThat(trace("Deployment/web", "api:81").cause().en()).contains("no TCP port 81");
-    assertThat(trace("Deployment/web", "db.example.com:80").cause().en())
+    assertThat(trace("Deployment/web", "api:81").cause().english()).contains("no TCP port 81");
+    assertThat(trace("Deployment/web", "db.example.com:80").cause().english())
         .contains("no NetworkPolicy was checked");
-    assertThat(trace("Deployment/wbe", "api:80").cause().en()).contains("no running pod");
+    assertThat(trace("Deployment/wbe", "api:80").cause().english()).contains("no running pod");
 
     create(
         "networking.k8s.io/v1",

@@ -19,7 +19,6 @@ import dev.tasuki.protocol.incident.IncidentDelivery;
 import dev.tasuki.protocol.incident.IncidentPosted;
 import dev.tasuki.protocol.incident.IncidentTold;
 import dev.tasuki.protocol.notice.PageRequest;
-import dev.tasuki.runs.finding.FindingText;
 import dev.tasuki.runs.finding.RunFinding;
 import dev.tasuki.runs.signed.Occasion;
 import dev.tasuki.runs.view.RunView;
@@ -32,6 +31,7 @@ import dev.tasuki.sandbox.slack.Views;
 import dev.tasuki.slack.incident.IncidentButtons;
 import dev.tasuki.slack.run.RunButtons;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -244,7 +244,7 @@ class IncidentChannelTest {
 
   @Test
   void theCardHasTheCauseThatARunHasFound() {
-    FindingText summary = new FindingText("web crashes <!channel>", "");
+    Text summary = Text.translated("web crashes <!channel>", "");
     RunFinding.FoundFault fault =
         new RunFinding.FoundFault(
             "crash", "shop", "Deployment/web", "", "", summary, List.of(), summary, "", "");

@@ -225,7 +225,7 @@ final class AlertRuleIT {
     MeasureRecovery.Output result = measureWeb();
 
     assertThat(result.by()).isEqualTo("diagnosis");
-    assertThat(result.summary().en()).contains("was denied", "aps:ListRules");
+    assertThat(result.summary().english()).contains("was denied", "aps:ListRules");
   }
 
   /** The fake is a cluster with one workload and its Service, and a Prometheus that denies all. */
