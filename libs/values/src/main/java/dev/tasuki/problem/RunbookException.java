@@ -26,7 +26,7 @@ public final class RunbookException extends RuntimeException implements Explaine
 
   /** For a team's own actions. Tasuki itself passes a {@link Text}. */
   public RunbookException(RunbookError error, String message) {
-    this(error, Text.unkeyed(String.valueOf(message)));
+    this(error, Text.literal(String.valueOf(message)));
   }
 
   public RunbookException(RunbookError error, String message, Throwable cause) {

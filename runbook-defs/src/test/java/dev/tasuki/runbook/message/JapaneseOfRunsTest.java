@@ -73,6 +73,15 @@ class JapaneseOfRunsTest {
   }
 
   @Test
+  void aShippedContractHasKeysAndThatOfATeamIsNeverTranslated() {
+    assertThat(Text.ofContract("AWS calls it VpcId.")).isEqualTo(Text.of("aws-calls-it", "VpcId"));
+    assertThat(Text.ofContract("the node is gone").in(Locale.JAPANESE))
+        .isEqualTo("the node is gone");
+    assertThat(Text.ofPinnedContract("the node is gone").in(Locale.JAPANESE))
+        .isEqualTo("ノードがすでにありません");
+  }
+
+  @Test
   void aMissingInputIsDescribedInJapanese() {
     Text missing =
         Text.of(

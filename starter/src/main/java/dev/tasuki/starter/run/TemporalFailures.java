@@ -4,11 +4,13 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.view.EarlierViews;
 import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.temporal.client.WorkflowNotFoundException;
 import io.temporal.failure.ApplicationFailure;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -56,7 +58,7 @@ public final class TemporalFailures {
     for (Throwable at = failure; at != null; at = at.getCause()) {
       Matcher matcher = STORE.matcher(message(at));
       if (matcher.find()) {
-        Text why = Text.unkeyed(Bounded.line(matcher.group(2), LONGEST));
+        Text why = text(matcher.group(2), at);
         return RunbookError.byId(matcher.group(1))
             .map(error -> new RunbookException(error, why, failure));
       }
@@ -67,7 +69,36 @@ public final class TemporalFailures {
   /** The deepest message of a failure that a history holds, as one bounded line. */
   static Text text(Throwable failure) {
     Throwable cause = failure.getCause();
-    return cause == null ? Text.unkeyed(Bounded.line(message(failure), LONGEST)) : text(cause);
+    return cause == null ? text(message(failure), failure) : text(cause);
+  }
+
+  /** A message, with the key that the failure or one of its causes carries. */
+  private static Text text(String message, Throwable failure) {
+    String line = Bounded.line(message, LONGEST);
+    for (Throwable at = failure; at != null; at = at.getCause()) {
+      Optional<Text> carried = carried(at);
+      if (carried.isPresent()) {
+        return Text.beside(line, carried.get().oneLine().cut(LONGEST));
+      }
+    }
+    // Only a failure from a history can be of an earlier release.
+    return failure instanceof ApplicationFailure ? Text.unkeyed(line) : Text.literal(line);
+  }
+
+  /**
+   * The detail of a failure is its text, or a record that has one, such as the outcome of a run.
+   */
+  private static Optional<Text> carried(Throwable failure) {
+    if (failure instanceof RunbookException ours) {
+      return Optional.of(ours.text());
+    }
+    if (!(failure instanceof ApplicationFailure stored) || stored.getDetails().getSize() == 0) {
+      return Optional.empty();
+    }
+    Object detail = stored.getDetails().get(Object.class);
+    return Optional.ofNullable(
+            detail instanceof Map<?, ?> fields ? fields.get("messageText") : detail)
+        .map(form -> Json.convert(form, Text.class));
   }
 
   private static String message(Throwable failure) {

@@ -3,14 +3,34 @@ package dev.tasuki.starter.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.view.RefusalLines;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.payload.TasukiData;
+import io.temporal.common.converter.DataConverter;
 import io.temporal.failure.ApplicationFailure;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
 final class TemporalFailuresTest {
+  @Test
+  void anOutageThatFailsATaskKeepsItsKeyInTheHistoryAndThatOfAReleaseIsMatched() {
+    Text why = Text.of("payload.unknown-key", "k1");
+    String message = RunbookError.PAYLOAD_UNREACHABLE.id() + ": " + why;
+    Error outage = new Error(message, new RunbookException(RunbookError.PAYLOAD_UNREACHABLE, why));
+
+    assertThat(readFromAHistory(new IllegalStateException("task", outage))).isEqualTo(why);
+    assertThat(readFromAHistory(new Error(message))).isEqualTo(Text.unkeyed(why.english()));
+  }
+
+  private static Text readFromAHistory(Throwable thrown) {
+    DataConverter data = TasukiData.converter();
+    return TemporalFailures.reported(data.failureToException(data.exceptionToFailure(thrown)))
+        .orElseThrow()
+        .text();
+  }
+
   @Test
   void aServerThatDoesNotSayInTimeWhatItCanDoIsUnreachable() {
     RuntimeException failure =

@@ -142,7 +142,7 @@ final class ArchitectureTest {
     return "dev.tasuki." + module.group(1).replace("runbook-defs", "runbook");
   }
 
-  /** These read what was stored without a key, by earlier releases or in Temporal's own fields. */
+  /** These read what earlier releases stored without a key. New data has keys, so add no class. */
   @Test
   void onlyReadersOfStoredEnglishTranslateItByMatching() {
     assertThat(
@@ -153,7 +153,8 @@ final class ArchitectureTest {
                         call.getTarget()
                             .getFullName()
                             .matches(
-                                ".*[.](Text.unkeyed|Sentences[.]|RunbookException.<init>.*String).*"))
+                                ".*[.](Text.unkeyed|Text.ofPinnedContract|Sentences[.]|RunbookException.<init>.*String).*"))
+                .filter(call -> !call.getOriginOwner().equals(call.getTargetOwner()))
                 .map(call -> call.getOriginOwner().getSimpleName())
                 .distinct())
         .containsExactlyInAnyOrder(
@@ -161,12 +162,11 @@ final class ArchitectureTest {
             "EarlierViews",
             "ErrorText",
             "IncidentLanes",
-            "IncidentMachine",
             "Pause",
             "RefusalLines",
-            "RunHandlers",
-            "RunbookException",
             "RunbookWorkflow",
+            "Signatures",
+            "StepTree",
             "TemporalFailures",
             "Text",
             "TextForm");

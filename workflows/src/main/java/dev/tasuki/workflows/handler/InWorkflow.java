@@ -2,11 +2,14 @@ package dev.tasuki.workflows.handler;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.activity.FailureDetails;
 import dev.tasuki.values.message.Text;
+import io.temporal.common.converter.DataConverterException;
 import io.temporal.failure.ApplicationFailure;
 import io.temporal.workflow.SignalExternalWorkflowException;
 import io.temporal.workflow.Workflow;
 import java.time.Instant;
+import java.util.Optional;
 
 /** Lets workflow code read the time, reject updates and send signals. */
 public final class InWorkflow {
@@ -38,6 +41,24 @@ public final class InWorkflow {
     } catch (SignalExternalWorkflowException | ApplicationFailure e) {
       Workflow.getLogger(InWorkflow.class)
           .info("{} is over and was not told: {}", run, e.getMessage());
+    }
+  }
+
+  /** What an activity said of its failure. */
+  public static Text message(ApplicationFailure reported) {
+    return Text.beside(
+        String.valueOf(reported.getOriginalMessage()),
+        said(reported).map(FailureDetails::messageText).orElse(null));
+  }
+
+  public static Optional<FailureDetails> said(ApplicationFailure reported) {
+    try {
+      return reported.getDetails().getSize() == 0
+          ? Optional.empty()
+          : Optional.of(reported.getDetails().get(0, FailureDetails.class));
+    } catch (DataConverterException e) {
+      // Whoever fails an activity by hand gives what details they like.
+      return Optional.empty();
     }
   }
 }

@@ -216,15 +216,22 @@ final class IncidentLanes {
       if (refusal(e).isEmpty() && !slow) {
         return false;
       }
-      // It has no key, because a replay must write the log that a signed report has the digest of.
-      told =
-          new IncidentTold(
-              List.of(),
-              List.of(Text.unkeyed(refusal(e).orElse("no answer in time"))),
-              Optional.empty());
+      // A replay must write the log that a signed report has the digest of.
+      String english = refusal(e).orElse("no answer in time");
+      Text why =
+          origin.version() < IncidentOrigin.KEYED_FAILURES
+              ? Text.unkeyed(english)
+              : Text.beside(english, text(e));
+      told = new IncidentTold(List.of(), List.of(why), Optional.empty());
     }
     machine.told(notice, told, now());
     return !told.again();
+  }
+
+  private static Text text(ActivityFailure failure) {
+    return refusal(failure).isPresent() && failure.getCause() instanceof ApplicationFailure it
+        ? Text.join(" ", it.getType(), InWorkflow.message(it))
+        : Text.of("failure.timeout");
   }
 
   /** The message of a permanent rejection; empty if a retry may succeed. */

@@ -1,6 +1,7 @@
 package dev.tasuki.workflows.payload;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.payload.PayloadStore;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.values.json.Json;
@@ -92,13 +93,33 @@ public final class TasukiData {
 
   /** A validator's refusal comes converted already. A second conversion would drop its details. */
   private static final class RefusalsWhole implements FailureConverter {
+    /** Keeps a text out of the payload store, which may be what has failed. */
+    private static final int LONGEST = 600;
+
     private final FailureConverter plain = new DefaultFailureConverter();
 
     @Override
     public Failure exceptionToFailure(Throwable thrown, DataConverter data) {
       return thrown instanceof WorkflowExecutionException converted
           ? converted.getFailure()
-          : plain.exceptionToFailure(thrown, data);
+          : withText(plain.exceptionToFailure(thrown, data), thrown, data);
+    }
+
+    /**
+     * An outage that fails a workflow task is the cause of an {@link Error}. Its text becomes the
+     * detail of that cause.
+     */
+    private static Failure withText(Failure failure, Throwable thrown, DataConverter data) {
+      Throwable cause = thrown.getCause();
+      if (cause == null || !failure.hasCause()) {
+        return failure;
+      }
+      Failure.Builder inner = withText(failure.getCause(), cause, data).toBuilder();
+      if (thrown instanceof Error && cause instanceof RunbookException outage) {
+        data.toPayloads(outage.text().oneLine().cut(LONGEST))
+            .ifPresent(inner.getApplicationFailureInfoBuilder()::setDetails);
+      }
+      return failure.toBuilder().setCause(inner).build();
     }
 
     @Override

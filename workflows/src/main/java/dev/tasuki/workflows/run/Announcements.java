@@ -10,6 +10,7 @@ import dev.tasuki.runs.view.ChatNotes;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
+import dev.tasuki.workflows.handler.InWorkflow;
 import dev.tasuki.workflows.incident.IncidentWorkflow;
 import dev.tasuki.workflows.interpreter.Interpreter;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
@@ -295,7 +296,7 @@ final class Announcements {
 
   private static Text why(ActivityFailure failure) {
     return failure.getCause() instanceof ApplicationFailure reported
-        ? Text.join(" ", reported.getType(), Failures.message(reported))
+        ? Text.join(" ", reported.getType(), InWorkflow.message(reported))
         : Text.of("failure.timeout");
   }
 }

@@ -4,6 +4,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.activity.FailureDetails;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
+import dev.tasuki.workflows.handler.InWorkflow;
 import dev.tasuki.workflows.interpreter.protocol.CallFailure;
 import io.temporal.common.converter.DataConverterException;
 import io.temporal.common.converter.Values;
@@ -46,14 +47,14 @@ final class Failures {
       case ApplicationFailure reported ->
           new CallFailure(
               code(reported.getType()),
-              message(reported),
+              InWorkflow.message(reported),
               false,
               false,
               Optional.ofNullable(reported.getNextRetryDelay()),
               noted(reported),
               details(reported).flatMap(FailureDetails::reset),
               details(reported).flatMap(FailureDetails::standstill),
-              said(reported).filter(FailureDetails::untouched).isPresent());
+              InWorkflow.said(reported).filter(FailureDetails::untouched).isPresent());
       case CanceledFailure _ ->
           new CallFailure(
               RunbookError.CANCELLED,
@@ -93,7 +94,7 @@ final class Failures {
     if (timeout.getCause() instanceof ApplicationFailure last) {
       return new CallFailure(
           code(last.getType()),
-          message(last),
+          InWorkflow.message(last),
           false,
           true,
           Optional.empty(),
@@ -110,13 +111,6 @@ final class Failures {
         hint(timeout.getLastHeartbeatDetails()));
   }
 
-  /** What an activity said of its failure. */
-  static Text message(ApplicationFailure reported) {
-    return Text.beside(
-        String.valueOf(reported.getOriginalMessage()),
-        said(reported).map(FailureDetails::messageText).orElse(null));
-  }
-
   /** Decodes the details only for the errors that need them: reset, pause and freeze. */
   private static Optional<FailureDetails> details(ApplicationFailure reported) {
     RunbookError code = code(reported.getType());
@@ -131,18 +125,7 @@ final class Failures {
 
   /** The progress that a handler included when it reported its own request as lost. */
   private static Optional<SortedMap<String, Object>> noted(ApplicationFailure reported) {
-    return said(reported).map(FailureDetails::noted).filter(noted -> !noted.isEmpty());
-  }
-
-  private static Optional<FailureDetails> said(ApplicationFailure reported) {
-    try {
-      return reported.getDetails().getSize() == 0
-          ? Optional.empty()
-          : Optional.of(reported.getDetails().get(0, FailureDetails.class));
-    } catch (DataConverterException e) {
-      // As below; whoever fails an activity by hand gives what details they like.
-      return Optional.empty();
-    }
+    return InWorkflow.said(reported).map(FailureDetails::noted).filter(noted -> !noted.isEmpty());
   }
 
   private static Optional<SortedMap<String, Object>> hint(Values details) {

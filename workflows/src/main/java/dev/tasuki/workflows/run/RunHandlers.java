@@ -4,7 +4,6 @@ import static dev.tasuki.workflows.handler.InWorkflow.allowed;
 import static dev.tasuki.workflows.handler.InWorkflow.now;
 
 import dev.tasuki.catalogue.StandardCatalogue;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.LiveLine;
 import dev.tasuki.protocol.lock.LockUpdate;
@@ -85,7 +84,7 @@ final class RunHandlers implements RunOperations {
   public void decideLater(Signed<DecisionRecord> decision) {
     DecisionRecord body = decision.body();
     Interpreter interpreter = run.get();
-    Text why = unsigned(decision);
+    Text why = signatures.recorded(decision);
     if (why.isEmpty()) {
       try {
         interpreter.checkLate(body, now());
@@ -175,7 +174,7 @@ final class RunHandlers implements RunOperations {
   @Override
   public void switched(Signed<SwitchRecord> order) {
     Interpreter interpreter = run.get();
-    Text why = unsigned(order);
+    Text why = signatures.recorded(order);
     if (why.isEmpty()) {
       try {
         interpreter.check(order.body());
@@ -202,16 +201,5 @@ final class RunHandlers implements RunOperations {
   @Override
   public RunView view() {
     return noted.apply(lines.over(run.get().view()));
-  }
-
-  /**
-   * Why the command's signature is rejected, or empty if it is valid. The history keeps only the
-   * English text.
-   */
-  private <T extends Record> Text unsigned(Signed<T> order) {
-    String why = signatures.recorded(order);
-    return why.isEmpty()
-        ? Text.EMPTY
-        : Text.unkeyed(RunbookError.SIGNATURE_REFUSED.id() + ": " + why);
   }
 }

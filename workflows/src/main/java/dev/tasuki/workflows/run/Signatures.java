@@ -7,6 +7,8 @@ import dev.tasuki.protocol.journal.SignedEntries;
 import dev.tasuki.runs.signature.Verifier;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.StartRecord;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import io.temporal.failure.ApplicationFailure;
 import io.temporal.workflow.Workflow;
 import org.slf4j.Logger;
@@ -35,10 +37,10 @@ final class Signatures {
     if (Workflow.getInfo().getParentWorkflowId().isPresent()) {
       return;
     }
-    String why = recorded(start);
+    Text why = recorded(start);
     if (!why.isEmpty()) {
       String code = RunbookError.SIGNATURE_REFUSED.id();
-      throw ApplicationFailure.newNonRetryableFailure(code + ": " + why, code);
+      throw ApplicationFailure.newNonRetryableFailure(why.english(), code, why);
     }
   }
 
@@ -57,8 +59,15 @@ final class Signatures {
   }
 
   /** Why the signature is refused, empty if it is not; the answer stands in the history. */
-  <T extends Record> String recorded(Signed<T> signed) {
-    return Workflow.sideEffect(String.class, () -> whyNot(signed));
+  <T extends Record> Text recorded(Signed<T> signed) {
+    // It stays a string, which every release can replay. Earlier releases put English into it.
+    String why = Workflow.sideEffect(String.class, () -> whyNot(signed));
+    if (why.startsWith("[")) {
+      return Json.read(why, Text.class);
+    }
+    return why.isEmpty()
+        ? Text.EMPTY
+        : Text.unkeyed(RunbookError.SIGNATURE_REFUSED.id() + ": " + why);
   }
 
   private <T extends Record> String whyNot(Signed<T> signed) {
@@ -67,7 +76,7 @@ final class Signatures {
       return "";
     } catch (RunbookException e) {
       warn("refuses what nobody signed", e);
-      return String.valueOf(e.getMessage());
+      return Json.write(Text.join(": ", RunbookError.SIGNATURE_REFUSED.id(), e.text()));
     }
   }
 

@@ -21,6 +21,7 @@ import dev.tasuki.incidents.rule.IncidentSeverity;
 import dev.tasuki.incidents.rule.PagingMethod;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.activity.ActivityNames;
+import dev.tasuki.protocol.activity.FailureDetails;
 import dev.tasuki.protocol.incident.IncidentDelivery;
 import dev.tasuki.protocol.incident.IncidentPosted;
 import dev.tasuki.protocol.incident.IncidentTold;
@@ -32,6 +33,7 @@ import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.incident.state.IncidentMachine;
 import dev.tasuki.workflows.incident.state.SimulatedIncident;
 import dev.tasuki.workflows.namespace.IncidentClient;
@@ -49,6 +51,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -57,6 +60,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The workflows on a server that skips time. Their histories are begun anew very often. */
 final class LedIncidentTest {
@@ -87,6 +92,7 @@ final class LedIncidentTest {
           return lastInJournal.get();
         }
       };
+  private volatile boolean pagerRefuses;
   private int clicks;
 
   @BeforeEach
@@ -179,6 +185,27 @@ final class LedIncidentTest {
         .isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({"2, false", "3, true"})
+  void aRefusedNoticeIsLoggedWithItsKeyExceptInAnIncidentOfARelease(int version, boolean keyed) {
+    pagerRefuses = true;
+    Map<String, Object> origin =
+        new TreeMap<>(
+            Json.tree(
+                SimulatedIncident.origin(
+                    RUN, SimulatedIncident.opening(IncidentSeverity.SEV2, ""), "open")));
+    origin.put("version", version);
+    String id =
+        incidents.open(Signed.unsigned(Json.convert(origin, IncidentOrigin.class)), journal);
+    temporal.sleep(Duration.ofMinutes(1));
+
+    Text why = Text.join(" ", RunbookError.TARGET_INVALID.id(), Text.of("failure.no-space"));
+    assertThat(incidents.view(id).log())
+        .filteredOn(entry -> entry.kind() == IncidentEntry.Kind.UNDELIVERED)
+        .extracting(IncidentEntry::detail)
+        .containsExactly(keyed ? why : Text.unkeyed(why.english()));
+  }
+
   /** Breaks if calls, reminders or timers change under incidents that are open. */
   @Test
   void historiesOfAnEarlierBuildReplay() throws Exception {
@@ -188,6 +215,7 @@ final class LedIncidentTest {
     for (String name : List.of("opening", "prevention", "register")) {
       worker.replayWorkflowExecution(kept.read(name));
       worker.replayWorkflowExecution(kept.read(name + ".version-1"));
+      worker.replayWorkflowExecution(kept.read(name + ".version-3"));
     }
   }
 
@@ -286,6 +314,16 @@ final class LedIncidentTest {
       if (notice.way() == PagingMethod.PAGER && pagerFailures.getAndDecrement() > 0) {
         throw ApplicationFailure.newFailure(
             "the pager answers 503", RunbookError.TARGET_TRANSIENT.id());
+      }
+      if (notice.way() == PagingMethod.PAGER && pagerRefuses) {
+        FailureDetails why =
+            new FailureDetails(
+                RunbookError.TARGET_INVALID.id(),
+                Text.of("failure.no-space"),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
+        throw ApplicationFailure.newNonRetryableFailure(why.message(), why.code(), why);
       }
       told.add(notice);
       return new IncidentTold(notice.to(), List.of(), Optional.empty());

@@ -41,8 +41,11 @@ public record IncidentOrigin(
   /** Since this version, the facts that users and a drill note are posted in the channel. */
   public static final int POSTED_FACTS = 2;
 
+  /** Since this version, the log entry of a notice that failed has a key too. */
+  public static final int KEYED_FAILURES = 3;
+
   /** Since 1, a restricted incident takes none of the numbers that are given in order. */
-  public static final int VERSION = CALENDAR_DAYS;
+  public static final int VERSION = KEYED_FAILURES;
 
   /**
    * The key in {@link #firstPeople} of the responder to page when a page's recipients resolve to

@@ -24,7 +24,7 @@ public final class RefusalLines {
       return List.of(refusal);
     }
     if (refusal.isUnkeyed() || !known) {
-      return lines.stream().map(Text::unkeyed).toList();
+      return lines.stream().map(refusal.isUnkeyed() ? Text::unkeyed : Text::literal).toList();
     }
     List<String> japanese = lines(refusal.in(Locale.JAPANESE));
     if (japanese.size() != lines.size() || japanese.equals(lines)) {

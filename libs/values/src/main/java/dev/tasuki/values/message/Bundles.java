@@ -3,13 +3,11 @@ package dev.tasuki.values.message;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
@@ -136,17 +134,6 @@ final class Bundles {
 
   private Bundles() {}
 
-  static Optional<String> keyInCatalogue(String english) {
-    return Optional.ofNullable(Catalogue.KEYS.get(english));
-  }
-
-  private static Map<String, String> catalogueKeys() {
-    Properties all = read(Bundles.class, FOLDER + "catalogue_en.properties");
-    Map<String, String> keys = new HashMap<>();
-    new TreeSet<>(all.stringPropertyNames()).forEach(key -> keys.put(all.getProperty(key), key));
-    return keys;
-  }
-
   static boolean isJapanese(Locale language) {
     return language.getLanguage().equals("ja");
   }
@@ -171,11 +158,6 @@ final class Bundles {
       throw new UncheckedIOException(file + " cannot be read", e);
     }
     return properties;
-  }
-
-  /** Read on first use. */
-  private static final class Catalogue {
-    static final Map<String, String> KEYS = catalogueKeys();
   }
 
   /** Files are read when they are first needed, so checking a file waits for no texts of runs. */

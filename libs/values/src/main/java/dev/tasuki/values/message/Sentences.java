@@ -6,8 +6,8 @@ import java.util.Locale;
  * Translates finished English by matching it against known sentences. One that is not known stays
  * as it is.
  *
- * <p>It serves what was stored without a key: the histories of earlier releases, and the messages
- * of Temporal's own failures. It can mistake data for words, so never give it an author's text.
+ * <p>It serves only what earlier releases stored without a key. It can mistake data for words, so
+ * never give it an author's text.
  */
 public final class Sentences {
   private Sentences() {}

@@ -97,12 +97,19 @@ public final class Text {
 
   /**
    * A summary, description or reason of an action contract. Contracts hold these as strings,
-   * because teams write their own and runs pin them. A shipped one has a key, which its exact
-   * wording finds. One that has a value in it, or that an earlier release worded differently, is
-   * matched.
+   * because teams write their own and runs pin them. The wording of a shipped one finds its key,
+   * and a team's own is literal.
    */
   public static Text ofContract(String english) {
-    return Bundles.keyInCatalogue(english).map(Text::of).orElseGet(() -> unkeyed(english));
+    return ContractTexts.find(english).orElseGet(() -> literal(english));
+  }
+
+  /**
+   * The same for a contract that a run has pinned, which an earlier release may have worded
+   * differently.
+   */
+  public static Text ofPinnedContract(String english) {
+    return ContractTexts.find(english).orElseGet(() -> unkeyed(english));
   }
 
   /** A sentence that comes in both languages. If its Japanese is empty, the English is shown. */

@@ -2,6 +2,7 @@ package dev.tasuki.values.message;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.source.tree.BinaryTree;
 import com.sun.source.tree.ConditionalExpressionTree;
 import com.sun.source.tree.ExpressionTree;
 import com.sun.source.tree.LiteralTree;
@@ -35,6 +36,15 @@ class TextKeysTest {
       Pattern.compile("\\b(text|tell|told|usage|wrongUsage)$");
   private static final Path BUNDLES =
       Path.of("../../libs/texts/src/main/resources/dev/tasuki/texts");
+
+  private static final List<String> LABELS =
+      Bundles.LABELS.stream()
+          .flatMap(
+              name ->
+                  read(BUNDLES.resolve("label/" + name + "_en.properties"))
+                      .stringPropertyNames()
+                      .stream())
+          .toList();
 
   @Test
   void aKeyStandsInOnePairOfFiles() throws IOException {
@@ -174,10 +184,8 @@ class TextKeysTest {
     if (key instanceof ConditionalExpressionTree either) {
       return fits(either.getTrueExpression(), count) && fits(either.getFalseExpression(), count);
     }
-    if (!(key
-        instanceof
-        LiteralTree literal)) { // BuiltKeysTest checks the keys that are put together at run time.
-      return true;
+    if (!(key instanceof LiteralTree literal)) {
+      return !(key instanceof BinaryTree built) || beginsAKey(built);
     }
     List<String> arguments = IntStream.range(0, count).mapToObj(at -> "97" + at).toList();
     List<Optional<List<String>>> shown =
@@ -186,6 +194,16 @@ class TextKeysTest {
             .map(text -> text.map(said -> arguments.stream().filter(said::contains).toList()))
             .toList();
     return shown.getFirst().isPresent() && shown.getFirst().equals(shown.getLast());
+  }
+
+  /** {@code BuiltKeysTest} checks the ends of the keys that are put together at run time. */
+  private static boolean beginsAKey(ExpressionTree built) {
+    return switch (built) {
+      case BinaryTree sum -> beginsAKey(sum.getLeftOperand());
+      case LiteralTree start ->
+          LABELS.stream().anyMatch(key -> key.startsWith(start.getValue().toString()));
+      default -> true;
+    };
   }
 
   private static List<String> keys(String ending) throws IOException {

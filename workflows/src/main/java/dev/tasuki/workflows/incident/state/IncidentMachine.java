@@ -227,8 +227,7 @@ public final class IncidentMachine {
       memory.outbox.add(notice);
     }
     if (notice.round() > 0 && notice.kind() != IncidentNotice.Kind.CALL_OVER) {
-      // A signed report has the digest of the log, so a replay must write the same JSON.
-      logOnce(Kind.REACHED, notice.way(), Text.unkeyed(String.join(", ", told.reached())));
+      logOnce(Kind.REACHED, notice.way(), Text.literal(String.join(", ", told.reached())));
       orders.calls.reached(notice, told.reached());
     }
     logOnce(Kind.UNDELIVERED, notice.way(), Text.join("; ", told.missedTexts()));
@@ -266,7 +265,9 @@ public final class IncidentMachine {
                     it.kind() == kind && it.subject().equals(way.word()) && it.text().equals(text));
     if (!text.isEmpty() && !known && memory.closed.isEmpty()) {
       Text cut = people.cut(500);
-      incident.log(kind, "", way.word(), text, text.equals(cut.english()) ? cut : Text.EMPTY);
+      // The names of those who were reached need no translation.
+      boolean translated = kind != Kind.REACHED && text.equals(cut.english());
+      incident.log(kind, "", way.word(), text, translated ? cut : Text.EMPTY);
     }
   }
 
