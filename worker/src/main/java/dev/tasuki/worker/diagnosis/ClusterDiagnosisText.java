@@ -99,9 +99,9 @@ final class ClusterDiagnosisText {
 
   private void broken(ClusterDiagnosis.OfNamespace one) {
     Diagnose.Output found = one.diagnosis();
-    paragraph(one.namespace() + (found.harmed() ? ": " + said(found.harm()) : ":"));
+    paragraph(one.namespace() + (found.harmed() ? ": " + found.harm().in(language) : ":"));
     for (Cause cause : found.causes()) {
-      line(1, "- " + said(cause.summary()));
+      line(1, "- " + cause.summary().in(language));
       if (!cause.offer().runbook().isEmpty()) {
         line(2, DiagnosisText.runbook(cause.offer()).in(language));
       }
@@ -119,10 +119,6 @@ final class ClusterDiagnosisText {
     return names.size() > LISTED
         ? first + " " + Text.of("diagnose.more", names.size() - LISTED).in(language)
         : first;
-  }
-
-  private String said(Text wording) {
-    return wording.in(language);
   }
 
   private void paragraph(String line) {

@@ -121,9 +121,7 @@ final class ExpressionSteps {
   }
 
   private static String inLanguageOf(Step.Finish finish, Text text) {
-    return finish.finding().orElseThrow().language().equals("ja")
-        ? text.in(Locale.JAPANESE)
-        : text.english();
+    return text.in(Locale.of(finish.finding().orElseThrow().language()));
   }
 
   /**

@@ -28,8 +28,7 @@ public record Offers(List<TeamRow> teamRows, String namespace, String asked, Str
     // A node is not protected merely because kube-system was diagnosed.
     String ownNamespace = or(cause.fix().namespace(), cause.namespace());
     Offer shipped =
-        shipped(
-            FixTable.fix(cause), ownNamespace, reverter, values, text(cause.fix().title()), trace);
+        shipped(FixTable.fix(cause), ownNamespace, reverter, values, cause.fix().title(), trace);
     for (TeamRow row : teamRows) {
       if (row.matches(cause.kind(), home)) {
         return new Offer(
@@ -92,8 +91,7 @@ public record Offers(List<TeamRow> teamRows, String namespace, String asked, Str
       Text proposed,
       Optional<TraceFault.Output> trace) {
     String object = values.value("cause.object");
-    Text note =
-        trace.filter(_ -> reverter != Reverter.GIT).map(it -> text(it.note())).orElse(Text.EMPTY);
+    Text note = trace.filter(_ -> reverter != Reverter.GIT).map(it -> it.note()).orElse(Text.EMPTY);
     Optional<FixRow> found = fix.flatMap(it -> FixTable.row(it, object, reverter));
     if (found.isEmpty()) {
       return nothing(object, note, "");
@@ -141,10 +139,6 @@ public record Offers(List<TeamRow> teamRows, String namespace, String asked, Str
           Text.of("fix-title.earlier-release", values.fill(row.parameters()).get("workload"));
       default -> Text.EMPTY;
     };
-  }
-
-  private static Text text(Text both) {
-    return both;
   }
 
   private static String or(String value, String otherwise) {
