@@ -14,6 +14,7 @@ import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.definition.Undo;
 import dev.tasuki.runbook.definition.Until;
 import dev.tasuki.runbook.expression.Bindings;
+import dev.tasuki.runbook.outline.ConnectionTests;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runbook.plan.PlannedStep;
 import dev.tasuki.runbook.plan.PlannedSteps;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -36,6 +38,7 @@ final class ManualLines {
   private final Catalogue catalogue;
   private final PinnedRunbook runbook;
   private final Locale language;
+  private final Function<Step, Cover> covers;
   private final StringBuilder lines = new StringBuilder();
   private ManualCommands commands;
 
@@ -53,6 +56,7 @@ final class ManualLines {
       Locale language) {
     this.catalogue = catalogue;
     this.runbook = runbook;
+    this.covers = ConnectionTests.covers(runbook.definition());
     this.language = language;
     this.commands =
         new ManualCommands(
@@ -105,7 +109,7 @@ final class ManualLines {
       step.head()
           .when()
           .ifPresent(when -> comment(Text.of("cli.manual.when", when.text()).in(language)));
-      cover(step.cover());
+      cover(covers.apply(step));
       step(step);
       lastly(step.cover());
     }

@@ -115,6 +115,14 @@ public class LocalCommandsTest {
   }
 
   @Test
+  void theManualProcedureAsksBeforeAConnectionTest() {
+    CommandRun run =
+        CommandRun.of(
+            Map.of(), "describe", "network-policy-restore", "--manual", "-p", "namespace=shop");
+    assertThat(run.out).contains("GET APPROVAL FIRST: Test the connection from");
+  }
+
+  @Test
   void theVersionNamesTheCommit() {
     assertThat(CommandRun.of(Map.of(), "--version").out)
         .matches(

@@ -1,13 +1,17 @@
 package dev.tasuki.runbook.outline;
 
 import dev.tasuki.catalogue.kubernetes.traffic.TestConnection;
+import dev.tasuki.runbook.definition.Cover;
 import dev.tasuki.runbook.definition.Gate;
 import dev.tasuki.runbook.definition.OnDenied;
 import dev.tasuki.runbook.definition.OnFailure;
+import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Template;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Steps that test a connection from a running pod. A test changes nothing about how the pod works,
@@ -29,6 +33,25 @@ public final class ConnectionTests {
   /** The gate that a step has, as written or as added for a test. */
   public static Optional<Gate> gateOf(PlacedStep placed) {
     return placed.step().gate().or(() -> addedGate(placed));
+  }
+
+  /** Finds the cover of each step of this definition, including a gate that is added for a test. */
+  public static Function<Step, Cover> covers(RunbookDefinition definition) {
+    // Equal steps may stand both inside and outside of a written gate.
+    IdentityHashMap<Step, Cover> covers = new IdentityHashMap<>();
+    for (PlacedStep placed : Outline.of(definition).placedSteps()) {
+      Cover written = placed.step().cover();
+      covers.put(
+          placed.step(),
+          new Cover(
+              gateOf(placed),
+              written.guards(),
+              written.locks(),
+              written.target(),
+              written.lastly(),
+              written.everywhere()));
+    }
+    return step -> covers.getOrDefault(step, step.cover());
   }
 
   /** The innermost step at or around this one that has a written or an added gate. */

@@ -14,6 +14,7 @@ import dev.tasuki.runbook.definition.PhaseName;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.definition.Undo;
+import dev.tasuki.runbook.outline.ConnectionTests;
 import dev.tasuki.runbook.pinned.ActionFacts;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runbook.plan.PlannedStep.Kind;
@@ -22,15 +23,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Writes a runbook down line by line, in the order of the file, blocks copied in. */
 public final class PlannedSteps {
   private final PinnedRunbook runbook;
   private final ShownTemplates shown;
+  private final Function<Step, Cover> covers;
   private final List<PlannedStep> lines;
 
-  private PlannedSteps(PinnedRunbook runbook, ShownTemplates shown, List<PlannedStep> lines) {
+  private PlannedSteps(
+      PinnedRunbook runbook,
+      ShownTemplates shown,
+      Function<Step, Cover> covers,
+      List<PlannedStep> lines) {
+    this.covers = covers;
     this.lines = lines;
     this.runbook = runbook;
     this.shown = shown;
@@ -42,7 +50,9 @@ public final class PlannedSteps {
    * @param shown a template as far as it is known
    */
   public static List<PlannedStep> of(PinnedRunbook runbook, ShownTemplates shown) {
-    PlannedSteps planned = new PlannedSteps(runbook, shown, new ArrayList<>());
+    PlannedSteps planned =
+        new PlannedSteps(
+            runbook, shown, ConnectionTests.covers(runbook.definition()), new ArrayList<>());
     planned.whole(runbook.definition().cover());
     for (Phase phase : runbook.definition().body()) {
       boolean named = phase.name() != PhaseName.STEPS;
@@ -55,9 +65,9 @@ public final class PlannedSteps {
     return List.copyOf(planned.lines);
   }
 
-  /** The lines of one step of the runbook. */
+  /** The lines of one step that is not an action. */
   public static List<PlannedStep> of(PinnedRunbook runbook, Step.Leaf step, ShownTemplates shown) {
-    PlannedSteps planned = new PlannedSteps(runbook, shown, new ArrayList<>());
+    PlannedSteps planned = new PlannedSteps(runbook, shown, Step::cover, new ArrayList<>());
     planned.step(step, 0);
     return List.copyOf(planned.lines);
   }
@@ -73,7 +83,8 @@ public final class PlannedSteps {
     for (Step step : steps) {
       step(step, depth);
       if (step instanceof Step.Block block) {
-        new PlannedSteps(runbook, shown.inside(block), lines).steps(block.children(), depth + 1);
+        new PlannedSteps(runbook, shown.inside(block), covers, lines)
+            .steps(block.children(), depth + 1);
       } else if (!(step instanceof Step.Choose)) {
         // A choice lists its children itself, under their cases.
         steps(step.children(), depth + 1);
@@ -242,7 +253,7 @@ public final class PlannedSteps {
         step.head().title().map(shown::of).orElse(""),
         words,
         step.head().when(),
-        step.cover(),
+        covers.apply(step),
         called);
   }
 

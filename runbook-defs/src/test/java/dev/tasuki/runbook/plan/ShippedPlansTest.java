@@ -56,6 +56,20 @@ final class ShippedPlansTest {
   }
 
   @Test
+  void aConnectionTestHasItsOwnApprovalUnlessAWrittenGateCoversIt() {
+    assertThat(connectionTests("network-policy-restore"))
+        .isNotEmpty()
+        .allSatisfy(step -> assertThat(step.gate()).contains(step.title()));
+    assertThat(connectionTests("compromised-workload-quarantine"))
+        .isNotEmpty()
+        .allSatisfy(step -> assertThat(step.gate()).isEmpty());
+  }
+
+  private static Stream<PlannedStep> connectionTests(String id) {
+    return steps(id, "en").stream().filter(step -> step.words().contains("kubernetes.connect"));
+  }
+
+  @Test
   void eachChangeOfAPlanSaysWhenItIsMade() {
     PinnedRunbook pinned = SHIPPED.find("lambda-failure-recover").orElseThrow().pin();
     KnownText known = KnownText.beforeAnyStart(Locale.ENGLISH);
