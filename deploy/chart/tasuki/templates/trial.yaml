@@ -65,7 +65,7 @@ spec:
         {{- toYaml . | nindent 8 }}
         {{- end }}
       annotations:
-        checksum/config: {{ omit (include "tasuki.trialConfig" . | fromYaml) "alerts" "runbook-settings" "shipped" | toYaml | sha256sum | trunc 16 | quote }}
+        checksum/config: {{ omit (include "tasuki.trialConfig" . | fromYaml) "alerts" "fixes" "runbook-settings" "shipped" | toYaml | sha256sum | trunc 16 | quote }}
         {{- with $pods.annotations }}
         {{- toYaml . | nindent 8 }}
         {{- end }}

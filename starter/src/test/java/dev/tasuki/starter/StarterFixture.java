@@ -339,7 +339,7 @@ final class StarterFixture implements AutoCloseable {
                     Optional.empty()),
                 ApiSettings.NONE,
                 IncidentSettings.DEFAULT,
-                new LiveSettings.Starts(Optional.empty(), List.of(), alerts))),
+                new LiveSettings.Starts(Optional.empty(), List.of(), List.of(), alerts))),
         slack,
         "http://127.0.0.1:1",
         new WorkerSettings("127.0.0.1", Ports.free(), List.of("default"), Optional.empty(), 10),

@@ -11,6 +11,7 @@ import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Fix;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Unread;
+import dev.tasuki.catalogue.kubernetes.fixes.TeamRow;
 import dev.tasuki.diagnosis.Diagnoser;
 import dev.tasuki.diagnosis.FaultOrigin;
 import dev.tasuki.diagnosis.snapshot.Snapshot;
@@ -22,12 +23,14 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Gathers a snapshot and applies the rules to it. */
 public record DiagnoseHandler(
     KubernetesClients clients,
     MonitoringApis monitoring,
     GitRepositories repositories,
+    Supplier<List<TeamRow>> teamRows,
     InstantSource clock)
     implements ReadingHandler<Diagnose.Input, Diagnose.Output> {
   private static final int MOST_ATTEMPTS = 3;
@@ -43,11 +46,13 @@ public record DiagnoseHandler(
         new Gatherer(client, clock, MetricSources.configured(monitoring, attempt, client))
             .gather(input);
     Tracer tracer = new Tracer(client, repositories, attempt.call().target(), clock);
-    return judge(snapshot, attempt.readAttempt(), new FindingOrigins(tracer, deadline)::of);
+    return judge(
+        snapshot, teamRows.get(), attempt.readAttempt(), new FindingOrigins(tracer, deadline)::of);
   }
 
-  static Diagnose.Output judge(Snapshot snapshot, int attempt, Function<Fix, FaultOrigin> origins) {
-    Diagnose.Output found = Diagnoser.of(snapshot, List.of(), origins);
+  static Diagnose.Output judge(
+      Snapshot snapshot, List<TeamRow> teamRows, int attempt, Function<Fix, FaultOrigin> origins) {
+    Diagnose.Output found = Diagnoser.of(snapshot, teamRows, origins);
     if (found.causes().isEmpty() && attempt < MOST_ATTEMPTS) {
       failOnTimeout(snapshot);
     }

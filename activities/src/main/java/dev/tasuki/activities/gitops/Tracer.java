@@ -15,7 +15,7 @@ import dev.tasuki.activities.outbound.SystemFailure;
 import dev.tasuki.catalogue.git.GitContracts;
 import dev.tasuki.catalogue.gitops.TraceFault;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Offer;
-import dev.tasuki.catalogue.kubernetes.fixes.Offers;
+import dev.tasuki.catalogue.kubernetes.fixes.FixLookup;
 import dev.tasuki.record.Target;
 import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.message.Text;
@@ -47,7 +47,7 @@ public record Tracer(
 
   private TraceFault.Output trace(TraceFault.Input input, boolean withGit, Text unread) {
     TraceFault.Output found = follow(input, withGit, unread);
-    return found.with(Offers.of(input, found));
+    return found.with(FixLookup.of(input, found));
   }
 
   /** Reads only the cluster, and says why. */

@@ -28,7 +28,9 @@ import dev.tasuki.activities.systems.mail.SendMailHandler;
 import dev.tasuki.activities.systems.phone.CallPhoneHandler;
 import dev.tasuki.activity.ActionHandler;
 import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.catalogue.kubernetes.fixes.TeamRow;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.customise.FixSetting;
 import dev.tasuki.configuration.policy.Freeze;
 import dev.tasuki.configuration.policy.SlackConfiguration;
 import dev.tasuki.configuration.secret.Secrets;
@@ -58,6 +60,7 @@ public record InstallationHandlers(
     Secrets secrets,
     Addressees people,
     Supplier<Library> library,
+    Supplier<List<TeamRow>> teamRows,
     Supplier<List<Freeze>> freezes,
     Function<String, Target> places,
     Optional<SlackApi> slack,
@@ -72,6 +75,7 @@ public record InstallationHandlers(
           Secrets.of(Map.of()),
           Addressees.NOBODY,
           () -> Library.load(List.of(), StandardCatalogue.get()),
+          List::of,
           List::of,
           _ -> Target.none(),
           Optional.empty(),
@@ -98,6 +102,7 @@ public record InstallationHandlers(
         secrets,
         new Addressees(configuration::people, configuration.language(), InstantSource.system()),
         () -> Library.load(configuration, StandardCatalogue.get()),
+        () -> configuration.fixes().stream().map(FixSetting::row).toList(),
         freezes,
         places,
         slack,

@@ -154,7 +154,7 @@ public final class ShippedHandlers {
             new RestartHandler(clusters, clock),
             new RolloutHandler(clusters, clock),
             new RolloutStatusHandler(clusters, clock),
-            new DiagnoseHandler(clusters, monitoring, repositories, clock),
+            new DiagnoseHandler(clusters, monitoring, repositories, installation.teamRows(), clock),
             new MeasureRecoveryHandler(clusters, monitoring, clock),
             new DiagnoseCapacityHandler(clusters, clock),
             new DiagnoseNodeLoadHandler(clusters, clock),

@@ -24,11 +24,12 @@ final class DiagnoseHandlerTest {
   @Test
   void noCauseAfterATimeoutIsTriedAgainAndReportedAtTheThirdAttempt() throws IOException {
     Snapshot snapshot = lacking("cordoned.healthy", Unread.Why.SLOW);
-    assertThatThrownBy(() -> DiagnoseHandler.judge(snapshot, 2, _ -> FaultOrigin.UNKNOWN))
+    assertThatThrownBy(
+            () -> DiagnoseHandler.judge(snapshot, List.of(), 2, _ -> FaultOrigin.UNKNOWN))
         .hasFieldOrPropertyWithValue("error", RunbookError.TARGET_TRANSIENT)
         .hasMessageContaining("shop/Role")
         .hasMessageContaining("timed out");
-    assertThat(Json.write(DiagnoseHandler.judge(snapshot, 3, _ -> FaultOrigin.UNKNOWN)))
+    assertThat(Json.write(DiagnoseHandler.judge(snapshot, List.of(), 3, _ -> FaultOrigin.UNKNOWN)))
         .contains("shop/Role");
   }
 
@@ -36,7 +37,10 @@ final class DiagnoseHandlerTest {
   void aCauseThatWasFoundDoesNotWaitForAnotherAttempt() throws IOException {
     assertThat(
             DiagnoseHandler.judge(
-                    lacking("cordoned.broken", Unread.Why.SLOW), 1, _ -> FaultOrigin.UNKNOWN)
+                    lacking("cordoned.broken", Unread.Why.SLOW),
+                    List.of(),
+                    1,
+                    _ -> FaultOrigin.UNKNOWN)
                 .causes())
         .isNotEmpty();
   }
@@ -45,7 +49,10 @@ final class DiagnoseHandlerTest {
   void aDeniedReadIsNotTriedAgain() throws IOException {
     assertThat(
             DiagnoseHandler.judge(
-                    lacking("cordoned.healthy", Unread.Why.DENIED), 1, _ -> FaultOrigin.UNKNOWN)
+                    lacking("cordoned.healthy", Unread.Why.DENIED),
+                    List.of(),
+                    1,
+                    _ -> FaultOrigin.UNKNOWN)
                 .causes())
         .isEmpty();
   }

@@ -1,15 +1,23 @@
 package dev.tasuki.cli.run;
 
 import dev.tasuki.catalogue.answer.Masks;
+import dev.tasuki.catalogue.kubernetes.fixes.TeamRow;
+import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.KubeContexts;
 import dev.tasuki.cli.Output;
 import dev.tasuki.cli.OutputCommand;
+import dev.tasuki.configuration.ConfigurationReader;
+import dev.tasuki.configuration.Loaded;
+import dev.tasuki.configuration.customise.FixSetting;
 import dev.tasuki.configuration.installation.CommandName;
 import dev.tasuki.configuration.installation.DiagnoseRequest;
 import dev.tasuki.configuration.installation.Program;
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.Problems;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -109,6 +117,13 @@ public final class DiagnoseCommand extends OutputCommand {
       description = "Lists what is broken in the whole cluster, the worst first.")
   boolean all;
 
+  @Option(
+      names = "--config",
+      paramLabel = "FILE",
+      description =
+          "The tasuki.yml with your own fixes. Default: TASUKI_CONFIG, then ./tasuki.yml, if there is one.")
+  Optional<Path> config = Optional.empty();
+
   @Option(names = "--json", description = "The same as --output json.")
   boolean json;
 
@@ -165,7 +180,25 @@ public final class DiagnoseCommand extends OutputCommand {
         masks,
         all,
         prometheus,
-        labels());
+        labels(),
+        terminal().configurationFile(config).map(this::teamRows).orElse(List.of()));
+  }
+
+  /** Mistakes end the command only if the file was named, since it works without one. */
+  private List<TeamRow> teamRows(Path file) {
+    Problems problems = new Problems();
+    List<FixSetting> fixes = ConfigurationReader.fixes(file, problems);
+    if (!problems.hasErrors()) {
+      return fixes.stream().map(FixSetting::row).toList();
+    }
+    Locale language = terminal().language();
+    String mistakes =
+        new Loaded(Optional.empty(), problems.sorted(), Optional.empty()).text(language).strip();
+    if (config.isPresent()) {
+      throw new CliException(ExitCode.WRONG_USAGE, mistakes);
+    }
+    terminal().complain(mistakes + "\n" + Text.of("fixes.ignored", file.toString()).in(language));
+    return List.of();
   }
 
   /** As a plugin of kubectl, it takes the context's namespace where none is named. */

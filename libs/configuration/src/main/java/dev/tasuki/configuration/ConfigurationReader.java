@@ -8,6 +8,8 @@ import dev.tasuki.configuration.alert.StormsReader;
 import dev.tasuki.configuration.binding.Binder;
 import dev.tasuki.configuration.binding.Binder.ValueForm;
 import dev.tasuki.configuration.binding.ValueForms;
+import dev.tasuki.configuration.customise.FixSetting;
+import dev.tasuki.configuration.customise.FixSettingsReader;
 import dev.tasuki.configuration.customise.RunbookSettingsReader;
 import dev.tasuki.configuration.incident.IncidentsReader;
 import dev.tasuki.configuration.keys.Keys;
@@ -140,6 +142,18 @@ public final class ConfigurationReader {
         problems.hasErrors() ? Optional.empty() : configuration,
         Misreadings.named(problems.sorted(), new SourceTexts(text.stream().toList())),
         text);
+  }
+
+  /** Reads only {@code fixes}, so that a mistake elsewhere does not prevent a diagnosis. */
+  public static List<FixSetting> fixes(Path file, Problems problems) {
+    if (!(SourceText.read(file, problems).flatMap(source -> root(source, problems)).orElse(null)
+        instanceof Mapping whole)) {
+      return List.of();
+    }
+    Mapping section = new Mapping(whole.place(), whole.entry(FixSetting.KEY).stream().toList());
+    return MappingReader.of(section, Text.of("subject.quoted", FixSetting.KEY), problems)
+        .map(yaml -> Binder.file(yaml, Path.of(""), FixSettingsReader::fixes))
+        .orElse(List.of());
   }
 
   /**
@@ -289,6 +303,7 @@ public final class ConfigurationReader {
         Optional.of(in.yaml().texts("shipped").stream().map(Scalar::text).toList())
             .filter(_ -> in.has("shipped") || in.isBlank("shipped", "[]")),
         RunbookSettingsReader.settings(in, environments.used()),
+        FixSettingsReader.fixes(in),
         IntegrationsReader.alerts(in));
   }
 

@@ -2,6 +2,7 @@ package dev.tasuki.configuration;
 
 import dev.tasuki.configuration.alert.Integration;
 import dev.tasuki.configuration.binding.SortedMaps;
+import dev.tasuki.configuration.customise.FixSetting;
 import dev.tasuki.configuration.customise.RunbookSettings;
 import dev.tasuki.configuration.incident.IncidentSettings;
 import dev.tasuki.configuration.policy.ApiSettings;
@@ -26,10 +27,19 @@ import java.util.function.Consumer;
 public final class LiveSettings {
   /** The chart leaves the same keys out of the checksum that replaces its pods. */
   public static final List<String> RELOADED =
-      List.of("alerts", "api", "people", "policy", RunbookSettings.KEY, "severities", "shipped");
+      List.of(
+          "alerts",
+          "api",
+          FixSetting.KEY,
+          "people",
+          "policy",
+          RunbookSettings.KEY,
+          "severities",
+          "shipped");
 
   /** These name targets and systems, and so wait for a restart together with them. */
-  private static final List<String> NAMING = List.of("alerts", RunbookSettings.KEY, "shipped");
+  private static final List<String> NAMING =
+      List.of("alerts", FixSetting.KEY, RunbookSettings.KEY, "shipped");
 
   private static final List<String> NAMED = List.of("accounts", "clusters", "systems");
 
@@ -41,9 +51,11 @@ public final class LiveSettings {
   public record Starts(
       Optional<List<String>> shipped,
       List<RunbookSettings> runbookSettings,
+      List<FixSetting> fixes,
       SortedMap<String, Integration> alerts) {
     public Starts {
       runbookSettings = List.copyOf(runbookSettings);
+      fixes = List.copyOf(fixes);
       alerts = SortedMaps.copyOf(alerts);
     }
   }

@@ -2,6 +2,7 @@ package dev.tasuki.configuration;
 
 import dev.tasuki.configuration.alert.Integration;
 import dev.tasuki.configuration.binding.SortedMaps;
+import dev.tasuki.configuration.customise.FixSetting;
 import dev.tasuki.configuration.customise.RunbookSettings;
 import dev.tasuki.configuration.incident.IncidentSettings;
 import dev.tasuki.configuration.keys.Keys;
@@ -105,6 +106,10 @@ public record TasukiConfiguration(
 
   public List<RunbookSettings> runbookSettings() {
     return live.written().starts().runbookSettings();
+  }
+
+  public List<FixSetting> fixes() {
+    return live.written().starts().fixes();
   }
 
   public SortedMap<String, Integration> alerts() {

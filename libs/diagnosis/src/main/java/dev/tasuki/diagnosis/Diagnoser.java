@@ -8,7 +8,7 @@ import dev.tasuki.catalogue.kubernetes.diagnosis.Fix;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Lead;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Offer;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Unread;
-import dev.tasuki.catalogue.kubernetes.fixes.Offers;
+import dev.tasuki.catalogue.kubernetes.fixes.FixLookup;
 import dev.tasuki.catalogue.kubernetes.fixes.Reverter;
 import dev.tasuki.catalogue.kubernetes.fixes.TeamRow;
 import dev.tasuki.diagnosis.aws.AwsResources;
@@ -122,7 +122,7 @@ public final class Diagnoser {
         new FindingParagraphs(situation, context, harm, causes, more, leads, services);
     Diagnose.Input asked = cluster.snapshot().asked();
     String name = workload.map(Workload::toString).orElse("");
-    Offers offers = new Offers(teamRows, asked.namespace(), asked.of(), name);
+    FixLookup offers = new FixLookup(teamRows, asked.namespace(), asked.of(), name);
     List<Cause> found = causes.stream().map(one -> cause(one, offers)).toList();
     return new Diagnose.Output(
         name,
@@ -161,7 +161,7 @@ public final class Diagnoser {
             .findFirst()
             .map(first -> FaultRoute.of(situation, first.suspect))
             .orElse(List.of()),
-        Offers.first(found),
+        FixLookup.first(found),
         isClear());
   }
 
@@ -226,7 +226,7 @@ public final class Diagnoser {
         .toList();
   }
 
-  private Cause cause(FoundCause ranked, Offers offers) {
+  private Cause cause(FoundCause ranked, FixLookup offers) {
     Suspect suspect = ranked.suspect;
     Cause cause =
         new Cause(

@@ -6,18 +6,38 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
 import dev.tasuki.diagnosis.snapshot.ApiFields;
 import dev.tasuki.diagnosis.snapshot.Snapshot;
+import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class RecordedFaultsTest {
   static Stream<Named<JsonNode>> cases() throws IOException {
     return Recordings.cases().stream().map(one -> Named.of(one.path("name").asText(), one));
+  }
+
+  @Test
+  void neitherAFaultNorAMissingWorkloadIsClear() {
+    assertThat(Diagnoser.of(Recordings.of("cordoned.broken")).clear()).isFalse();
+    assertThat(
+            Diagnoser.of(Recordings.about(Recordings.of("cordoned.healthy"), "Deployment/typo"))
+                .clear())
+        .isFalse();
+  }
+
+  @Test
+  void anImageIsPinnedOnlyIfReadyPodsStillRunItsTag() {
+    Snapshot newTag = Recordings.of("image-missing.broken");
+    Snapshot sameTag = Json.read(Json.write(newTag).replace("app:v401", "app:v1"), Snapshot.class);
+
+    assertThat(Diagnoser.of(newTag).causes().getFirst().reason()).isEmpty();
+    assertThat(Diagnoser.of(sameTag).offer().runbook()).isEqualTo("image-pull-recover");
   }
 
   @ParameterizedTest
@@ -44,6 +64,7 @@ class RecordedFaultsTest {
     assertThat(Diagnoser.of(snapshot).finding().english())
         .startsWith("No cause was found")
         .contains("not an all-clear");
+    assertThat(Diagnoser.of(snapshot).clear()).isTrue();
     assertThat(Recordings.causes(Recordings.about(snapshot, ""))).isEmpty();
   }
 
@@ -55,6 +76,7 @@ class RecordedFaultsTest {
         List.of("Service", "EndpointSlice", "ConfigMap", "Event", "ReplicaSet", "Deployment")) {
       Diagnose.Output answer = Diagnoser.of(Recordings.denying(healthy, kind));
       assertThat(answer.causes()).as(kind).isEmpty();
+      assertThat(answer.clear()).as(kind).isFalse();
       assertThat(answer.finding().english())
           .contains(kind + " (denied)")
           .doesNotContain("does not exist");

@@ -1,6 +1,7 @@
 package dev.tasuki.runbook.customise;
 
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.customise.FixSetting;
 import dev.tasuki.configuration.customise.RunbookSettings;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.check.CheckedRunbook;
@@ -41,15 +42,17 @@ public record Customised(
 
   /** The ids of the runbooks and blocks that the settings name, whose files have to be loaded. */
   public static List<String> named(Optional<TasukiConfiguration> configuration) {
-    return configuration.stream()
-        .flatMap(known -> known.runbookSettings().stream())
-        .flatMap(
-            one ->
-                Stream.concat(
-                    Stream.of(one.runbook()),
-                    one.steps().stream().map(RunbookSettings.OwnStep::block)))
-        .map(Scalar::text)
-        .toList();
+    Stream<Scalar> offered =
+        configuration.stream().flatMap(known -> known.fixes().stream()).map(FixSetting::runbook);
+    Stream<Scalar> customised =
+        configuration.stream()
+            .flatMap(known -> known.runbookSettings().stream())
+            .flatMap(
+                one ->
+                    Stream.concat(
+                        Stream.of(one.runbook()),
+                        one.steps().stream().map(RunbookSettings.OwnStep::block)));
+    return Stream.concat(customised, offered).map(Scalar::text).toList();
   }
 
   /**

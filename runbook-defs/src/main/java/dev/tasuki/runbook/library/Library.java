@@ -38,6 +38,7 @@ public final class Library {
   private final SortedMap<String, CheckedRunbook> runbooks;
   private final List<Problem> problems;
   private final SortedMap<String, List<Problem>> ofSettings;
+  private final List<Problem> ofFixes;
   private final SourceTexts sources;
   private final Set<String> chosen;
 
@@ -47,12 +48,14 @@ public final class Library {
       SortedMap<String, CheckedRunbook> runbooks,
       List<Problem> problems,
       SortedMap<String, List<Problem>> ofSettings,
+      List<Problem> ofFixes,
       SourceTexts sources,
       Set<String> chosen,
       Optional<BundleOrigin> bundle) {
     this.chosen = Set.copyOf(chosen);
     this.bundle = bundle;
     this.ofSettings = ofSettings;
+    this.ofFixes = ofFixes;
     this.runbooks = Collections.unmodifiableSortedMap(runbooks);
     this.problems = List.copyOf(problems);
     this.sources = sources;
@@ -168,12 +171,20 @@ public final class Library {
     problems.addAll(ReplacedFiles.warnings(own, checked.asked(), chosen, catalogue));
     Customised customised = Customised.of(checked, settings, ShippedFiles.folders().keySet());
     problems.addAll(customised.allProblems());
+    List<Problem> ofFixes = FixSettingsCheck.problems(configuration, customised.runbooks());
+    problems.addAll(ofFixes);
     SortedMap<String, CheckedRunbook> runbooks = new TreeMap<>(customised.runbooks());
     runbooks.values().removeIf(runbook -> unwanted.contains(runbook.source().file()));
     List<SourceText> all = new ArrayList<>(own);
     all.addAll(shipped);
     return new Library(
-        runbooks, problems.sorted(), customised.problems(), new SourceTexts(all), chosen, bundle);
+        runbooks,
+        problems.sorted(),
+        customised.problems(),
+        ofFixes,
+        new SourceTexts(all),
+        chosen,
+        bundle);
   }
 
   /** The catalogue in which {@code http.request} may send what a configuration declares. */
@@ -246,6 +257,11 @@ public final class Library {
   /** Those of {@link #problems} that the settings of tasuki.yml cause, by the id that they name. */
   public SortedMap<String, List<Problem>> problemsOfSettings() {
     return ofSettings;
+  }
+
+  /** Those of {@link #problems} that are in the section {@code fixes} of tasuki.yml. */
+  public List<Problem> problemsOfFixes() {
+    return ofFixes;
   }
 
   /** The warnings about files that replace a shipped one without saying so. */

@@ -83,6 +83,7 @@ public final class SingleFiles {
         .forEach(problems::add);
     Customised customised = Customised.of(checked, configuration, ShippedFiles.folders().keySet());
     problems.addAll(customised.allProblems());
+    problems.addAll(FixSettingsCheck.problems(configuration, customised.runbooks()));
     SdkJars.installed()
         .map(MissingJars::new)
         .ifPresent(

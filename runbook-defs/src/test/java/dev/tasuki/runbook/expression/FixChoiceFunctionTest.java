@@ -3,8 +3,14 @@ package dev.tasuki.runbook.expression;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.tasuki.catalogue.kubernetes.fixes.FixKind;
+import dev.tasuki.catalogue.kubernetes.fixes.FixRow;
+import dev.tasuki.catalogue.kubernetes.fixes.FixTable;
+import dev.tasuki.catalogue.kubernetes.fixes.Reverter;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.definition.Expression;
+import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,6 +57,38 @@ final class FixChoiceFunctionTest {
                     "managedBy",
                     Map.of("tool", tool))))
         .isEqualTo(expected);
+  }
+
+  /** If the table has to change one of these answers, the function needs a copy of its old rows. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      roll-back raise-memory raise-cpu restart | Deployment StatefulSet DaemonSet
+      uncordon remove-taint raise-quota        | any
+      grow-volume delete rerun manual          | none
+      set-field                                | ConfigMap Deployment HorizontalPodAutoscaler Ingress Namespace NetworkPolicy ResourceQuota Role Service StatefulSet
+      """)
+  void theRowsThatParkedRunsReplayStayAsReleased(String actions, String objects) {
+    for (String action : actions.split(" ", -1)) {
+      List<FixRow> own =
+          FixKind.ofAction(action).stream()
+              .flatMap(fix -> FixTable.rows(fix).stream())
+              .filter(row -> row.runbook().equals(FixRow.IN_CLUSTER))
+              .toList();
+
+      assertThat(own).as(action).hasSize(objects.equals("none") ? 0 : 1);
+      for (FixRow row : own) {
+        assertThat(row.objects().isEmpty() ? "any" : String.join(" ", row.objects()))
+            .isEqualTo(objects);
+        assertThat(row.reverters())
+            .isEqualTo(
+                action.equals("restart")
+                    ? EnumSet.allOf(Reverter.class)
+                    : EnumSet.of(Reverter.NONE));
+      }
+    }
   }
 
   @Test

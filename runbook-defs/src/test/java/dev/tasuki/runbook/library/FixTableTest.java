@@ -10,8 +10,8 @@ import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Offer;
 import dev.tasuki.catalogue.kubernetes.fixes.FixKind;
+import dev.tasuki.catalogue.kubernetes.fixes.FixLookup;
 import dev.tasuki.catalogue.kubernetes.fixes.FixTable;
-import dev.tasuki.catalogue.kubernetes.fixes.Offers;
 import dev.tasuki.catalogue.kubernetes.fixes.TeamRow;
 import dev.tasuki.catalogue.value.AnswerCompletion;
 import dev.tasuki.runbook.definition.Parameter;
@@ -32,8 +32,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class FixTableTest {
   private static final Library LIBRARY = Library.load(List.of(), StandardCatalogue.get());
-  private static final Offers SHIPPED =
-      new Offers(List.of(), "shop", "Service/web", "Deployment/web");
+  private static final FixLookup SHIPPED =
+      new FixLookup(List.of(), "shop", "Service/web", "Deployment/web");
 
   /** A kind may be followed by a reason, and a tool by the traced way and the last good sync. */
   @ParameterizedTest
@@ -128,8 +128,8 @@ final class FixTableTest {
   @Test
   void theFirstMatchingRowOfATeamComesBeforeAllShippedRows() {
     List<CauseKind> leak = List.of(CauseKind.MEMORY_LEAK);
-    Offers offers =
-        new Offers(
+    FixLookup offers =
+        new FixLookup(
             List.of(
                 new TeamRow(leak, List.of("billing"), "elsewhere", Map.of()),
                 new TeamRow(
@@ -149,9 +149,9 @@ final class FixTableTest {
             .map(cause -> cause.with(offers.of(cause, Optional.empty())))
             .toList();
 
-    assertThat(shown(Offers.first(causes))).isEqualTo("heap-dump app=shop/api");
-    assertThat(Offers.first(causes).shipped()).isEqualTo("workload-diagnose");
-    assertThat(shown(Offers.first(causes.subList(0, 2))))
+    assertThat(shown(FixLookup.first(causes))).isEqualTo("heap-dump app=shop/api");
+    assertThat(FixLookup.first(causes).shipped()).isEqualTo("workload-diagnose");
+    assertThat(shown(FixLookup.first(causes.subList(0, 2))))
         .isEqualTo("workload-diagnose namespace=shop workload=Deployment/web");
   }
 

@@ -83,7 +83,9 @@ final class FixesPage {
       case RESTORE_CONFIG ->
           "A ConfigMap was edited, and the cluster does not know its earlier content.";
       case CLEAR_EVICTED -> "Pods were evicted, and their node is no longer under pressure.";
-      case REPLACE_NODE, RETIRE_NODE, RELIEVE_NODE -> "Always.";
+      case REPLACE_NODE -> "The node of the failing pods is not Ready.";
+      case RETIRE_NODE -> "A node is short of memory or disk, or only the pods on it are slow.";
+      case RELIEVE_NODE -> "Another pod uses up the CPU of the workload's node.";
     };
   }
 

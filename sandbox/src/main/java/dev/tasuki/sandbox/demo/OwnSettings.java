@@ -26,7 +26,7 @@ final class OwnSettings {
    * and targets, which must stay fakes.
    */
   private static final List<String> TAKEN =
-      List.of("masking", "outbound", "probes", "runbook-settings", "systems");
+      List.of("fixes", "masking", "outbound", "probes", "runbook-settings", "systems");
 
   private static final List<String> PATHS = List.of("certificate-authority", "folder");
 

@@ -215,7 +215,8 @@ public final class LibraryRunbooks implements Runbooks, AutoCloseable {
         written.people().roles(),
         written.policy().gates(),
         written.starts().shipped(),
-        written.starts().runbookSettings());
+        written.starts().runbookSettings(),
+        written.starts().fixes());
   }
 
   /** After a reload of tasuki.yml, the runbooks are what a restart would make them. */

@@ -3,6 +3,7 @@ package dev.tasuki.worker.diagnosis;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.tasuki.activities.diagnosis.ClusterSurvey;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
+import dev.tasuki.catalogue.kubernetes.fixes.TeamRow;
 import dev.tasuki.diagnosis.Diagnoser;
 import dev.tasuki.diagnosis.snapshot.Snapshot;
 import dev.tasuki.problem.RunbookException;
@@ -39,7 +40,10 @@ record ClusterDiagnosis(
    * @param timeIsUp no further namespace is begun once this is true
    */
   static ClusterDiagnosis of(
-      ClusterSurvey survey, Function<String, Snapshot> gather, BooleanSupplier timeIsUp) {
+      ClusterSurvey survey,
+      List<TeamRow> teamRows,
+      Function<String, Snapshot> gather,
+      BooleanSupplier timeIsUp) {
     List<OfNamespace> diagnosed = new ArrayList<>();
     List<ClusterSurvey.NamespaceState> skipped = new ArrayList<>();
     List<String> unread = new ArrayList<>(survey.unread());
@@ -49,7 +53,7 @@ record ClusterDiagnosis(
         continue;
       }
       try {
-        Diagnose.Output found = Diagnoser.of(gather.apply(namespace.name()));
+        Diagnose.Output found = Diagnoser.of(gather.apply(namespace.name()), teamRows);
         diagnosed.add(new OfNamespace(namespace.name(), found));
         found.unread().forEach(one -> unread.add(one.what()));
       } catch (KubernetesClientException | RunbookException podsWereNotListed) {

@@ -128,9 +128,7 @@ public final class DiagnoseApplication {
     if (request.namespace().isEmpty()) {
       SnapshotFile stored = file.orElseThrow();
       return answer(
-          stored.read(),
-          Text.of("diagnose.source.file", stored.file()).in(language),
-          request.json());
+          stored.read(), Text.of("diagnose.source.file", stored.file()).in(language), request);
     }
     UserKubeconfig kubeconfig =
         new UserKubeconfig(request.kubeconfig().map(Path::of), request.context(), environment);
@@ -144,9 +142,7 @@ public final class DiagnoseApplication {
       err.println(Text.of("diagnose.snapshot.written", file.get().file()).in(language));
     }
     return answer(
-        snapshot,
-        Text.of("diagnose.source.context", kubeconfig.context()).in(language),
-        request.json());
+        snapshot, Text.of("diagnose.source.context", kubeconfig.context()).in(language), request);
   }
 
   private int diagnoseAll(DiagnoseRequest request) {
@@ -162,6 +158,7 @@ public final class DiagnoseApplication {
               ClusterSurvey survey = ClusterSurvey.of(client, InstantSource.system());
               return ClusterDiagnosis.of(
                   survey,
+                  request.fixes(),
                   name -> gatherer.gather(new Diagnose.Input(name, "", RECENT)),
                   () -> Instant.now().isAfter(end));
             });
@@ -278,14 +275,14 @@ public final class DiagnoseApplication {
     };
   }
 
-  private int answer(Snapshot snapshot, String source, boolean json) {
+  private int answer(Snapshot snapshot, String source, DiagnoseRequest request) {
     Diagnose.Input asked = snapshot.asked();
     Cluster cluster = new Cluster(snapshot);
     if (cluster.lacks("Namespace", "", asked.namespace())) {
       throw new DiagnoseFailure(
           WRONG_INPUT, Text.of("diagnose.no-namespace", asked.namespace(), source).in(language));
     }
-    Diagnose.Output found = Diagnoser.of(snapshot);
+    Diagnose.Output found = Diagnoser.of(snapshot, request.fixes());
     String[] named = asked.of().split("/", 2);
     boolean gone = named.length == 2 && cluster.lacks(named[0], asked.namespace(), named[1]);
     if (gone && found.causes().isEmpty() && found.workload().isEmpty()) {
@@ -294,7 +291,7 @@ public final class DiagnoseApplication {
           Text.of("diagnose.no-object", asked.of(), asked.namespace(), source).in(language));
     }
     out.print(
-        json
+        request.json()
             ? Json.write(new Answer(asked.namespace(), asked.of(), snapshot.at(), found)) + "\n"
             : new DiagnosisText(language, ZoneId.systemDefault(), snapshot)
                 .write(found, source, gone));

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.tasuki.activities.diagnosis.ClusterSurvey;
+import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
+import dev.tasuki.catalogue.kubernetes.fixes.TeamRow;
 import dev.tasuki.configuration.installation.DiagnoseRequest;
 import dev.tasuki.diagnosis.snapshot.Snapshot;
 import dev.tasuki.values.json.Json;
@@ -53,6 +55,7 @@ final class DiagnoseApplicationTest {
   private Duration forTimeouts = Duration.ofMinutes(1);
   private volatile List<String> pods = List.of();
   private volatile String usage = "";
+  private List<TeamRow> teamRows = List.of();
   private Path folder;
   private HttpServer server;
 
@@ -83,6 +86,24 @@ final class DiagnoseApplicationTest {
     assertThat(read(file, false).out())
         .contains("原因 1: ", "修正案: ")
         .doesNotContain("A fix", "修正案: 修正案");
+  }
+
+  @Test
+  void theRunbookComesFromATeamsRowOrElseFromTheShippedTable() throws IOException {
+    Path file = stored("cordoned.broken");
+    assertThat(read(file, false).out()).contains("Runbook: workload-diagnose -p namespace=");
+
+    teamRows =
+        List.of(
+            new TeamRow(
+                List.of(CauseKind.NODE_CORDONED),
+                List.of(),
+                "ask-platform",
+                Map.of("why", "a ${cause.kind}")));
+
+    assertThat(read(file, false).out()).contains("Runbook: ask-platform -p 'why=a node-cordoned'");
+    assertThat(Json.mapper().readTree(read(file, true).out()).at("/offer/runbook").asText())
+        .isEqualTo("ask-platform");
   }
 
   @Test
@@ -298,7 +319,8 @@ final class DiagnoseApplicationTest {
                     List.of(),
                     false,
                     Optional.empty(),
-                    new TreeMap<>()));
+                    new TreeMap<>(),
+                    teamRows));
     return new Result(code, out.toString(), err.toString());
   }
 
@@ -360,6 +382,7 @@ final class DiagnoseApplicationTest {
     ClusterDiagnosis found =
         ClusterDiagnosis.of(
             new ClusterSurvey(List.of("n2"), namespaces, List.of()),
+            List.of(),
             DiagnoseApplicationTest::recorded,
             () -> asked.incrementAndGet() > 2);
 

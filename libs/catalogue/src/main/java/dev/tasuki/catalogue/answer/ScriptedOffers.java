@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.catalogue.gitops.TraceFault;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Cause;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Offer;
-import dev.tasuki.catalogue.kubernetes.fixes.Offers;
+import dev.tasuki.catalogue.kubernetes.fixes.FixLookup;
 import dev.tasuki.values.json.Json;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,8 +18,8 @@ final class ScriptedOffers {
   private ScriptedOffers() {}
 
   static void addToDiagnosis(ObjectNode answer, JsonNode call) {
-    Offers offers =
-        new Offers(
+    FixLookup offers =
+        new FixLookup(
             List.of(),
             call.path("namespace").asText(),
             call.path("of").asText(),
@@ -29,14 +29,14 @@ final class ScriptedOffers {
       add((ObjectNode) written, offers.of(cause(written), Optional.empty()));
       causes.add(cause(written));
     }
-    add(answer, Offers.first(causes));
+    add(answer, FixLookup.first(causes));
   }
 
   static void addToTrace(ObjectNode answer, JsonNode call) {
     ObjectNode fault = call.<ObjectNode>deepCopy().put("field", call.path("field").asText());
     add(
         answer,
-        Offers.of(
+        FixLookup.of(
             Json.convert(fault, TraceFault.Input.class),
             Json.convert(answer, TraceFault.Output.class)));
   }

@@ -1,5 +1,6 @@
 package dev.tasuki.configuration.installation;
 
+import dev.tasuki.catalogue.kubernetes.fixes.TeamRow;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import java.util.TreeMap;
  * @param all every namespace, in place of one
  * @param prometheus a URL, a Service or {@code none}; absent to look for one in the cluster
  * @param labels that the series of this cluster have
+ * @param fixes the rows of tasuki.yml, if there is one
  */
 public record DiagnoseRequest(
     Optional<String> namespace,
@@ -26,7 +28,8 @@ public record DiagnoseRequest(
     List<String> masks,
     boolean all,
     Optional<String> prometheus,
-    SortedMap<String, String> labels) {
+    SortedMap<String, String> labels,
+    List<TeamRow> fixes) {
   public DiagnoseRequest {
     labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels));
     masks = List.copyOf(masks);

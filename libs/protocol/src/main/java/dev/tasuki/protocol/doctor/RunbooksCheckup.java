@@ -81,7 +81,9 @@ public final class RunbooksCheckup implements Checkup {
     List<Problem> ofSettings =
         library.problemsOfSettings().values().stream().flatMap(List::stream).toList();
     for (Problem problem : library.problems()) {
-      if (problem.severity() == Severity.ERROR && !ofSettings.contains(problem)) {
+      if (problem.severity() == Severity.ERROR
+          && !ofSettings.contains(problem)
+          && !library.problemsOfFixes().contains(problem)) {
         String file = problem.place().file();
         (Library.isShipped(file) ? shipped : own)
             .computeIfAbsent(file, _ -> new ArrayList<>())
@@ -89,6 +91,15 @@ public final class RunbooksCheckup implements Checkup {
       }
     }
     List<Diagnosis> found = new ArrayList<>(wrongSettings(library, language));
+    for (Problem problem : library.problemsOfFixes()) {
+      if (problem.severity() == Severity.ERROR) {
+        found.add(
+            Diagnosis.degraded(
+                PART,
+                Text.of("checkup.runbooks.fixes", told(problem, language)).in(language),
+                Text.of("checkup.runbooks.fixes.fix").in(language)));
+      }
+    }
     own.forEach(
         (file, problems) ->
             found.add(

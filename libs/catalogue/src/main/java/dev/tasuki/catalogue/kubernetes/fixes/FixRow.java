@@ -9,7 +9,7 @@ import java.util.Set;
  * The runbook that makes one kind of fix.
  *
  * @param objects the kinds of object that it can change; empty for all
- * @param parameters their values may hold {@link Placeholders}
+ * @param parameters their values may hold {@link FixPlaceholders}
  */
 public record FixRow(
     Set<Reverter> reverters, List<String> objects, String runbook, Map<String, String> parameters) {

@@ -8,7 +8,7 @@ import java.util.Map;
  * A row that a team has added under {@code fixes} in tasuki.yml.
  *
  * @param namespaces empty for all
- * @param parameters their values may hold {@link Placeholders}
+ * @param parameters their values may hold {@link FixPlaceholders}
  */
 public record TeamRow(
     List<CauseKind> causes,

@@ -17,13 +17,13 @@ import java.util.stream.Stream;
  * @param asked the object that was diagnosed; empty for the whole namespace
  * @param workload the workload behind that object; empty for none
  */
-public record Offers(List<TeamRow> teamRows, String namespace, String asked, String workload) {
+public record FixLookup(List<TeamRow> teamRows, String namespace, String asked, String workload) {
   /** The offer for a cause, with the trace of its fault if that is known. */
   public Offer of(Cause cause, Optional<TraceFault.Output> trace) {
     String home = or(cause.fix().namespace(), or(cause.namespace(), namespace));
     String object = or(cause.fix().object(), cause.object());
-    Placeholders values =
-        new Placeholders(home, object, trace).of(cause).diagnosed(namespace, subject(cause));
+    FixPlaceholders values =
+        new FixPlaceholders(home, object, trace).of(cause).diagnosed(namespace, subject(cause));
     Reverter reverter = trace.map(Reverter::of).orElse(Reverter.of(cause.managedBy().tool()));
     // A node is not protected merely because kube-system was diagnosed.
     String ownNamespace = or(cause.fix().namespace(), cause.namespace());
@@ -55,7 +55,7 @@ public record Offers(List<TeamRow> teamRows, String namespace, String asked, Str
             : FixKind.ofAction(fault.action()),
         fault.namespace(),
         Reverter.of(trace),
-        new Placeholders(fault.namespace(), fault.object(), traced)
+        new FixPlaceholders(fault.namespace(), fault.object(), traced)
             .diagnosed(fault.namespace(), ""),
         Text.EMPTY,
         traced);
@@ -87,7 +87,7 @@ public record Offers(List<TeamRow> teamRows, String namespace, String asked, Str
       Optional<FixKind> fix,
       String namespace,
       Reverter reverter,
-      Placeholders values,
+      FixPlaceholders values,
       Text proposed,
       Optional<TraceFault.Output> trace) {
     String object = values.value("cause.object");
@@ -123,7 +123,7 @@ public record Offers(List<TeamRow> teamRows, String namespace, String asked, Str
   }
 
   /** Only some runbooks make exactly the proposed change. The others show their own title. */
-  private static Text title(FixRow row, Placeholders values, Text proposed) {
+  private static Text title(FixRow row, FixPlaceholders values, Text proposed) {
     return switch (row.runbook()) {
       case FixRow.IN_CLUSTER,
           "batch-rerun",

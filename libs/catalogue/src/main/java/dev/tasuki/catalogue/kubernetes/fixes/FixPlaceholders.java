@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The values that a row can pass to its runbook, such as <code>${cause.namespace}</code>. */
-public final class Placeholders {
+public final class FixPlaceholders {
   public static final List<String> NAMES =
       List.of(
           "cause.kind",
@@ -32,7 +32,7 @@ public final class Placeholders {
 
   private final Map<String, String> values = new TreeMap<>();
 
-  Placeholders(String namespace, String object, Optional<TraceFault.Output> trace) {
+  FixPlaceholders(String namespace, String object, Optional<TraceFault.Output> trace) {
     values.put("cause.namespace", namespace);
     values.put("cause.object", object);
     values.put("cause.name", object.substring(object.indexOf('/') + 1));
@@ -46,13 +46,13 @@ public final class Placeholders {
             });
   }
 
-  Placeholders diagnosed(String namespace, String workload) {
+  FixPlaceholders diagnosed(String namespace, String workload) {
     values.put("diagnosed.namespace", namespace);
     values.put("diagnosed.workload", workload);
     return this;
   }
 
-  Placeholders of(Cause cause) {
+  FixPlaceholders of(Cause cause) {
     values.put("cause.kind", Json.convert(cause.kind(), String.class));
     values.put("cause.workload", cause.workload());
     values.put("cause.pod", cause.pod());

@@ -1,0 +1,8 @@
+runbook: sample
+title: A sample
+category: node
+owner: "@sre"
+target: cluster
+steps:
+  - { id: why, action: kubernetes.diagnose, with: { namespace: shop } }
+  - finish: { outcome: handed-over, finding: true, offer: "${steps.why.workload}" }
