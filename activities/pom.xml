@@ -9,7 +9,7 @@
   </parent>
 
   <artifactId>activities</artifactId>
-  <description>The hands: one class per action, in packages by system.</description>
+  <description>The action handlers: one class per action, in packages by system.</description>
 
   <properties>
     <test.forks>2</test.forks>
@@ -191,7 +191,7 @@
             <configuration>
               <rules>
                 <bannedDependencies>
-                  <message>The hands know neither the interpreter nor a framework (docs/develop/architecture.md).</message>
+                  <message>The action handlers know neither the interpreter nor a framework (docs/develop/architecture.md).</message>
                   <excludes>
                     <exclude>io.micronaut*</exclude>
                     <exclude>dev.tasuki:workflows</exclude>

@@ -10,7 +10,7 @@
   </parent>
 
   <artifactId>incidents</artifactId>
-  <description>What an incident is: its record, rules, texts, reports and drills. Knows no Temporal.</description>
+  <description>The records, rules, texts, reports and drills of incidents. Does not use Temporal.</description>
 
   <dependencies>
     <dependency>

@@ -10,7 +10,7 @@
   </parent>
 
   <artifactId>values</artifactId>
-  <description>Typed values, their JSON and YAML, and what people are told when one is wrong.</description>
+  <description>Typed values, their JSON and YAML, and the error messages for invalid ones.</description>
 
   <dependencies>
     <dependency>

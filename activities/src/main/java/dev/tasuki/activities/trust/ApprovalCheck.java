@@ -187,7 +187,7 @@ final class ApprovalCheck {
   }
 
   private static boolean covers(GateProof proof, GateStep step) {
-    return DigestTree.rootOf(step.leaf(proof.aside()), proof.way())
+    return DigestTree.rootOf(step.leaf(proof.aside()), proof.inclusionProof())
         .equals(proof.question().covered());
   }
 

@@ -18,6 +18,7 @@ import dev.tasuki.runs.signed.Occasion;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.Verdict;
+import dev.tasuki.values.json.Json;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -54,7 +55,8 @@ class ApprovalCheckTest {
   }
 
   private GateProof with(Signed<DecisionRecord> decision) {
-    return new GateProof(run.question(), false, run.way(false), run.deferred, List.of(decision));
+    return new GateProof(
+        run.question(), false, run.inclusionProof(false), run.deferred, List.of(decision));
   }
 
   @Test
@@ -195,7 +197,8 @@ class ApprovalCheckTest {
     allowed(proof);
     run.deferred.put("timeout", "{{ steps.other.timeout }}");
     refused(
-        new GateProof(proof.question(), false, proof.way(), run.deferred, proof.decisions()),
+        new GateProof(
+            proof.question(), false, proof.inclusionProof(), run.deferred, proof.decisions()),
         "is something else");
   }
 
@@ -204,7 +207,8 @@ class ApprovalCheckTest {
     GateProof proof = run.approvedBy(Forgery.HANAKO);
     run.input.put("node", "ip-10-0-1-18");
     refused(
-        new GateProof(run.question(), false, run.way(false), run.deferred, proof.decisions()),
+        new GateProof(
+            run.question(), false, run.inclusionProof(false), run.deferred, proof.decisions()),
         "hanako decided on another approval request");
   }
 
@@ -242,7 +246,7 @@ class ApprovalCheckTest {
         new GateProof(
             before,
             false,
-            run.way(false),
+            run.inclusionProof(false),
             run.deferred,
             run.approvedBy(Forgery.HANAKO).decisions()),
         "one of another run");
@@ -381,26 +385,35 @@ class ApprovalCheckTest {
   void anActionOfTheBodyDoesNotPassAsOneThatTakesBack() {
     GateProof real = run.approvedBy(Forgery.HANAKO);
     GateProof aside =
-        new GateProof(real.question(), true, real.way(), run.deferred, real.decisions());
+        new GateProof(real.question(), true, real.inclusionProof(), run.deferred, real.decisions());
     refused(Optional.of(aside), RunbookError.RUN_UNPROVEN, "calls no kubernetes.drain-node");
     run.step = "act/cordon/undo";
     refused(Optional.of(aside), RunbookError.RUN_UNPROVEN, "at \"act/cordon/undo\"");
   }
 
   private GateProof takenBack(GateProof real) {
-    List<DigestTree.Sibling> way = run.way(true);
+    List<DigestTree.Sibling> inclusionProof = run.inclusionProof(true);
     run.action = "kubernetes.uncordon";
     run.step = "act/cordon/undo";
     run.input.remove("grace");
-    return new GateProof(real.question(), true, way, run.deferred, real.decisions());
+    return new GateProof(real.question(), true, inclusionProof, run.deferred, real.decisions());
   }
 
   @Test
-  void aWayThatIsAnothersOrNoneCoversNothing() {
+  void theInclusionProofKeepsItsStoredNameAndPlace() {
+    GateProof proof =
+        new GateProof(run.question(), true, run.inclusionProof(true), run.deferred, List.of());
+    assertThat(Json.write(proof)).contains("\"aside\":true,\"way\":[");
+    assertThat(Json.read(Json.write(proof), GateProof.class)).isEqualTo(proof);
+  }
+
+  @Test
+  void aProofThatIsAnothersOrNoneCoversNothing() {
     GateProof real = run.approvedBy(Forgery.HANAKO);
-    for (List<DigestTree.Sibling> way : List.of(run.way(true), List.<DigestTree.Sibling>of())) {
+    for (List<DigestTree.Sibling> inclusionProof :
+        List.of(run.inclusionProof(true), List.<DigestTree.Sibling>of())) {
       refused(
-          new GateProof(real.question(), false, way, run.deferred, real.decisions()),
+          new GateProof(real.question(), false, inclusionProof, run.deferred, real.decisions()),
           "is something else");
     }
   }

@@ -48,7 +48,8 @@ class ChangedSeverityTest {
     run.startedAt("SEV2").severity = Optional.of("SEV1");
     GateProof real = run.approvedBy(HANAKO);
     GateProof back =
-        new GateProof(real.question(), true, run.way(true), run.deferred, real.decisions());
+        new GateProof(
+            real.question(), true, run.inclusionProof(true), run.deferred, real.decisions());
     run.action = "kubernetes.uncordon";
     run.step = "act/cordon/undo";
     run.input.remove("grace");

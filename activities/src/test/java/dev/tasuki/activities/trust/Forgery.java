@@ -243,8 +243,8 @@ final class Forgery implements RunHistories {
     return new DigestTree(List.of(asked.leaf(false), back.leaf(true)));
   }
 
-  List<DigestTree.Sibling> way(boolean aside) {
-    return covered().way(aside ? 1 : 0);
+  List<DigestTree.Sibling> inclusionProof(boolean aside) {
+    return covered().proof(aside ? 1 : 0);
   }
 
   private SortedMap<String, Object> known() {
@@ -292,7 +292,7 @@ final class Forgery implements RunHistories {
     return new GateProof(
         question(),
         false,
-        way(false),
+        inclusionProof(false),
         deferred,
         List.of(people).stream().map(p -> KEYS.signer().sign(decision(p))).toList());
   }

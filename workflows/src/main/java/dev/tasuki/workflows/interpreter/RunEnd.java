@@ -38,7 +38,7 @@ final class RunEnd {
   void leave() {
     if (!run.memory.unwinding) {
       guards.dropPremise(walk);
-      if (!walk.quiet(run.tree.root())) {
+      if (!walk.cancel(run.tree.root())) {
         return;
       }
       run.memory.unwinding = true;
@@ -47,7 +47,7 @@ final class RunEnd {
           .forEach(gates::close);
     }
     RunMemory.Ending ending = run.memory.ending.orElseThrow();
-    boolean over = ending.leave() ? unwinder.quiet() : unwinder.advance(ending.undo());
+    boolean over = ending.leave() ? unwinder.cancel() : unwinder.advance(ending.undo());
     // A call that is under way dies with the run, and a review must be asked for.
     if (over && run.memory.pending.values().stream().noneMatch(p -> p.purpose().outlives())) {
       finish(ending);

@@ -25,7 +25,7 @@ abstract class Seen<W> extends ScriptedCalls<W> {
 
   /** What a handler looks at: whether the approval request that was answered covers a step. */
   static boolean covers(GateProof proof, GateStep step) {
-    return DigestTree.rootOf(step.leaf(proof.aside()), proof.way())
+    return DigestTree.rootOf(step.leaf(proof.aside()), proof.inclusionProof())
         .equals(proof.question().covered());
   }
 

@@ -44,8 +44,8 @@ public record Trend(Series series, Instant since, double from, double perSecond)
         || thirds.stream().anyMatch(values -> values.size() < FEWEST_IN_A_THIRD)) {
       return Optional.empty();
     }
-    double early = pace(series, since, third) * third.toSeconds();
-    double late = pace(series, since.plus(third), third) * third.toSeconds();
+    double early = slope(series, since, third) * third.toSeconds();
+    double late = slope(series, since.plus(third), third) * third.toSeconds();
     double lately = series.last() - thirds.getLast().getFirst();
     boolean steady =
         early * late > 0 && late / early >= 0.5 && late / early <= 2.5 && lately / late >= 0.4;
@@ -66,10 +66,10 @@ public record Trend(Series series, Instant since, double from, double perSecond)
   }
 
   /**
-   * Per second, from one third to the next. Older values lie further apart, so their times count
-   * too.
+   * Returns the change per second between the means of two consecutive thirds. Older samples lie
+   * further apart, so their times are averaged too.
    */
-  private static double pace(Series series, Instant since, Duration third) {
+  private static double slope(Series series, Instant since, Duration third) {
     Instant middle = since.plus(third);
     Instant until = middle.plus(third);
     return (mean(series.between(middle, until)) - mean(series.between(since, middle)))

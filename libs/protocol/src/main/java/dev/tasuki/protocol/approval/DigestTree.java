@@ -47,23 +47,23 @@ public final class DigestTree {
   }
 
   /** The inclusion proof of a leaf for {@link #rootOf}, from the bottom up. */
-  public List<Sibling> way(int leaf) {
-    List<Sibling> way = new ArrayList<>();
+  public List<Sibling> proof(int leaf) {
+    List<Sibling> proof = new ArrayList<>();
     int at = leaf;
     for (List<String> level : levels) {
       int beside = at ^ 1;
       if (beside < level.size()) {
-        way.add(new Sibling(beside < at, level.get(beside)));
+        proof.add(new Sibling(beside < at, level.get(beside)));
       }
       at /= 2;
     }
-    return way;
+    return proof;
   }
 
   /** Computes the root from a leaf and its inclusion proof. */
-  public static String rootOf(String leaf, List<Sibling> way) {
+  public static String rootOf(String leaf, List<Sibling> proof) {
     String digest = leaf(leaf);
-    for (Sibling sibling : way) {
+    for (Sibling sibling : proof) {
       digest = sibling.left() ? node(sibling.digest(), digest) : node(digest, sibling.digest());
     }
     return digest;

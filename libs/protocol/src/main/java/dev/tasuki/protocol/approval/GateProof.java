@@ -1,5 +1,6 @@
 package dev.tasuki.protocol.approval;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.tasuki.runs.signed.DecisionRecord;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.values.json.LeavesOutEmpty;
@@ -13,8 +14,8 @@ import java.util.TreeMap;
  *
  * @param question the approval request
  * @param aside whether it is an undo or {@code finally} step of an approved step
- * @param way the Merkle proof that the request covers the step; it keeps each call small however
- *     many steps the gate covers
+ * @param inclusionProof the Merkle proof that the request covers the step; it keeps each call small
+ *     however many steps the gate covers
  * @param deferred the step's inputs that were unknown when approval was requested
  * @param decisions the signed approvals
  */
@@ -22,11 +23,11 @@ import java.util.TreeMap;
 public record GateProof(
     ApprovalRequest question,
     boolean aside,
-    List<DigestTree.Sibling> way,
+    @JsonProperty("way") List<DigestTree.Sibling> inclusionProof,
     SortedMap<String, String> deferred,
     List<Signed<DecisionRecord>> decisions) {
   public GateProof {
-    way = List.copyOf(way);
+    inclusionProof = List.copyOf(inclusionProof);
     deferred = Collections.unmodifiableSortedMap(new TreeMap<>(deferred));
     decisions = List.copyOf(decisions);
   }

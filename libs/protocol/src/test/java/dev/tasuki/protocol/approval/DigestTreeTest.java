@@ -19,11 +19,11 @@ class DigestTreeTest {
   void eachTextHasAWayToTheRootAndNoOtherTextHasIt(int count) {
     DigestTree tree = new DigestTree(leaves(count));
     for (int i = 0; i < count; i++) {
-      List<DigestTree.Sibling> way = tree.way(i);
-      assertThat(way.size()).isLessThanOrEqualTo(10);
-      assertThat(DigestTree.rootOf("step " + i, way)).isEqualTo(tree.root());
-      assertThat(DigestTree.rootOf("step " + (i + 1), way)).isNotEqualTo(tree.root());
-      assertThat(DigestTree.rootOf("aside " + i, way)).isNotEqualTo(tree.root());
+      List<DigestTree.Sibling> proof = tree.proof(i);
+      assertThat(proof.size()).isLessThanOrEqualTo(10);
+      assertThat(DigestTree.rootOf("step " + i, proof)).isEqualTo(tree.root());
+      assertThat(DigestTree.rootOf("step " + (i + 1), proof)).isNotEqualTo(tree.root());
+      assertThat(DigestTree.rootOf("aside " + i, proof)).isNotEqualTo(tree.root());
     }
   }
 
@@ -41,8 +41,8 @@ class DigestTreeTest {
   @Test
   void whatIsANodeCannotBeShownAsAText() {
     DigestTree tree = new DigestTree(leaves(2));
-    List<DigestTree.Sibling> way = tree.way(0);
-    String inside = tree.way(1).getFirst().digest() + "\n" + way.getFirst().digest();
+    List<DigestTree.Sibling> proof = tree.proof(0);
+    String inside = tree.proof(1).getFirst().digest() + "\n" + proof.getFirst().digest();
     assertThat(DigestTree.rootOf(inside, List.of())).isNotEqualTo(tree.root());
     assertThat(DigestTree.rootOf("node\n" + inside, List.of())).isNotEqualTo(tree.root());
   }

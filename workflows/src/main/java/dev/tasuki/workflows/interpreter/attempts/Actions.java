@@ -193,7 +193,7 @@ final class Actions {
             node.action().action(),
             changes ? CallKind.CHANGE : CallKind.READ,
             run.calls.of(node, step).followedBy(together.after(node)),
-            new Outbox.Pace(longest, facts.heartbeat(), changes ? longest : left),
+            new Outbox.Timeouts(longest, facts.heartbeat(), changes ? longest : left),
             run.templates.label(node) + " · attempt " + step.attempts));
   }
 

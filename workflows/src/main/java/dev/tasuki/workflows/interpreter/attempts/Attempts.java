@@ -87,8 +87,8 @@ public final class Attempts {
   }
 
   /** Stops a paused or frozen step, and returns whether it has stopped. */
-  public boolean quiet(Node node) {
-    return standstills.quiet(node);
+  public boolean cancel(Node node) {
+    return standstills.cancel(node);
   }
 
   public void forgetFreeze(String path) {

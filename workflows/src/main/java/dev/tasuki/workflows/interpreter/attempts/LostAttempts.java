@@ -100,7 +100,7 @@ final class LostAttempts {
             ActivityNames.probeOf(node.action().action()),
             CallKind.PROBE,
             run.calls.of(node, step),
-            Outbox.Pace.LOOK,
+            Outbox.Timeouts.LOOK,
             run.templates.label(node) + " · did it happen?"));
   }
 
@@ -116,7 +116,7 @@ final class LostAttempts {
             probe.action(),
             CallKind.READ,
             run.calls.of(node, input, step),
-            Outbox.Pace.LOOK,
+            Outbox.Timeouts.LOOK,
             run.templates.label(node) + " · did it happen?"));
   }
 

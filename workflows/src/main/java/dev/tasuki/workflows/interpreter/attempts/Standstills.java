@@ -123,7 +123,7 @@ final class Standstills {
    * Stops the step and returns true. If its outcome is unknown and it is unsafe to repeat, holds it
    * for responders instead.
    */
-  boolean quiet(Node node) {
+  boolean cancel(Node node) {
     StepMemory step = run.step(node);
     if (step.unknown && run.facts(node).repeat() != Repeat.SAFE) {
       run.ends.holdUnknown(node, Text.of("run.lost.switch", run.templates.label(node)));

@@ -145,7 +145,7 @@ public final class ActionCalls {
         CallKind.LOOK,
         // A preview sees what is there now, whatever an attempt before it ran on.
         of(node, input, run.step(node), Optional.empty()),
-        Outbox.Pace.LOOK,
+        Outbox.Timeouts.LOOK,
         "look at what " + run.templates.label(node) + " would do");
   }
 

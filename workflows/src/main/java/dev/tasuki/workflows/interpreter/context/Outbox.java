@@ -40,7 +40,7 @@ public class Outbox {
       String activity,
       CallKind kind,
       Object input,
-      Pace pace,
+      Timeouts timeouts,
       String summary) {
     String id = enter(path, purpose, subject, Optional.empty(), "");
     orders.add(
@@ -49,16 +49,16 @@ public class Outbox {
             activity,
             kind,
             input,
-            pace.attempt(),
-            pace.heartbeat(),
-            pace.total(),
+            timeouts.attempt(),
+            timeouts.heartbeat(),
+            timeouts.total(),
             cut(summary, SUMMARY_CHARACTERS)));
     return id;
   }
 
   public String call(String path, ServiceCall call, String subject, Object input, String summary) {
-    Pace pace = new Pace(call.attempt, Duration.ZERO, call.total);
-    return call(path, call.purpose, subject, call.activity, call.kind, input, pace, summary);
+    Timeouts timeouts = new Timeouts(call.attempt, Duration.ZERO, call.total);
+    return call(path, call.purpose, subject, call.activity, call.kind, input, timeouts, summary);
   }
 
   /** What is under way for a purpose, by id; a copy. */
@@ -146,9 +146,9 @@ public class Outbox {
    *
    * @param total as {@link RunOrder.Call#total}
    */
-  public record Pace(Duration attempt, Duration heartbeat, Duration total) {
-    public static final Pace LOOK =
-        new Pace(Duration.ofMinutes(1), Duration.ZERO, Duration.ofMinutes(5));
+  public record Timeouts(Duration attempt, Duration heartbeat, Duration total) {
+    public static final Timeouts LOOK =
+        new Timeouts(Duration.ofMinutes(1), Duration.ZERO, Duration.ofMinutes(5));
   }
 
   /**

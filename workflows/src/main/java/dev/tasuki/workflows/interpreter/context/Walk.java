@@ -9,5 +9,5 @@ public interface Walk {
   boolean advance(Node node);
 
   /** Stops the step without starting new work, and returns whether it has stopped. */
-  boolean quiet(Node node);
+  boolean cancel(Node node);
 }

@@ -156,7 +156,7 @@ final class Premise {
   /** Drops a reading that is under way. */
   void drop(Walk walk) {
     if (run.memory.premise.reading > 0) {
-      run.tree.guards(run.tree.premise().orElseThrow()).forEach(walk::quiet);
+      run.tree.guards(run.tree.premise().orElseThrow()).forEach(walk::cancel);
     }
     forget();
   }

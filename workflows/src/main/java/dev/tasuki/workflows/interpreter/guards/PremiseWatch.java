@@ -78,7 +78,7 @@ final class PremiseWatch {
   private void read(WatchMemory watch, Walk walk) {
     Node all = run.tree.premise().orElseThrow();
     if (!watch.reading) {
-      run.tree.guards(all).forEach(walk::quiet);
+      run.tree.guards(all).forEach(walk::cancel);
       guards.forget(all);
       watch.reading = true;
     }
@@ -121,7 +121,7 @@ final class PremiseWatch {
 
   private void stopReading(WatchMemory watch, Walk walk) {
     if (watch.reading) {
-      run.tree.guards(run.tree.premise().orElseThrow()).forEach(walk::quiet);
+      run.tree.guards(run.tree.premise().orElseThrow()).forEach(walk::cancel);
       watch.reading = false;
     }
   }

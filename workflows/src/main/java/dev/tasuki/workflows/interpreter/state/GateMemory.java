@@ -182,7 +182,7 @@ public final class GateMemory {
         if (one.aside() == aside && one.path().equals(path)) {
           DigestTree tree = trees.computeIfAbsent(passed, _ -> tree(passage.covered()));
           return new GateProof(
-              passage.question(), aside, tree.way(i), one.deferred(), passage.decisions());
+              passage.question(), aside, tree.proof(i), one.deferred(), passage.decisions());
         }
       }
     }

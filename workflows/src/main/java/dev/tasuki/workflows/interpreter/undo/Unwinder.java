@@ -232,11 +232,11 @@ public final class Unwinder {
     node.children.forEach(this::reset);
   }
 
-  /** Brings an undo that is under way to rest, since a person chose to leave things as they are. */
-  public boolean quiet() {
+  /** Cancels an undo in progress, because a person chose to leave things as they are. */
+  public boolean cancel() {
     for (RunMemory.Undoable undo : run.memory.stack) {
       if (undo.state == UndoState.RUNNING) {
-        if (!walk.quiet(failing(undo))) {
+        if (!walk.cancel(failing(undo))) {
           return false;
         }
         undo.state = UndoState.DEBT;
@@ -273,9 +273,9 @@ public final class Unwinder {
   }
 
   /** Lets a started {@code finally} finish, unless the run was aborted with {@code --leave}. */
-  public boolean quietFinally(Node node) {
+  public boolean cancelFinally(Node node) {
     boolean leave = run.memory.leaves();
-    return leave ? quiet() && advanceFinally(node) : advanceFinally(node);
+    return leave ? cancel() && advanceFinally(node) : advanceFinally(node);
   }
 
   /** Paths of what was changed, in children too. */

@@ -39,10 +39,10 @@ final class Stopping {
     this.unwinder = unwinder;
   }
 
-  boolean quiet(Node node) {
+  boolean cancel(Node node) {
     StepMemory step = run.step(node);
     return switch (step.phase()) {
-      case StepPhase.Idle _ -> step.reread.map(r -> quiet(run.tree.node(r))).orElse(true);
+      case StepPhase.Idle _ -> step.reread.map(r -> cancel(run.tree.node(r))).orElse(true);
       case StepPhase.Entering _, StepPhase.Over _ -> true;
       case StepPhase.AtGate _ -> {
         node.gatekeeper().ifPresent(gates::close);
@@ -78,23 +78,23 @@ final class Stopping {
         yield rested(step);
       }
       case StepPhase.Acting acting -> acting(node, step, acting.call());
-      case StepPhase.Switched _ -> attempts.quiet(node);
+      case StepPhase.Switched _ -> attempts.cancel(node);
       case StepPhase.Probing _, StepPhase.Sealing _ -> false;
       case StepPhase.Holding _ -> held(node, step);
-      case StepPhase.Leaving _ -> unwinder.quietFinally(node);
+      case StepPhase.Leaving _ -> unwinder.cancelFinally(node);
       case StepPhase.Inside _ -> inside(node);
     };
   }
 
   private boolean guarding(Node node, StepMemory step) {
-    boolean quiet = true;
+    boolean stopped = true;
     for (Node guard : run.tree.guards(node)) {
-      quiet &= quiet(guard);
+      stopped &= cancel(guard);
     }
     if (run.memory.guarding.equals(Optional.of(node.path))) {
       run.memory.guarding = Optional.empty();
     }
-    return quiet && rested(step);
+    return stopped && rested(step);
   }
 
   private boolean acting(Node node, StepMemory step, String call) {
@@ -149,10 +149,10 @@ final class Stopping {
 
   /** All that runs in there, not only the first. */
   boolean inside(Node node) {
-    boolean quiet = true;
+    boolean stopped = true;
     for (Node child : node.children) {
-      quiet &= run.step(child).over() || quiet(child);
+      stopped &= run.step(child).over() || cancel(child);
     }
-    return quiet;
+    return stopped;
   }
 }

@@ -120,8 +120,8 @@ public final class Walker implements Walk {
   }
 
   @Override
-  public boolean quiet(Node node) {
-    return stopping.quiet(node);
+  public boolean cancel(Node node) {
+    return stopping.cancel(node);
   }
 
   /** It runs its steps by this walker, which in turn needs it for {@code finally}. */

@@ -18,7 +18,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.Optional;
 
-/** The memory of a container grows at a steady pace towards its limit. */
+/** The memory of a container grows at a steady rate towards its limit. */
 final class MemoryLeak {
   private static final Duration SOON = Duration.ofMinutes(15);
   private static final Duration LATER = Duration.ofHours(2);
@@ -32,7 +32,7 @@ final class MemoryLeak {
   /**
    * The previous release's memory use may have grown at up to this fraction of the current rate.
    */
-  private static final double OF_THE_PACE = 0.25;
+  private static final double OF_THE_SLOPE = 0.25;
 
   private MemoryLeak() {}
 
@@ -133,7 +133,7 @@ final class MemoryLeak {
     Optional<Series> earlier = release.flatMap(one -> trend.series().until(one.at()));
     if (earlier.isEmpty()
         || growth(earlier.get(), release.get().at())
-            .filter(then -> then.perSecond() > OF_THE_PACE * trend.perSecond())
+            .filter(then -> then.perSecond() > OF_THE_SLOPE * trend.perSecond())
             .isPresent()) {
       return Optional.empty();
     }

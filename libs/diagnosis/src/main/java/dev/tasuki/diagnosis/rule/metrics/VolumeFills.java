@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The free space of a volume falls at a steady pace, and will soon be gone; or it has just gone.
+ * The free space of a volume falls at a steady rate, and will soon be gone; or it has just gone.
  */
 final class VolumeFills {
   static final double FULL = 0.03;

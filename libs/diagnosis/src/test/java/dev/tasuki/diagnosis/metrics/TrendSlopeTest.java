@@ -8,14 +8,14 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class TrendPaceTest {
+class TrendSlopeTest {
   /**
    * Prometheus is asked for the last ten minutes in steps of ten seconds, and for the rest in steps
    * of two minutes.
    */
   @ParameterizedTest
   @ValueSource(ints = {5, 16, 20, 30, 46, 120})
-  void thePaceDoesNotDependOnHowFarTheValuesLieApart(int minutes) {
+  void theSlopeDoesNotDependOnHowFarTheValuesLieApart(int minutes) {
     long end = minutes * 60L;
     List<Long> times =
         LongStream.rangeClosed(0, end)
