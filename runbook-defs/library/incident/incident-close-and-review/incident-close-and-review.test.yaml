@@ -39,6 +39,18 @@ cases:
         found: { left: [], actions: [alertmanager.silence, "eks:CreateAccessEntry", kubernetes.cordon, "arc-zonal-shift:StartZonalShift"] }
         tickets.0/linked: { subject: "1", text: OPS-3 }
 
+  - name: the review of an incident whose id begins with this one's does not count
+    answers:
+      incident: { commander: hanako, review: full, reviewDue: now+7d, phaseSince: now, detected: now-2h, todos: [{ number: 1, what: "INC-2026-01420: Hold the review (full)" }] }
+      planned: {}
+    expect: { outcome: done, ran: [found, review, close] }
+
+  - name: its own review is not scheduled twice
+    answers:
+      incident: { commander: hanako, review: full, reviewDue: now+7d, phaseSince: now, detected: now-2h, todos: [{ number: 1, what: "INC-2026-0142: Hold the review (full)" }] }
+      planned: {}
+    expect: { outcome: done, ran: [found, close] }
+
   - name: a silence, a quarantine and new access keep it open
     answers:
       before: { phase: resolved, detected: now-2h, commander: hanako, changedTargets: [prod-b] }

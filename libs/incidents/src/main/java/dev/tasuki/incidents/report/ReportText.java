@@ -143,7 +143,7 @@ public final class ReportText {
                         .noneMatch(
                             change ->
                                 change.fate() == ReportedChange.Fate.SETTLED
-                                    && it.subject().startsWith(change.what())))
+                                    && change.isNamed(it.subject())))
             .map(it -> words.text("incidents.report.found", it.subject(), it.by(), it.text()));
     return Wording.all(
         report.changes().stream().map(this::change),

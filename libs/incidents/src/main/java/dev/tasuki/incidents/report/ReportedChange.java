@@ -104,7 +104,16 @@ public record ReportedChange(
    * settled by responders.
    */
   public static String cleanupItem(IncidentRun run, RunChange change) {
-    return ShortText.of(change.what() + " (" + run.id() + ")", LINE);
+    return cleanupItem(run.id(), change.what());
+  }
+
+  private static String cleanupItem(String run, String what) {
+    return ShortText.of(what + " (" + run + ")", LINE);
+  }
+
+  /** Whether this subject of a log entry refers to the change. */
+  boolean isNamed(String subject) {
+    return subject.equals(what) || subject.equals(cleanupItem(run, what));
   }
 
   /** All changes of systems in an incident, the oldest first. */

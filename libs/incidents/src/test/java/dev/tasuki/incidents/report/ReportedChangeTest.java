@@ -155,4 +155,15 @@ class ReportedChangeTest {
             "Status (DRAFT, not signed): closed. Changes: 1 done. Open items: 1");
     assertThat(Json.write(report)).contains("\"overview\":[", "\"fate\":\"done\"");
   }
+
+  @Test
+  void aSettledItemIsListedAlthoughItsNameBeginsWithThatOfAChange() {
+    ran(RUN, "refused", change("Silence n1", SILENCE, UndoState.DEBT));
+    night.at(9, Kind.SETTLED, "taro", "Silence n1 (" + RUN + ")", "Lifted");
+    night.at(9, Kind.SETTLED, "taro", "Silence n12", "It stays");
+
+    assertThat(text(Locale.ENGLISH))
+        .contains("FOUND before closing: Silence n12")
+        .containsOnlyOnce("FOUND before closing");
+  }
 }
