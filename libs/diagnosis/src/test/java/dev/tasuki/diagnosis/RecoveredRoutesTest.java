@@ -15,6 +15,8 @@ import java.util.Map;
 import java.util.Random;
 import java.util.function.IntUnaryOperator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * A proxy's log of 20 minutes, in nginx's formats. Its ConfigMap is edited just before an outage,
@@ -123,13 +125,43 @@ final class RecoveredRoutesTest {
         .containsExactly("config-changed ConfigMap/settings manual");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "/, 502, 1199, true",
+    "/, 502, 1172, true",
+    "/, 502, 1122, true",
+    "/, 504, 1199, true",
+    "/new, 502, 1199, true",
+    "/admin.php, 502, 1199, false"
+  })
+  void oneFailureAfterTheRecoveryDoesNotBlameTheEdit(
+      String path, int status, int second, boolean gone) {
+    outageOf("/");
+    scanner();
+    refused(path, status, second);
+    assertThat(Recordings.causes(snapshot())).noneMatch(cause -> cause.contains("ConfigMap"));
+    assertThat(recovery().gone()).isEqualTo(gone);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"/a, /a, /a", "/a, /b, /c"})
+  void threeFailuresAfterTheRecoveryAreARelapse(String first, String second, String third) {
+    List.of("/a", "/b", "/c").forEach(this::outageOf);
+    List.of(first, second, third).forEach(path -> requests(path, 502, 1_198));
+    assertThat(recovery().remains()).isTrue();
+  }
+
   private void scanner() {
     for (int second = 640; second < 1_100; second += 50) {
-      requests("/admin.php", 502, second);
-      write(
-          second,
-          "[error] 7#7: *1 connect() failed (111: Connection refused) while connecting to upstream, upstream: \"http://db:5432/admin.php\"");
+      refused("/admin.php", 502, second);
     }
+  }
+
+  private void refused(String path, int status, int second) {
+    requests(path, status, second);
+    write(
+        second,
+        "[error] 7#7: *1 connect() failed (111: Connection refused) while connecting to upstream, upstream: \"http://db:5432/admin.php\"");
   }
 
   private void assertCheckoutFails() {

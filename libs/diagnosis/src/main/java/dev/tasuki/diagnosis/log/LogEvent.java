@@ -36,7 +36,8 @@ public record LogEvent(
    * The status that a route has answered with, and how often it has succeeded around that.
    *
    * @param route method and path; empty for all requests that succeeded
-   * @param recovered when the outage ended that these failures were part of, if it has
+   * @param recovered when the outage ended that these failures were part of, if it has. The last
+   *     one or two may have come later
    */
   public record Answers(
       String route,

@@ -170,7 +170,7 @@ final class Outages {
     return UNREACHABLE.contains(status) ? 502 : status;
   }
 
-  private static <T> void append(Deque<T> latest, T one, int most) {
+  static <T> void append(Deque<T> latest, T one, int most) {
     latest.add(one);
     if (latest.size() > most) {
       latest.removeFirst();

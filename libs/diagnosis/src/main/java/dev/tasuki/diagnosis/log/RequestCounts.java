@@ -2,8 +2,10 @@ package dev.tasuki.diagnosis.log;
 
 import dev.tasuki.values.message.ShortText;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +30,7 @@ final class RequestCounts {
 
   private static final class Refusals {
     final Occurrences times = new Occurrences();
+    final Deque<Instant> latest = new ArrayDeque<>();
     String line = "";
   }
 
@@ -47,6 +50,7 @@ final class RequestCounts {
     } else {
       Refusals same = refused.get(new Outcome(request.route(), request.status()), Refusals::new);
       same.times.add(at);
+      Outages.append(same.latest, same.times.last(), Outages.TELLING);
       same.line = ShortText.of(line, LogDigest.LONGEST_PART);
     }
   }
@@ -106,8 +110,6 @@ final class RequestCounts {
     Instant since = surge.orElse(same.times.first());
     long later = successes.since(since);
     long after = successes.since(same.times.last().plusMillis(1));
-    // A route that fails in waves has to show by its own requests that the last wave is over.
-    boolean inWaves = after > 0 && later > after;
     LogEvent.Answers answers =
         new LogEvent.Answers(
             LogDigest.shown(outcome.route()),
@@ -115,9 +117,7 @@ final class RequestCounts {
             successes.total() - later,
             later - after,
             after,
-            inWaves
-                ? Optional.empty()
-                : outages.endFor(outcome.route(), outcome.status(), same.times.last()));
+            recovery(outcome, same, successes, later));
     return new LogEvent(
         same.times.last(),
         LogDigest.shown(same.line),
@@ -129,9 +129,26 @@ final class RequestCounts {
         Optional.of(answers));
   }
 
+  /** When the outage of these failures ended. One or two failures after that may be chance. */
+  private Optional<Instant> recovery(
+      Outcome outcome, Refusals same, Occurrences successes, long servedSinceOnset) {
+    for (Instant failure : same.latest.reversed()) {
+      long after = successes.since(failure.plusMillis(1));
+      // A route that fails in waves has to show by its own requests that the last wave is over.
+      boolean inWaves = after > 0 && servedSinceOnset > after;
+      Optional<Instant> end =
+          inWaves ? Optional.empty() : outages.endFor(outcome.route(), outcome.status(), failure);
+      if (end.isPresent()) {
+        return end;
+      }
+    }
+    return Optional.empty();
+  }
+
   private static boolean isOver(LogEvent event) {
     LogEvent.Answers answers = event.answers().orElseThrow();
-    return answers.recovered().isPresent() || answers.succeedAgain(event.count());
+    return answers.recovered().filter(event.at()::isBefore).isPresent()
+        || answers.succeedAgain(event.count());
   }
 
   /** A 4xx is the client's own problem, unless a route has stopped answering with anything else. */

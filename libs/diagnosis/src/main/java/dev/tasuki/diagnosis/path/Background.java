@@ -43,7 +43,7 @@ record Background(Cluster cluster, Services services, Traffic traffic) {
     if (error.isFaultOf(AtFault.INPUT)) {
       return error.isOfOwnServer(workload) || !beganWithTheFailures(workload, error);
     }
-    if (traffic.fails()) {
+    if (traffic.failing().stream().anyMatch(traffic::showOnset)) {
       return wasThereBeforeTheFailures(error);
     }
     if (isWatched(workload)) {
@@ -55,13 +55,17 @@ record Background(Cluster cluster, Services services, Traffic traffic) {
     return isSteady(error) && !stopsItsWork(workload, error);
   }
 
-  /** Whether it was logged only during outages from which requests have recovered. */
+  /**
+   * Whether it was logged only during outages from which requests have recovered, or last with an
+   * isolated failure after them.
+   */
   private boolean endedWithAnOutage(Workload workload, ErrorLine error) {
     List<FailingRequests> over = traffic.recovered(workload.namespace());
     return over.stream().anyMatch(one -> error.since().isAfter(one.since().minus(TOGETHER)))
-        && over.stream()
-            .flatMap(one -> one.answers().recovered().stream())
-            .anyMatch(error.at()::isBefore);
+        && (traffic.hadStrayFailure(workload.namespace(), error.at())
+            || over.stream()
+                .flatMap(one -> one.answers().recovered().stream())
+                .anyMatch(error.at()::isBefore));
   }
 
   private boolean beganWithTheFailures(Workload workload, ErrorLine error) {

@@ -24,4 +24,14 @@ public record FailingRequests(Workload workload, LogEvent event, LogEvent.Answer
   public long outOf() {
     return event.count() + answers.servedMeanwhile() + answers.servedAfter();
   }
+
+  /** Their outage has ended, but the route has failed once or twice since. */
+  boolean failedAgain() {
+    return answers.recovered().filter(end -> !event.at().isBefore(end)).isPresent();
+  }
+
+  /** Whether the route has succeeded at all since they began. */
+  boolean hasSucceeded() {
+    return outOf() > event.count();
+  }
 }

@@ -31,6 +31,7 @@ public final class Traffic {
   private final List<FailingRequests> failing = new ArrayList<>();
   private final List<FailingRequests> ended = new ArrayList<>();
   private final List<FailingRequests> recovered = new ArrayList<>();
+  private final List<FailingRequests> strays = new ArrayList<>();
   private final Map<Workload, Long> served = new HashMap<>();
 
   Traffic(Cluster cluster, List<Workload> workloads) {
@@ -50,12 +51,17 @@ public final class Traffic {
         failures.add(new FailingRequests(workload, event, answers));
       }
     }
+    failures.stream()
+        .filter(one -> one.failedAgain() || one.event().count() < ErrorLine.TELLING)
+        .forEach(strays::add);
     failures.removeIf(this::areUsual);
     failures.stream().filter(one -> endedWithAnOutage(one, failures)).forEach(recovered::add);
     failing.addAll(
         ifTelling(
             failures.stream()
-                .filter(one -> one.event().goesOn(now) && !recovered.contains(one))
+                .filter(one -> one.event().goesOn(now))
+                .filter(
+                    one -> !recovered.contains(one) || (one.failedAgain() && !one.hasSucceeded()))
                 .filter(one -> !one.answers().succeedAgain(one.event().count()))
                 .toList()));
     if (failing(workload).isEmpty()) {
@@ -84,14 +90,21 @@ public final class Traffic {
         .toList();
   }
 
-  /** Their outage is over, and no other pod has seen the route fail since. */
+  /** Their outage is over, and what the pods have seen fail since may be chance. */
   private static boolean endedWithAnOutage(FailingRequests one, List<FailingRequests> all) {
     Optional<Instant> end = one.answers().recovered();
-    return end.isPresent()
-        && all.stream()
+    if (end.isEmpty()
+        || (one.failedAgain()
+            && all.stream().filter(FailingRequests::failedAgain).count() >= ErrorLine.TELLING)) {
+      return false;
+    }
+    List<FailingRequests> later =
+        all.stream()
             .filter(other -> other.answers().route().equals(one.answers().route()))
             .filter(other -> other.answers().recovered().isEmpty())
-            .noneMatch(other -> other.event().at().isAfter(end.get()));
+            .filter(other -> other.event().at().isAfter(end.get()))
+            .toList();
+    return FailingRequests.count(later) < (one.hasSucceeded() ? ErrorLine.TELLING : 1);
   }
 
   private boolean areUsual(FailingRequests one) {
@@ -143,7 +156,7 @@ public final class Traffic {
   public Stream<String> untried(Workload workload) {
     List<LogEvent.Answers> all =
         recovered.stream()
-            .filter(one -> one.workload().equals(workload))
+            .filter(one -> one.workload().equals(workload) && !one.failedAgain())
             .map(FailingRequests::answers)
             .toList();
     return all.stream()
@@ -154,6 +167,21 @@ public final class Traffic {
                 all.stream().noneMatch(one -> one.route().equals(route) && one.servedAfter() > 0));
   }
 
+  /**
+   * Whether these failures show when a present fault began. Those that began with an outage that is
+   * over do not, even if their route has yet to succeed.
+   */
+  public boolean showOnset(FailingRequests failures) {
+    return !recovered.contains(failures);
+  }
+
+  /** Whether an isolated request failed within a second of this time. */
+  boolean hadStrayFailure(String namespace, Instant at) {
+    return strays.stream()
+        .filter(one -> one.workload().namespace().equals(namespace))
+        .anyMatch(one -> Duration.between(one.event().at(), at).abs().toSeconds() < 1);
+  }
+
   public boolean fails() {
     return !failing.isEmpty();
   }
@@ -161,6 +189,7 @@ public final class Traffic {
   /** When requests began to fail; absent unless a log shows the time before that. */
   public Optional<Instant> onset() {
     return failing.stream()
+        .filter(this::showOnset)
         .filter(FailingRequests::areNew)
         .map(FailingRequests::since)
         .min(Comparator.naturalOrder());

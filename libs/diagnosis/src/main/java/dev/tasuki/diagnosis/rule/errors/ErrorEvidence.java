@@ -108,7 +108,10 @@ public record ErrorEvidence(
    * show.
    */
   private boolean failsRequestsSince(Instant change) {
-    List<FailingRequests> failing = situation.traffic().failing(workload);
+    List<FailingRequests> failing =
+        situation.traffic().failing(workload).stream()
+            .filter(situation.traffic()::showOnset)
+            .toList();
     if (failing.isEmpty()
         || failing.stream().anyMatch(one -> one.since().isBefore(change))
         || situation.traffic().onset().filter(onset -> onset.isBefore(change)).isPresent()) {
