@@ -4,11 +4,16 @@ import static dev.tasuki.starter.StarterFixture.ALICE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.installation.Ports;
+import dev.tasuki.configuration.outbound.HttpProxy;
+import dev.tasuki.configuration.outbound.OutboundSettings;
 import dev.tasuki.values.json.Json;
 import io.temporal.client.WorkflowExecutionDescription;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -317,6 +322,28 @@ final class ApiTest {
         .hasSize(1);
     assertThat(StarterFixture.json(starter.get("/api/v1/runbooks?words=database", ALICE)))
         .isEmpty();
+  }
+
+  @Test
+  void healthWarnsOfAProxyThatIsDownBeforeTheFirstMinuteIsOver() {
+    HttpProxy down = new HttpProxy("127.0.0.1", Ports.free());
+    TasukiConfiguration proxied =
+        StarterFixture.configuration(
+            starter.configuration().temporal().address(),
+            new OutboundSettings(
+                new OutboundSettings.Through(down, true),
+                Optional.empty(),
+                List.of(),
+                Optional.empty()));
+    try (var _ = StarterFixture.start(proxied)) {
+      Instant deadline = Instant.now().plusSeconds(50);
+      String health;
+      do {
+        health = starter.manage(proxied, "/health/ready").body();
+      } while (!health.contains("outbound.proxy") && Instant.now().isBefore(deadline));
+      assertThat(health).contains("outbound.proxy", "the proxy cannot be reached");
+    }
+    assertThat(starter.manage("/health/ready").body()).doesNotContain("outbound.proxy");
   }
 
   private static JsonNode started() {

@@ -134,8 +134,8 @@ final class StarterFixture implements AutoCloseable {
     if (working) {
       workers.start();
     }
-    configuration = configuration(address, storms, Optional.empty());
-    beside = configuration(address, storms, Optional.empty());
+    configuration = configuration(address, storms, Optional.empty(), OutboundSettings.UNSET);
+    beside = configuration(address, storms, Optional.empty(), OutboundSettings.UNSET);
     starter = start(configuration, runbooks);
   }
 
@@ -237,7 +237,11 @@ final class StarterFixture implements AutoCloseable {
   }
 
   HttpResponse<String> manage(String path) {
-    URI uri = URI.create("http://127.0.0.1:" + configuration.starter().managementPort() + path);
+    return manage(configuration, path);
+  }
+
+  HttpResponse<String> manage(TasukiConfiguration at, String path) {
+    URI uri = URI.create("http://127.0.0.1:" + at.starter().managementPort() + path);
     return exchange(HttpRequest.newBuilder(uri).build());
   }
 
@@ -279,15 +283,22 @@ final class StarterFixture implements AutoCloseable {
   }
 
   static TasukiConfiguration configuration(String temporalAddress) {
-    return configuration(temporalAddress, STORMS, Optional.empty());
+    return configuration(temporalAddress, STORMS, Optional.empty(), OutboundSettings.UNSET);
   }
 
   static TasukiConfiguration configuration(String temporalAddress, SlackConfiguration slack) {
-    return configuration(temporalAddress, STORMS, Optional.of(slack));
+    return configuration(temporalAddress, STORMS, Optional.of(slack), OutboundSettings.UNSET);
+  }
+
+  static TasukiConfiguration configuration(String temporalAddress, OutboundSettings outbound) {
+    return configuration(temporalAddress, STORMS, Optional.empty(), outbound);
   }
 
   private static TasukiConfiguration configuration(
-      String temporalAddress, Storms storms, Optional<SlackConfiguration> slack) {
+      String temporalAddress,
+      Storms storms,
+      Optional<SlackConfiguration> slack,
+      OutboundSettings outbound) {
     SortedMap<String, ClusterSettings> clusters = new TreeMap<>();
     for (String name : List.of("prod-a", "prod-b")) {
       clusters.put(
@@ -356,7 +367,7 @@ final class StarterFixture implements AutoCloseable {
         PodWork.NONE,
         NamedSystems.NONE,
         ProbeSettings.NONE,
-        OutboundSettings.UNSET,
+        outbound,
         Optional.empty(),
         List.of(),
         TelemetrySettings.NONE,

@@ -53,6 +53,7 @@ final class WorkerCheckups {
   private static final Duration SELDOM = Duration.ofMinutes(1);
 
   private final CheckupRounds needed;
+  private final CheckupRounds outbound;
   private final CheckupRounds missed;
   private final SharingWatch sharing;
   private final ConfigurationHealth file;
@@ -89,7 +90,7 @@ final class WorkerCheckups {
             WorkerCheckups::warn);
     Ways ways =
         new Ways(configuration, Outbound.of(configuration.outbound(), secrets), Locale.ENGLISH);
-    List<Checkup> others = new ArrayList<>(ways.settings());
+    List<Checkup> others = new ArrayList<>();
     others.add(
         new AttributesCheckup(new Namespace(temporal, configuration.temporal()), Locale.ENGLISH));
     configuration.clusters().values().stream()
@@ -108,6 +109,7 @@ final class WorkerCheckups {
                     ClusterCredentials.checkup(cluster, InstantSource.system(), Locale.ENGLISH)));
     others.addAll(expiries);
     expiries.add(ofTemporal);
+    this.outbound = new CheckupRounds(checkups, ways.settings(), WorkerCheckups::warn);
     this.missed = new CheckupRounds(checkups, others, WorkerCheckups::warn);
   }
 
@@ -123,6 +125,7 @@ final class WorkerCheckups {
   void begin() {
     needed.look();
     needed.begin(OFTEN);
+    outbound.beginNow(SELDOM);
     missed.begin(SELDOM);
   }
 
@@ -156,7 +159,7 @@ final class WorkerCheckups {
   }
 
   private Stream<Diagnosis> wrong(Condition condition) {
-    return Stream.of(needed, missed)
+    return Stream.of(needed, outbound, missed)
         .flatMap(rounds -> rounds.wrong().stream())
         .filter(one -> one.condition() == condition);
   }
@@ -164,6 +167,7 @@ final class WorkerCheckups {
   @PreDestroy
   void end() {
     needed.close();
+    outbound.close();
     missed.close();
   }
 }

@@ -51,6 +51,7 @@ public final class Readiness implements AutoCloseable {
   private final Runbooks runbooks;
   private final WorkflowServiceStubs temporal;
   private final CheckupRounds store;
+  private final CheckupRounds outbound;
   private final CheckupRounds seldom;
   private final SharingWatch sharing;
   private final ConfigurationHealth file;
@@ -98,18 +99,17 @@ public final class Readiness implements AutoCloseable {
                 .<Checkup>flatMap(List::stream)
                 .toList(),
             Readiness::warn);
+    this.outbound = new CheckupRounds(checkups, ways.settings(), Readiness::warn);
     this.seldom =
         new CheckupRounds(
             checkups,
-            Stream.concat(
-                    ways.settings().stream(),
-                    Stream.of(
-                        new AttributesCheckup(
-                            new Namespace(temporal, configuration.temporal()), Locale.ENGLISH)))
-                .toList(),
+            List.of(
+                new AttributesCheckup(
+                    new Namespace(temporal, configuration.temporal()), Locale.ENGLISH)),
             Readiness::warn);
     store.look();
     store.begin(OFTEN);
+    outbound.beginNow(SELDOM);
     seldom.begin(SELDOM);
   }
 
@@ -150,7 +150,8 @@ public final class Readiness implements AutoCloseable {
 
   /** The problems found by the last checks. Makes no remote calls. */
   Stream<Diagnosis> problems() {
-    return Stream.of(store.wrong(), seldom.wrong(), watched()).flatMap(List::stream);
+    return Stream.of(store.wrong(), seldom.wrong(), outbound.wrong(), watched())
+        .flatMap(List::stream);
   }
 
   /** The problems that are monitored continuously and need no periodic check. */
@@ -172,7 +173,7 @@ public final class Readiness implements AutoCloseable {
   }
 
   private Stream<Diagnosis> wrong(Condition condition) {
-    return Stream.of(store, seldom)
+    return Stream.of(store, outbound, seldom)
         .flatMap(rounds -> rounds.wrong().stream())
         .filter(one -> one.condition() == condition);
   }
@@ -197,6 +198,7 @@ public final class Readiness implements AutoCloseable {
   @Override
   public void close() {
     store.close();
+    outbound.close();
     seldom.close();
   }
 }

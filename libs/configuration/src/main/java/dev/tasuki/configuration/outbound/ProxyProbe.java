@@ -17,27 +17,49 @@ final class ProxyProbe {
   private static final int TIMEOUT_MILLIS = 3_000;
   private static final String STATUS_LINE = "HTTP/1.1 200";
 
+  /** A proxy cannot forward this, so it answers at once, usually with an error. */
+  private static final String WITHOUT_DESTINATION = "OPTIONS * HTTP/1.0\r\nMax-Forwards: 0\r\n\r\n";
+
   private ProxyProbe() {}
 
   /**
-   * Empty unless the proxy is unreachable or refuses the login, which affects every destination.
+   * Empty unless the proxy is unreachable, silent or refuses the login, which affects every
+   * destination.
    */
   static Optional<ProxyRefusal> refusal(
       HttpProxy proxy, String destination, Optional<String> login) {
+    return refusal(proxy, destination, login, TIMEOUT_MILLIS);
+  }
+
+  static Optional<ProxyRefusal> refusal(
+      HttpProxy proxy, String destination, Optional<String> login, int millis) {
+    String connect =
+        "CONNECT %s HTTP/1.1\r\nHost: %s\r\n%s\r\n"
+            .formatted(
+                destination,
+                destination,
+                login.map(value -> "Proxy-Authorization: " + value + "\r\n").orElse(""));
+    try {
+      Optional<Integer> status = status(proxy, connect, millis);
+      // A working proxy may be waiting for the destination.
+      if (status.isEmpty() && status(proxy, WITHOUT_DESTINATION, millis).isEmpty()) {
+        return Optional.of(ProxyRefusal.silent());
+      }
+      return status.filter(ProxyRefusal::refusesLogin).map(ProxyRefusal::new);
+    } catch (IOException e) {
+      return Optional.of(ProxyRefusal.unreachable(e));
+    }
+  }
+
+  /** Empty if no HTTP response comes in time. */
+  private static Optional<Integer> status(HttpProxy proxy, String request, int millis)
+      throws IOException {
     try (Socket socket = new Socket(Proxy.NO_PROXY)) {
       socket.connect(
           new InetSocketAddress(Hosts.plain(proxy.host()), proxy.port()), TIMEOUT_MILLIS);
-      socket.setSoTimeout(TIMEOUT_MILLIS);
-      String request =
-          "CONNECT %s HTTP/1.1\r\nHost: %s\r\n%s\r\n"
-              .formatted(
-                  destination,
-                  destination,
-                  login.map(value -> "Proxy-Authorization: " + value + "\r\n").orElse(""));
+      socket.setSoTimeout(millis);
       socket.getOutputStream().write(request.getBytes(StandardCharsets.ISO_8859_1));
-      return status(socket).filter(ProxyRefusal::refusesLogin).map(ProxyRefusal::new);
-    } catch (IOException e) {
-      return Optional.of(ProxyRefusal.unreachable(e));
+      return status(socket);
     }
   }
 
@@ -50,8 +72,7 @@ final class ProxyProbe {
       return line.matches("HTTP/1\\.\\d \\d{3}")
           ? Optional.of(Integer.valueOf(line.substring(line.indexOf(' ') + 1)))
           : Optional.empty();
-    } catch (SocketTimeoutException slow) {
-      // A proxy refuses a login at once, so this one is waiting for the destination.
+    } catch (SocketTimeoutException silent) {
       return Optional.empty();
     }
   }

@@ -35,6 +35,12 @@ public final class CheckupRounds implements AutoCloseable {
             this::look, pause.toMillis(), pause.toMillis(), TimeUnit.MILLISECONDS);
   }
 
+  /** Like {@link #begin}, but the first round starts at once. */
+  public void beginNow(Duration pause) {
+    rounds.execute(this::look);
+    begin(pause);
+  }
+
   /** What was wrong when it was last looked; nothing before the first round is over. */
   public List<Diagnosis> wrong() {
     return wrong;

@@ -31,6 +31,11 @@ public final class ProxyRefusal extends ConnectException implements Explained {
     this.advice = advice;
   }
 
+  /** The proxy accepts connections, but sends no HTTP response. */
+  public static ProxyRefusal silent() {
+    return new ProxyRefusal(Text.of("proxy.silent"), Text.of("proxy.unreachable.fix"));
+  }
+
   /** No connection to the proxy itself could be made. */
   public static ProxyRefusal unreachable(IOException cause) {
     return new ProxyRefusal(

@@ -53,8 +53,7 @@ public final class SharingWatch implements AutoCloseable {
                     new PolledReports(temporal, configuration.temporal().namespace(), clock),
                     clock)),
             difference -> LOG.warn("{}", difference.line()));
-    Thread.ofVirtual().start(rounds::look);
-    rounds.begin(PolledReports.ROUND);
+    rounds.beginNow(PolledReports.ROUND);
   }
 
   private static String host() {
