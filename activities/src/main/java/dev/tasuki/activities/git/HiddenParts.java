@@ -37,10 +37,9 @@ final class HiddenParts {
   /** Hides the value in this range as far as its place demands. */
   void addValue(FieldPlace place, String value, int start, int end) {
     Matcher assignment = ASSIGNMENT.matcher(text).region(start, end);
-    boolean entry = !place.keys().isEmpty() && place.keys().getLast().isEmpty();
-    if (entry && assignment.lookingAt()) {
+    if (place.isEntry() && assignment.lookingAt()) {
       addValue(
-          place.hidesAnyText() ? FieldPlace.SECRET : place.below(assignment.group("name")),
+          place.assignment(assignment.group("name")),
           value.substring(value.indexOf('=') + 1),
           assignment.end(),
           end);

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.catalogue.answer.CredentialMasking;
+import dev.tasuki.catalogue.answer.DifferenceMasking;
 import dev.tasuki.values.json.Json;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -25,7 +26,6 @@ public final class ObjectDifferences {
   private static final int VALUE = 80;
   private static final String NONE = "none";
   private static final Pattern SIMPLE = Pattern.compile("[A-Za-z0-9_-]+");
-  private static final Pattern HIDDEN = Pattern.compile("\\(hidden(?: #[0-9a-f]{4})?\\)");
 
   /** Metadata fields that the API server maintains, or that identify the object. */
   private static final List<String> KEPT =
@@ -71,7 +71,9 @@ public final class ObjectDifferences {
    */
   public static List<String> of(Object manifest) {
     SortedMap<String, JsonNode> fields =
-        fields(CredentialMasking.in(Json.mapper().valueToTree(manifest)));
+        fields(
+            new DifferenceMasking((_, _) -> CredentialMasking.MARK)
+                .in(Json.mapper().valueToTree(manifest)));
     return bounded(
         fields.keySet().stream()
             .map(path -> plain(path, PATH) + ": " + shown(fields, path))
@@ -90,8 +92,9 @@ public final class ObjectDifferences {
 
   /** A four-digit checksum shows that a value changed, but is too short to reveal the value. */
   private static JsonNode masked(JsonNode object, String salt) {
-    return CredentialMasking.in(
-        object, (path, value) -> "(hidden #" + checksum(salt + path + "=" + value, 4) + ")");
+    return new DifferenceMasking(
+            (path, value) -> "(hidden #" + checksum(salt + path + "=" + value, 4) + ")")
+        .in(object);
   }
 
   static String checksum(String text, int digits) {
@@ -153,7 +156,8 @@ public final class ObjectDifferences {
     if (value == null) {
       return NONE;
     }
-    boolean hidden = value.isTextual() && HIDDEN.matcher(value.textValue()).matches();
+    boolean hidden =
+        value.isTextual() && CredentialMasking.MARKS.matcher(value.textValue()).matches();
     String text = hidden ? value.textValue() : value.toString();
     // A long text whose end differs is another one, too.
     return text.length() <= VALUE

@@ -1,10 +1,14 @@
 package dev.tasuki.activities.kubernetes.workload;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.activities.kubernetes.view.Tree;
+import dev.tasuki.catalogue.answer.CredentialMasking;
+import dev.tasuki.catalogue.answer.DifferenceMasking;
 import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.diagnosis.change.Difference;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -12,15 +16,11 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Compares pod templates, and makes one of the other. */
 final class Templates {
   private static final String HASH_LABEL = "pod-template-hash";
-  private static final Pattern HIDDEN =
-      Pattern.compile(
-          "\\.(env|httpHeaders)\\.|(?i:annotations\\..*(token|passw|secret|credential|key))");
 
   private Templates() {}
 
@@ -82,16 +82,21 @@ final class Templates {
 
   /** What differs, for users. Of the environment only the names are told. */
   static List<Text> differences(SortedMap<String, Object> from, SortedMap<String, Object> to) {
-    return Difference.between(Json.mapper().valueToTree(from), Json.mapper().valueToTree(to))
+    // Equal values get the same number, so that a change of a hidden one is still found.
+    Map<JsonNode, Integer> numbers = new HashMap<>();
+    DifferenceMasking masking =
+        new DifferenceMasking(
+            (_, value) -> "(hidden " + numbers.computeIfAbsent(value, _ -> numbers.size()) + ")");
+    return Difference.between(
+            masking.in(Json.mapper().valueToTree(from)), masking.in(Json.mapper().valueToTree(to)))
         .stream()
         .map(Templates::shown)
         .toList();
   }
 
   private static Text shown(Difference one) {
-    boolean hidden = HIDDEN.matcher(one.path()).find();
     UnaryOperator<String> mask =
-        value -> hidden && !value.isEmpty() ? Masks.MARK : Masks.over(value);
+        value -> CredentialMasking.MARKS.matcher(value).replaceAll(Masks.MARK);
     Difference masked =
         new Difference(one.path(), mask.apply(one.before()), mask.apply(one.after()));
     return masked.before().equals(masked.after())

@@ -132,4 +132,29 @@ final class ObjectDifferencesTest {
         .asString()
         .doesNotContain("\u202e", "\u0007");
   }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {
+        "{'kind': 'ConfigMap', 'data': {'DB_PASS': '%s'}} | false",
+        "{'kind': 'ConfigMap', 'data': {'users.conf': 'admin %s'}} | false",
+        "{'kind': 'ConfigMap', 'data': {'DB_HOST': '%s'}} | true",
+        "{'spec': {'helm': {'parameters': [{'name': 'db.password', 'value': '%s'}]}}} | false",
+        "{'spec': {'helm': {'parameters': [{'name': 'image.tag', 'value': '%s'}]}}} | true",
+        "{'spec': {'postBuild': {'substitute': {'login': '%s'}}}} | false",
+        "{'args': ['--salt', '%s']} | false",
+        "{'args': ['--mode=%s']} | true",
+        "{'containers': [{'name': 'auth', 'image': '%s'}]} | true",
+        "{'webhooks': [{'name': 'a', 'failurePolicy': '%s'}]} | true",
+        "{'env': [{'name': 'A', 'valueFrom': {'secretKeyRef': {'key': '%s'}}}]} | true"
+      })
+  void aValueIsHiddenAsItIsInGit(String object, boolean shown) {
+    String after = object.formatted("hunter");
+    assertThat(between(object.formatted("old"), after))
+        .singleElement()
+        .matches(line -> line.contains("hunter") == shown);
+    assertThat(ObjectDifferences.of(read(after)).toString().contains("hunter")).isEqualTo(shown);
+  }
 }

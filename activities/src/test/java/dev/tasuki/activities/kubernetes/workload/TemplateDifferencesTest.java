@@ -26,6 +26,18 @@ class TemplateDifferencesTest {
             "spec.nodeSelector.disk: nothing → fast");
   }
 
+  @Test
+  void theNameOfAContainerHidesNothingAndAChangedSecretIsStillListed() {
+    String spec = "{'containers':[{'name':'env','image':'api:%s','args':['--salt=%s']}]}";
+    assertThat(
+            Text.inEnglish(
+                Templates.differences(
+                    template(spec.formatted(1, "pepper")), template(spec.formatted(2, "paprika")))))
+        .containsExactlyInAnyOrder(
+            "spec.containers.env.image: api:1 → api:2",
+            Text.of("template.differs", "spec.containers.env.args").english());
+  }
+
   private static SortedMap<String, Object> template(String spec) {
     return Json.tree(Map.of("spec", Json.read(spec.replace('\'', '"'), JsonNode.class)));
   }

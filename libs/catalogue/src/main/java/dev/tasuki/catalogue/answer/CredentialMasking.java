@@ -32,7 +32,10 @@ public final class CredentialMasking {
               + "|access-?_?key|api-?_?key|client-?_?secret|credential)s?");
   private static final Pattern CREDENTIAL_ANNOTATION =
       Pattern.compile("(?i).*(?:token|passw|passphrase|secret|credential|api-?key|private-?key).*");
-  private static final Pattern MARKS = Pattern.compile("\\(hidden(?: #[0-9a-f]{4}| [0-9]+)?\\)");
+
+  /** Matches what stands in the place of a masked value. */
+  public static final Pattern MARKS = Pattern.compile("\\(hidden(?: #[0-9a-f]{4}| [0-9]+)?\\)");
+
   private static final Pattern COPY = Pattern.compile("(?i).*last-?applied.*");
 
   private static final Set<String> COMMAND_LINES = Set.of("command", "args");

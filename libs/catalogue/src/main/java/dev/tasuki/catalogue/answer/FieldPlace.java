@@ -112,6 +112,15 @@ public record FieldPlace(String kind, List<String> keys) {
     return CredentialNames.announcesCredential(previous, word) ? SECRET : below("");
   }
 
+  public boolean isEntry() {
+    return !keys.isEmpty() && keys.getLast().isEmpty();
+  }
+
+  /** The place of the value in an entry of the form {@code name=value}. */
+  public FieldPlace assignment(String name) {
+    return hidesAnyText() ? SECRET : below(name);
+  }
+
   private FieldPlace along(String path) {
     Stream<String> more =
         IN_POINTER_OR_PARAMETER.splitAsStream(path).map(key -> key.matches("[0-9]+|-") ? "" : key);

@@ -92,7 +92,7 @@ class HostileObjectsIT {
     assertThat(look.effects())
         .last()
         .asString()
-        .startsWith("data[\"page.html\"]: \"</pre><script>")
+        .startsWith("data[\"page.html\"]: (hidden #")
         .doesNotContain("\u001b", "\u202e")
         .hasSizeLessThan(400);
   }
@@ -125,7 +125,7 @@ class HostileObjectsIT {
   }
 
   @Test
-  void aLargeConfigMapIsShownByItsSizeAndManyOfThemAreTooMany() {
+  void aLargeConfigMapIsShownByAChecksumAndManyOfThemAreTooMany() {
     String large = "y".repeat(MIB - 1024);
     for (int i = 0; i < 17; i++) {
       map("large-" + i, Map.of(), Map.of("large", large));
@@ -138,7 +138,7 @@ class HostileObjectsIT {
     Look look = lookAtPatch("large-1", Map.of("large", "x"));
     assertThat(Json.write(look))
         .hasSizeLessThan(2 * 1024)
-        .contains("(1047554 characters, #")
+        .contains("data.large: (hidden #")
         .contains("→ \\\"x\\\"");
     assertThat(Json.write(get("ConfigMap", "v1", "large-1"))).contains(large);
   }
