@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -91,6 +92,57 @@ final class AlertsTest {
     assertThat(runsOfCopies("node-later", "replica", "b", "a"))
         .extracting(run -> run.get("id"))
         .containsExactly(first);
+  }
+
+  /** Posts alerts that are written as replica, status and the minute at which they began. */
+  private static List<String> runsOfReplicas(String node, String... replicas) {
+    AlertPost alerts = new AlertPost();
+    for (String replica : replicas) {
+      String[] words = replica.split(" ", -1);
+      alerts =
+          alerts.with(
+              words[1],
+              Map.of(
+                  "alertname",
+                  "KubeNodeNotReady",
+                  "cluster",
+                  "prod-a",
+                  "node",
+                  node,
+                  "severity",
+                  "critical",
+                  "replica",
+                  words[0]),
+              Map.of(),
+              "2026-11-22T11:" + words[2] + ":00Z");
+    }
+    return StarterFixture.json(post("am", alerts.body())).path("runs").findValuesAsText("id");
+  }
+
+  @Test
+  void replicasInSeparateRequestsShareARunUntilTheLastResolves() {
+    String run = runsOfReplicas("node-apart", "a firing 01").getFirst();
+    assertThat(runsOfReplicas("node-apart", "b firing 00")).containsExactly(run);
+    assertThat(runsOfReplicas("node-apart", "a resolved 01", "b firing 00")).containsExactly(run);
+    assertThat(runsOfReplicas("node-apart", "b firing 00")).containsExactly(run);
+    assertThat(wasSignalled(run)).isFalse();
+
+    assertThat(runsOfReplicas("node-apart", "b resolved 00")).isEmpty();
+    assertThat(wasSignalled(run)).isTrue();
+    assertThat(runsOfReplicas("node-apart", "c firing 03")).hasSize(1).doesNotContain(run);
+  }
+
+  private static boolean wasSignalled(String run) {
+    return starter.client.fetchHistory(run).getEvents().stream()
+        .anyMatch(event -> event.hasWorkflowExecutionSignaledEventAttributes());
+  }
+
+  @Test
+  void aNewEpisodeGetsARunEvenIfTheEndOfTheLastWasNotPosted() {
+    assertThat(
+            Stream.of("a firing 00", "a firing 02", "b firing 30")
+                .map(alert -> runsOfReplicas("node-anew", alert).getFirst()))
+        .doesNotHaveDuplicates();
   }
 
   @Test

@@ -26,6 +26,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.Lock;
 import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 
 /**
  * Turns alerts into runs, the most severe first. Each alert is judged by itself: one that starts
@@ -39,6 +40,7 @@ final class Alerts {
   private final ExistingRuns existing;
   private final ResolvedAlerts resolved;
   private final RulingQueue<AlertStart, Optional<Breaker>> rulings;
+  private final ReplicaEpisodes episodes = new ReplicaEpisodes();
   private final Striped<Lock> identities = Striped.lazyWeakLock(4_096);
 
   Alerts(
@@ -77,22 +79,26 @@ final class Alerts {
     // Only Alertmanager and Grafana have replicas that send the same alert.
     for (List<Alert> replicas :
         labels.group(sorted, one -> one.repeats() ? one.labels() : Map.of())) {
-      List<WantedRun> wanted = new ArrayList<>();
-      for (Alert sent : replicas) {
-        Alert alert = wantedRuns.placed(integration, sent);
-        switch (alert.status()) {
-          case IGNORED -> outcomes.noRun(alert, "ignored");
-          case RESOLVED -> over.add(alert);
-          case FIRING -> {
-            if (alert.episodes().size() > 1) {
-              startAlone(integration, alert, outcomes);
-            } else {
-              wanted.addAll(wanted(integration, alert, outcomes));
-            }
-          }
+      List<Alert> sent = new ArrayList<>();
+      for (Alert replica : replicas) {
+        Alert alert = wantedRuns.placed(integration, replica);
+        if (alert.status() == Alert.Status.IGNORED) {
+          outcomes.noRun(alert, "ignored");
+        } else if (alert.fires() && alert.episodes().size() > 1) {
+          startAlone(integration, alert, outcomes);
+        } else {
+          sent.add(alert);
         }
       }
-      starts.addAll(ReplicaRuns.of(wanted, labels));
+      if (!sent.isEmpty()) {
+        List<Alert> episode = episodes.add(integration, sent);
+        List<Alert> firing = sent.stream().filter(Alert::fires).toList();
+        List<ReplicaRuns> shared = runsOf(integration, episode, firing, outcomes);
+        shared.stream().filter(one -> one.isOfAny(firing)).forEach(starts::add);
+        if (firing.size() < sent.size()) {
+          over.addAll(ended(sent, episode, shared, outcomes));
+        }
+      }
       if (starts.size() >= RulingQueue.AT_ONCE) {
         start(integration, starts, outcomes);
         starts.clear();
@@ -100,6 +106,36 @@ final class Alerts {
     }
     start(integration, starts, outcomes);
     over.forEach(alert -> resolve(integration, alert, outcomes));
+  }
+
+  /** Only the replicas that fire in this request report why they start nothing. */
+  private List<ReplicaRuns> runsOf(
+      Integration integration, List<Alert> episode, List<Alert> firing, AlertOutcomes outcomes) {
+    List<WantedRun> wanted = new ArrayList<>();
+    for (Alert alert : episode) {
+      wanted.addAll(
+          firing.contains(alert)
+              ? wanted(integration, alert, outcomes)
+              : wantedRuns.of(integration, alert).wanted());
+    }
+    return ReplicaRuns.of(wanted, integration.settings().replicaLabels());
+  }
+
+  /** The replicas that have ended, except those that share a run with one that still fires. */
+  private static List<Alert> ended(
+      List<Alert> sent, List<Alert> episode, List<ReplicaRuns> shared, AlertOutcomes outcomes) {
+    List<Alert> firing =
+        episode.stream().filter(one -> ReplicaEpisodes.stillFires(one, episode)).toList();
+    List<Alert> ended =
+        new ArrayList<>(Stream.concat(episode.stream(), sent.stream()).distinct().toList());
+    ended.removeAll(firing);
+    ended.removeIf(
+        alert ->
+            shared.stream().anyMatch(one -> one.isOfAny(List.of(alert)) && one.isOfAny(firing)));
+    sent.stream()
+        .filter(one -> !one.fires() && !ended.contains(one))
+        .forEach(one -> outcomes.noRun(one, "ignored"));
+    return ended;
   }
 
   private List<WantedRun> wanted(Integration integration, Alert alert, AlertOutcomes outcomes) {

@@ -50,6 +50,8 @@ final class ExistingRuns {
 
   /** Whether an alert joins an existing run or starts a new one. */
   sealed interface Choice {
+    WantedRun wanted();
+
     record Join(WantedRun wanted, String run) implements Choice {}
 
     record Start(WantedRun wanted) implements Choice {}

@@ -2,7 +2,7 @@ package dev.tasuki.starter.alert;
 
 import dev.tasuki.configuration.alert.ReplicaLabels;
 import dev.tasuki.starter.alert.ExistingRuns.Choice;
-import java.util.Comparator;
+import dev.tasuki.starter.alert.source.Alert;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -16,9 +16,6 @@ record ReplicaRuns(List<WantedRun> wanted) {
   /** Groups the runs that the replicas of one alert want by what they would do. */
   static List<ReplicaRuns> of(List<WantedRun> runs, ReplicaLabels labels) {
     return runs.stream()
-        .sorted(
-            Comparator.comparing((WantedRun run) -> run.alert().since())
-                .thenComparing(run -> run.alert().identity()))
         .collect(
             Collectors.groupingBy(
                 run -> purpose(run, labels), LinkedHashMap::new, Collectors.toList()))
@@ -56,12 +53,19 @@ record ReplicaRuns(List<WantedRun> wanted) {
         && (text.equals(replica) || text.endsWith("/" + replica));
   }
 
-  /** Joins the run of any replica, or else starts that of the one that fired first. */
+  /**
+   * Joins the run of any replica, or else starts that of the one that came first and still fires.
+   */
   Choice choose(ExistingRuns existing) {
     List<Choice> choices = wanted.stream().map(existing::of).toList();
     return choices.stream()
         .filter(Choice.Join.class::isInstance)
         .findFirst()
-        .orElse(choices.getFirst());
+        .or(() -> choices.stream().filter(one -> one.wanted().alert().fires()).findFirst())
+        .orElseThrow();
+  }
+
+  boolean isOfAny(List<Alert> alerts) {
+    return wanted.stream().anyMatch(run -> ReplicaEpisodes.find(run.alert(), alerts).isPresent());
   }
 }

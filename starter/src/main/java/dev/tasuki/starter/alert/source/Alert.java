@@ -68,6 +68,10 @@ public record Alert(
     annotations = Collections.unmodifiableSortedMap(new TreeMap<>(annotations));
   }
 
+  public boolean fires() {
+    return status == Status.FIRING;
+  }
+
   public String name() {
     return Bounded.line(labels.getOrDefault("alertname", ""), 200);
   }
