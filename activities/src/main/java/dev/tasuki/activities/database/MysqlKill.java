@@ -3,6 +3,7 @@ package dev.tasuki.activities.database;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Text;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -22,12 +23,32 @@ record MysqlKill(Statement statement) {
   private static final int NO_SUCH_PROCEDURE = 1305;
   private static final int WRONG_ARGUMENT_COUNT = 1318;
   private static final int EXECUTE_DENIED = 1370;
+
+  /** The login may not read a table or column, or the table does not exist, as on MariaDB. */
+  private static final Set<Integer> UNREADABLE = Set.of(1142, 1143, 1146);
+
+  /** A session does not show which account of its user it has, so all must have the privilege. */
+  private static final String SYSTEM_ACCOUNT =
+      """
+      select min(g.priv is not null) from mysql.user u
+      left join mysql.global_grants g on g.user = u.user and g.host = u.host and g.priv = 'SYSTEM_USER'
+      where u.user = ?
+      """;
+
   private static final Pattern GLOBAL_GRANT =
       Pattern.compile("GRANT ([A-Z0-9_, ]+) ON \\*\\.\\* TO ");
 
   /** Returns the SQL without running it, or fails if the login has no way to end the session. */
   String sqlFor(DatabaseSession session) throws SQLException {
-    if (session.user().equals(user()) || mayKillOthers()) {
+    if (session.user().equals(user())) {
+      return "kill connection " + session.id();
+    }
+    if (hasAny("SUPER", "CONNECTION_ADMIN", "CONNECTION ADMIN")) {
+      if (isSystemAccount(session.user()) && !hasAny("SYSTEM_USER")) {
+        throw new RunbookException(
+            RunbookError.TARGET_DENIED,
+            Text.of("sessions.system-user", String.valueOf(session.id())));
+      }
       return "kill connection " + session.id();
     }
     if (mayCallRdsKill()) {
@@ -37,6 +58,20 @@ record MysqlKill(Statement statement) {
         RunbookError.TARGET_DENIED, Text.of("sessions.may-not-kill", String.valueOf(session.id())));
   }
 
+  /** False if the server does not tell. It then refuses the KILL itself. */
+  private boolean isSystemAccount(String user) throws SQLException {
+    try (PreparedStatement query = statement.getConnection().prepareStatement(SYSTEM_ACCOUNT)) {
+      query.setString(1, user);
+      ResultSet row = query.executeQuery();
+      return row.next() && row.getBoolean(1);
+    } catch (SQLException e) {
+      if (UNREADABLE.contains(e.getErrorCode())) {
+        return false;
+      }
+      throw e;
+    }
+  }
+
   private String user() throws SQLException {
     ResultSet row = statement.executeQuery("select user()");
     row.next();
@@ -44,7 +79,7 @@ record MysqlKill(Statement statement) {
   }
 
   /** Unlike information_schema, SHOW GRANTS includes the privileges of active roles. */
-  private boolean mayKillOthers() throws SQLException {
+  private boolean hasAny(String... wanted) throws SQLException {
     Set<String> privileges = new HashSet<>();
     try (ResultSet row = statement.executeQuery("show grants")) {
       while (row.next()) {
@@ -59,8 +94,8 @@ record MysqlKill(Statement statement) {
       }
       throw e;
     }
-    return Stream.of("ALL PRIVILEGES", "SUPER", "CONNECTION_ADMIN", "CONNECTION ADMIN")
-        .anyMatch(privileges::contains);
+    return privileges.contains("ALL PRIVILEGES")
+        || Stream.of(wanted).anyMatch(privileges::contains);
   }
 
   /**

@@ -102,4 +102,26 @@ final class MysqlSessionsIT extends DatabaseSessionCases {
       on.disconnect();
     }
   }
+
+  /** MariaDB lacks this table of MySQL, so the test creates it. */
+  @Test
+  void aSessionOfASystemAccountIsRefusedBeforeTheApproval() throws SQLException {
+    Connection root =
+        session(
+            "create table mysql.global_grants as select user, host, 'BACKUP_ADMIN' priv from mysql.user where user = 'probe'");
+    try (Statement statement = root.createStatement()) {
+      try {
+        var _ = session("begin", UPDATE);
+        var _ = waiting(UPDATE);
+        ReadSessions.Output found = await("Sessions that wait: 1");
+        user = "admin";
+        assertThat(preview(found)).contains("ends the session");
+
+        statement.execute("update mysql.global_grants set priv = 'SYSTEM_USER'");
+        assertThatThrownBy(() -> preview(found)).hasMessageContaining("account with SYSTEM_USER");
+      } finally {
+        statement.execute("drop table mysql.global_grants");
+      }
+    }
+  }
 }
