@@ -31,6 +31,34 @@ tests:
           - exp_labels: { severity: warning, namespace: shop, workload: api }
             exp_annotations: { summary: 50% of the requests to shop/api are denied, summary_ja: shop/api へのリクエストの 50% が拒否されています }
 
+  - name: two proxies reach the floor of requests together, but two scrapes of one do not
+    interval: 1m
+    input_series:
+      - series: 'istio_requests_total{reporter="source", destination_service_namespace="shop", destination_service_name="quiet", response_code="503", job="a", instance="10.0.0.1:15020"}'
+        values: "0+4x20"
+      - series: 'response_total{direction="inbound", namespace="bank", deployment="quiet", classification="failure", job="a", instance="10.0.0.1:15020"}'
+        values: "0+4x20"
+      - series: 'istio_requests_total{reporter="source", destination_service_namespace="shop", destination_service_name="quiet", response_code="503", job="b", instance="10.0.0.1:15090"}'
+        values: "0+4x20"
+      - series: 'response_total{direction="inbound", namespace="bank", deployment="quiet", classification="failure", job="b", instance="10.0.0.1:15090"}'
+        values: "0+4x20"
+      - series: 'istio_requests_total{reporter="source", destination_service_namespace="shop", destination_service_name="busy", response_code="503", job="a", instance="10.0.0.1:15020"}'
+        values: "0+4x20"
+      - series: 'response_total{direction="inbound", namespace="bank", deployment="busy", classification="failure", job="a", instance="10.0.0.1:15020"}'
+        values: "0+4x20"
+      - series: 'istio_requests_total{reporter="source", destination_service_namespace="shop", destination_service_name="busy", response_code="503", job="b", instance="10.0.0.2:15020"}'
+        values: "0+4x20"
+      - series: 'response_total{direction="inbound", namespace="bank", deployment="busy", classification="failure", job="b", instance="10.0.0.2:15020"}'
+        values: "0+4x20"
+    alert_rule_test:
+      - alertname: TasukiMeshHighErrorRate
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: { severity: warning, namespace: shop, workload: busy }
+            exp_annotations: { summary: 100% of the requests to shop/busy fail, summary_ja: shop/busy へのリクエストの 100% が失敗しています }
+          - exp_labels: { severity: warning, namespace: bank, workload: busy }
+            exp_annotations: { summary: 100% of the requests to bank/busy fail, summary_ja: bank/busy へのリクエストの 100% が失敗しています }
+
   - name: a gRPC call counts as failed once, and only if the server is at fault
     interval: 1m
     input_series:

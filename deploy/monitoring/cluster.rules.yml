@@ -1,6 +1,7 @@
 # Prometheus rules for the clusters that Tasuki looks after. Public rules for these failures drop the
 # labels that say where the failure is; these keep them, so that shipped runbooks can start.
 # A rule whose metrics are not scraped never fires. Adjust the thresholds to your traffic.
+# If several jobs or replicas scrape one proxy, the recorded rates count only one of them.
 groups:
   # "workload" is the Service that was called (Istio), or the Deployment that answered (Linkerd).
   # Istio's are counted by the caller's proxy, which also sees requests that reached no pod.
@@ -11,8 +12,11 @@ groups:
         expr: |
           sum by (cluster, namespace, workload, response_code, grpc_response_status) (
             label_replace(label_replace(
-              sum by (cluster, destination_service_namespace, destination_service_name, response_code, grpc_response_status) (
-                rate(istio_requests_total{reporter="source", destination_service_namespace!="unknown"}[5m])),
+              max by (cluster, destination_service_namespace, destination_service_name, response_code, grpc_response_status, host) (
+                sum by (cluster, destination_service_namespace, destination_service_name, response_code, grpc_response_status, host,
+                    job, service, endpoint, metrics_path, prometheus, prometheus_replica, replica) (
+                  label_replace(rate(istio_requests_total{reporter="source", destination_service_namespace!="unknown"}[5m]),
+                    "host", "$1", "instance", "(.*?)(?::[0-9]+)?"))),
               "namespace", "$1", "destination_service_namespace", "(.*)"),
               "workload", "$1", "destination_service_name", "(.*)"))
       - alert: TasukiMeshHighErrorRate
@@ -55,7 +59,13 @@ groups:
       - record: namespace_workload_classification:linkerd_responses:rate5m
         expr: |
           sum by (cluster, namespace, workload, classification) (
-            label_replace(rate(response_total{direction="inbound", deployment!=""}[5m]), "workload", "$1", "deployment", "(.*)"))
+            label_replace(
+              max by (cluster, namespace, deployment, classification, host) (
+                sum by (cluster, namespace, deployment, classification, host,
+                    job, service, endpoint, metrics_path, prometheus, prometheus_replica, replica) (
+                  label_replace(rate(response_total{direction="inbound", deployment!=""}[5m]),
+                    "host", "$1", "instance", "(.*?)(?::[0-9]+)?"))),
+              "workload", "$1", "deployment", "(.*)"))
       - alert: TasukiMeshHighErrorRate
         expr: |
           sum by (cluster, namespace, workload) (namespace_workload_classification:linkerd_responses:rate5m{classification="failure"})
