@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.catalogue.kubernetes.fixes.FixTable;
 import dev.tasuki.catalogue.permission.ClusterRoles;
 import dev.tasuki.protocol.policy.WorkloadFixes;
 import dev.tasuki.runbook.library.Library;
@@ -12,9 +13,11 @@ import dev.tasuki.values.yaml.YamlWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -103,13 +106,44 @@ class ChartRolesTest {
   void aFixOfWorkloadsThatWasAllowedGainsNoRightByAnUpgrade(String id, String released) {
     ClusterRoles roles = ClusterRoles.of(LIBRARY.find(id).orElseThrow().calls());
 
-    assertThat(
-            Stream.concat(
-                    roles.change().stream(),
-                    roles.read().stream().filter(ChartRolesTest::isSensitive))
-                .flatMap(rule -> rule.verbs().stream().map(verb -> verb + " " + rule.resource())))
-        .isNotEmpty()
-        .isSubsetOf(released.split(", ", -1));
+    assertThat(granted(roles)).isNotEmpty().isSubsetOf(released.split(", ", -1));
+  }
+
+  @Test
+  void theSetHasEveryRunbookOfTheTableExceptThoseForNodesAndWebhooks() {
+    assertThat(FixTable.runbooks())
+        .filteredOn(id -> !WorkloadFixes.RUNBOOKS.contains(id))
+        .containsExactly(
+            "admission-webhook-bypass", "node-load-relieve", "node-replace", "node-retire");
+    assertThat(LIBRARY.find(WorkloadFixes.NAME)).isEmpty();
+  }
+
+  @Test
+  void theInstallPageListsExactlyTheRightsOfTheSet() throws IOException {
+    ClusterRoles roles =
+        ClusterRoles.of(
+            WorkloadFixes.RUNBOOKS.stream()
+                .flatMap(id -> LIBRARY.find(id).orElseThrow().calls().stream())
+                .toList());
+    List<String> listed = new ArrayList<>();
+    for (String line :
+        Files.readAllLines(HelmChart.CHART.resolve("../../../docs/start/install.md"))) {
+      if (line.startsWith("| `")) {
+        List<String> words =
+            Pattern.compile("`([^`]+)`").matcher(line).results().map(it -> it.group(1)).toList();
+        words.stream().skip(1).forEach(resource -> listed.add(words.getFirst() + " " + resource));
+      }
+    }
+
+    assertThat(granted(roles)).containsExactlyInAnyOrderElementsOf(listed);
+  }
+
+  /** What allowing adds to the rights of a read-only installation. */
+  private static List<String> granted(ClusterRoles roles) {
+    return Stream.concat(
+            roles.change().stream(), roles.read().stream().filter(ChartRolesTest::isSensitive))
+        .flatMap(rule -> rule.verbs().stream().map(verb -> verb + " " + rule.resource()))
+        .toList();
   }
 
   private static boolean isSensitive(Permission.Rbac rule) {
