@@ -44,7 +44,10 @@ final class AlertSetup {
         runbooks.resolve("offer.yaml"),
         runbook("offer", "guardduty")
                 .replace("start: execute", "start: propose, with: { app: '${alert.name}' }")
-                .replace("30m", "1s")
+                // A runbook that only waits would get no button.
+                .replace(
+                    "30m }",
+                    "1s }, { id: byHand, when: params.app == 'other', ask: { who: ['@owner'], text: Restart it, checklist: [Restarted], within: 1h } }")
             + "parameters: { app: { type: name } }\n");
     String more =
         """

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.sandbox.process.Await;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** What a user does who begins at the console's first page, without a browser. */
@@ -21,11 +23,7 @@ public final class FirstPage {
 
   /** The text of the row about this object, once it has these words. */
   public String awaitRow(String object, String words) {
-    var _ = Await.until(PATIENCE, () -> row(object).contains(words));
-    assertThat(row(object))
-        .as(() -> visitor.get("/console").text() + visitor.get("/console/alerts").text())
-        .contains(words);
-    return row(object).replaceAll("<[^>]*>", " ").replaceAll("\\s+", " ");
+    return row(awaitPage(object, words), object).replaceAll("<[^>]*>", " ").replaceAll("\\s+", " ");
   }
 
   /** Clicks the fix in that row, and gives the address of its approval request. */
@@ -37,10 +35,10 @@ public final class FirstPage {
 
   /** Clicks the fix in that row, and gives the address that it leads to. */
   public String press(String object) {
-    var _ = awaitRow(object, "name=\"offer\"");
-    String row = row(object);
+    Visitor.Seen page = awaitPage(object, "name=\"offer\"");
+    String row = row(page, object);
     Visitor.Form fix =
-        visitor.get("/console").forms().stream()
+        page.forms().stream()
             .filter(
                 form -> form.fields().containsKey("offer") && row.contains(form.fields().get("of")))
             .findFirst()
@@ -60,8 +58,31 @@ public final class FirstPage {
         .contains("data-order=\"approve\"");
   }
 
-  private String row(String object) {
-    return Stream.of(visitor.get("/console").html().split("class=\"[^\"]*\\bfailure\\b", -1))
+  /** On a busy machine, the next answer may say that the failures are still being read. */
+  private Visitor.Seen awaitPage(String object, String words) {
+    List<Visitor.Seen> seen = new ArrayList<>();
+    boolean found =
+        Await.until(
+            PATIENCE,
+            () -> {
+              seen.add(visitor.get("/console"));
+              return row(seen.getLast(), object).contains(words);
+            });
+    assertThat(found)
+        .withFailMessage(
+            () ->
+                "no row of %s has %s: %s %s"
+                    .formatted(
+                        object,
+                        words,
+                        seen.getLast().text(),
+                        visitor.get("/console/alerts").text()))
+        .isTrue();
+    return seen.getLast();
+  }
+
+  private static String row(Visitor.Seen page, String object) {
+    return Stream.of(page.html().split("class=\"[^\"]*\\bfailure\\b", -1))
         .skip(1)
         .filter(row -> row.contains(object))
         .findFirst()

@@ -175,12 +175,12 @@ final class FixButtonsIT {
           .as(fault.row())
           .isEqualTo(fault.fixed());
       assertThat(
-              kubectl
-                  .get(fault.namespace(), "endpointslices")
-                  .at("/items/0/endpoints/0/conditions/ready")
-                  .asBoolean())
-          .as("%s serves", fault.row())
-          .isTrue();
+              kubectl.run(
+                  "get",
+                  "--raw=/api/v1/namespaces/"
+                      + fault.namespace()
+                      + "/services/api:8080/proxy/metrics"))
+          .contains("ok 1");
     }
   }
 
