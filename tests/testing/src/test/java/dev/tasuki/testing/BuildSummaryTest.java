@@ -21,7 +21,7 @@ final class BuildSummaryTest {
 
   private static String summary(Path... reports) throws Exception {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    new BuildSummary(new PrintStream(out, true, UTF_8)).print(List.of(reports));
+    new BuildSummaryApplication(new PrintStream(out, true, UTF_8)).print(List.of(reports));
     return out.toString(UTF_8);
   }
 
@@ -58,7 +58,7 @@ final class BuildSummaryTest {
 
   @Test
   void itCompilesOnTheOldestJavaThatMavenMayRunOn() {
-    String source = "src/main/java/dev/tasuki/testing/BuildSummary.java";
+    String source = "src/main/java/dev/tasuki/testing/BuildSummaryApplication.java";
     String[] arguments = {
       "--release", "17", "-cp", folder.toString(), "-d", folder.toString(), source
     };

@@ -22,7 +22,7 @@ import org.xml.sax.SAXException;
  * tests. {@code .mvn/progress.bsh} runs this source file on Maven's own Java, so it uses nothing
  * but Java 17.
  */
-public final class BuildSummary {
+public final class BuildSummaryApplication {
   private static final int SLOWEST_CLASSES = 10;
   private static final int LOG_LINES = 200;
 
@@ -34,13 +34,13 @@ public final class BuildSummary {
   private int failed;
   private int skipped;
 
-  BuildSummary(PrintStream out) {
+  BuildSummaryApplication(PrintStream out) {
     this.out = out;
   }
 
   /** Takes the paths of the XML reports of Surefire and Failsafe. */
   public static void main(String[] arguments) throws IOException, ParserConfigurationException {
-    new BuildSummary(new PrintStream(System.out, true, UTF_8))
+    new BuildSummaryApplication(new PrintStream(System.out, true, UTF_8))
         .print(Stream.of(arguments).map(Path::of).toList());
   }
 
