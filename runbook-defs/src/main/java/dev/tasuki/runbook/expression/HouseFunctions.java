@@ -23,8 +23,8 @@ import java.util.regex.Pattern;
  * What the language adds to CEL: {@code quantity("512Mi")} → double, {@code chunks(list, [1, 5])} →
  * waves of which the last size repeats, {@code json(text)}, {@code toJson(value)}, {@code
  * uuid(text)}, {@code tier("Tier 1")} → {@code "1"}, {@code listed(names, "none")}, {@link
- * CountedFunction}, {@link CompactFunction}, {@link LastDayFunction}, {@link FixChoiceFunction},
- * {@link UnlessBriefFunction}, and those of {@link ListFunctions} and {@link WordFunctions}.
+ * CountedFunction}, {@link CompactFunction}, {@link FixChoiceFunction}, and those of {@link
+ * ListFunctions}, {@link TimeFunctions} and {@link WordFunctions}.
  */
 final class HouseFunctions {
   private static final Pattern QUANTITY =
@@ -53,10 +53,9 @@ final class HouseFunctions {
     TypeParamType item = TypeParamType.create("T");
     List<CelFunctionDecl> all = new ArrayList<>(ListFunctions.declarations());
     all.addAll(WordFunctions.declarations());
-    all.add(UnlessBriefFunction.declaration());
     all.add(CompactFunction.declaration());
     all.add(CountedFunction.declaration());
-    all.add(LastDayFunction.declaration());
+    all.addAll(TimeFunctions.declarations());
     all.add(FixChoiceFunction.declaration());
     all.add(
         CelFunctionDecl.newFunctionDeclaration(
@@ -105,10 +104,9 @@ final class HouseFunctions {
   static List<CelFunctionBinding> bindings() {
     List<CelFunctionBinding> bindings = new ArrayList<>(ListFunctions.bindings());
     bindings.addAll(WordFunctions.bindings());
-    bindings.addAll(UnlessBriefFunction.bindings());
     bindings.addAll(CompactFunction.bindings());
     bindings.addAll(CountedFunction.bindings());
-    bindings.addAll(LastDayFunction.bindings());
+    bindings.addAll(TimeFunctions.bindings());
     bindings.addAll(FixChoiceFunction.bindings());
     bindings.addAll(
         CelFunctionBinding.fromOverloads(
