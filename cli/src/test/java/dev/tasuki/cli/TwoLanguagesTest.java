@@ -37,13 +37,8 @@ class TwoLanguagesTest {
 
   private static List<Path> texts(String end) throws IOException {
     List<Path> texts = new ArrayList<>();
-    try (Stream<Path> modules = Files.list(MODULES)) {
-      for (Path module : modules.toList()) {
-        Path resources = module.resolve("src/main/resources");
-        if (Files.isDirectory(resources)) {
-          texts.addAll(files(resources, end));
-        }
-      }
+    for (String module : List.of("libs/texts", "libs/values", "cli")) {
+      texts.addAll(files(MODULES.resolve(module + "/src/main/resources"), end));
     }
     return texts;
   }
