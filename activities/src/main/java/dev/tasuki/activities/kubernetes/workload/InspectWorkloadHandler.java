@@ -38,7 +38,7 @@ public record InspectWorkloadHandler(KubernetesClients clients, InstantSource cl
     WorkloadPods found = WorkloadPods.of(client, workload);
     boolean single = found.single();
     Revision present = found.present();
-    List<Pod> pods = found.all();
+    var pods = found.all().stream().map(PodSymptoms::view).toList();
     List<Pod> live = found.live();
     List<Pod> ready = live.stream().filter(PodFields::ready).toList();
     List<Pod> failing = live.stream().filter(pod -> !PodFields.ready(pod)).toList();
@@ -60,9 +60,9 @@ public record InspectWorkloadHandler(KubernetesClients clients, InstantSource cl
         failing.size(),
         ready.stream().filter(older).count(),
         failing.stream().filter(older).count(),
-        pods.stream().filter(PodSymptoms::evicted).count(),
+        pods.stream().filter(pod -> pod.evicted()).count(),
         onlyNode(failing, ready),
-        PodSymptoms.lastRestart(live),
+        PodSymptoms.lastRestart(pods),
         failing.stream()
             .filter(older.and(_ -> workload.getKind().equals("StatefulSet")))
             .limit(20)

@@ -98,7 +98,7 @@ record WorkloadSearch(KubernetesClients clients, Attempt attempt) {
             "",
             MOST)
         .stream()
-        .filter(PodSymptoms::evicted)
+        .filter(pod -> PodSymptoms.view(pod).evicted())
         .filter(pod -> !byAddress || node.equals(pod.getStatus().getHostIP()))
         .map(Pod::getMetadata)
         .max(Comparator.comparing(pod -> FlatFields.moment(pod.getCreationTimestamp())))

@@ -38,6 +38,10 @@ public record Container(JsonNode spec, JsonNode status, boolean init) {
     return status.at("/state/waiting/reason").asText();
   }
 
+  boolean starting() {
+    return Set.of("PodInitializing", "ContainerCreating").contains(waiting());
+  }
+
   public String waitingMessage() {
     return status.at("/state/waiting/message").asText();
   }
@@ -88,8 +92,7 @@ public record Container(JsonNode spec, JsonNode status, boolean init) {
     if (completed() || ready()) {
       return end().isPresent() ? 2 : 0;
     }
-    if (end().isPresent()
-        || !Set.of("", "PodInitializing", "ContainerCreating").contains(waiting())) {
+    if (end().isPresent() || (!waiting().isEmpty() && !starting())) {
       return 4;
     }
     return running() ? 3 : 1;

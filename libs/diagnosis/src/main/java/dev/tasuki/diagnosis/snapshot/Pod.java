@@ -56,6 +56,21 @@ public record Pod(ApiObject resource) {
         && !Set.of("Succeeded", "Failed").contains(resource.text("/status/phase"));
   }
 
+  public boolean evicted() {
+    return resource.text("/status/reason").equals("Evicted");
+  }
+
+  /** A kubelet is creating its containers, and none has run or failed yet. */
+  public boolean starting() {
+    return containers().stream().allMatch(Container::starting);
+  }
+
+  /** When it was evicted or its worst container last ended; the epoch if neither happened. */
+  public Instant lastFailure() {
+    Instant ended = worst().ended();
+    return evicted() ? ApiFields.latest(Stream.of(resource.created(), ended)) : ended;
+  }
+
   /** A responder has cut it off, so that it fails on purpose. */
   public boolean quarantined() {
     return resource.labels().containsKey(QuarantinePods.LABEL);

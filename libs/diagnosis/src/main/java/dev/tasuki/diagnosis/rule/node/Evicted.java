@@ -8,6 +8,7 @@ import dev.tasuki.diagnosis.rule.Suspect;
 import dev.tasuki.diagnosis.rule.WorkloadRule;
 import dev.tasuki.diagnosis.snapshot.ApiFields;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
+import dev.tasuki.diagnosis.snapshot.Pod;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
@@ -51,13 +52,13 @@ public final class Evicted implements WorkloadRule {
   private static Stream<Eviction> evictions(Situation situation, Workload workload) {
     return Stream.concat(
         workload.pods().stream()
-            .filter(pod -> pod.resource().text("/status/reason").equals("Evicted"))
+            .filter(Pod::evicted)
             .map(
                 pod ->
                     new Eviction(
                         pod.name(),
                         pod.node(),
-                        ApiFields.latest(Stream.of(pod.resource().created(), pod.worst().ended())),
+                        pod.lastFailure(),
                         pod.resource().text("/status/message"))),
         situation
             .cluster()
