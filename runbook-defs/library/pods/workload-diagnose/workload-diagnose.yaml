@@ -87,13 +87,10 @@ decide:
       fixes: >-                           # the causes that this runbook fixes itself
         vars.causes.filter(c, c.offer.shipped == "workload-diagnose" && (params.protected || !c.offer.needsProtected))
       offer: 'params.only == "" || size(vars.causes) == 0 ? steps.why.offer : vars.causes[0].offer'
-      lockSymptoms: '["database", "server", "connection-limit", "dependency", "slow", "readiness-probe"]'
 
-  # A database lock logs no error, so it shows as one of those symptoms, or as no cause. Finding one ends the run.
+  # A database lock logs no error, so it shows as a symptom such as slowness, or as no cause. Finding one ends the run.
   - id: database
-    when: >-
-      params.only == "" && size(vars.fixes) == 0 && !vars.offer.team
-      && vars.causes.all(c, c.kind in vars.lockSymptoms)
+    when: params.only == "" && steps.why.mayBeLock
     run: db-sessions-check
     with: { namespace: "${params.namespace}", workload: "${params.workload}" }
 

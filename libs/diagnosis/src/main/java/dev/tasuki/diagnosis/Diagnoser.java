@@ -162,7 +162,8 @@ public final class Diagnoser {
             .map(first -> FaultRoute.of(situation, first.suspect))
             .orElse(List.of()),
         FixLookup.first(found),
-        isClear());
+        isClear(),
+        FixLookup.mayBeLock(found));
   }
 
   /** Tasuki's roles never include Secrets, and need not include metrics. */
@@ -247,6 +248,7 @@ public final class Diagnoser {
             context.manager(suspect),
             ShortText.of(suspect.reason(), 128),
             ShortText.of(suspect.error(), 400),
+            suspect.limits(),
             Offer.none());
     return cause.with(offers.of(cause, context.origin(suspect).trace()));
   }

@@ -8,6 +8,7 @@ import static dev.tasuki.diagnosis.Recordings.reported;
 import static dev.tasuki.diagnosis.Recordings.setting;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.catalogue.kubernetes.diagnosis.Cause;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
 import dev.tasuki.diagnosis.snapshot.Snapshot;
 import dev.tasuki.values.json.Json;
@@ -115,6 +116,47 @@ class WorkloadFixesTest {
                 setting(
                     reported("hpa-pinned"), "HorizontalPodAutoscaler/", "/spec/minReplicas", "2")))
         .containsExactly("autoscaler-at-maximum HorizontalPodAutoscaler/api set-field");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"4,9", "6,9", "20,20"})
+  void anAutoscalerAtItsMaximumNeverGetsALowerOneBack(int applied, String proposed) {
+    String scaler = "HorizontalPodAutoscaler/";
+    Snapshot full = setting(reported("hpa-pinned"), scaler, "/spec/minReplicas", "2");
+    full = setting(full, scaler, "/spec/maxReplicas", "6");
+    full = setting(full, scaler, "/lastApplied", "{'spec':{'maxReplicas':" + applied + "}}");
+
+    assertThat(Diagnoser.of(full).causes().getFirst().fix().after()).isEqualTo(proposed);
+  }
+
+  @Test
+  void everyLimitOfAQuotaThatIsStillTooLowIsListedWithWhatThePodsNeed() {
+    String then = "limits.cpu=1,limits.memory=1Gi,pods=1,requests.cpu=1";
+    Snapshot full =
+        setting(
+            Recordings.of("quota.broken"),
+            "Deployment/db",
+            "/status/conditions/2/message",
+            "'exceeded quota: few, requested: %1$s, used: %1$s, limited: %1$s'".formatted(then));
+    full =
+        setting(
+            full,
+            "ResourceQuota/",
+            "/status/used",
+            "{'limits.cpu':'1','limits.memory':'1Gi','pods':'1'}");
+    full =
+        setting(
+            full,
+            "ResourceQuota/",
+            "/spec/hard",
+            "{'limits.cpu':'8','limits.memory':'1Gi','pods':'1'}");
+    Cause cause = Diagnoser.of(full).causes().getFirst();
+
+    assertThat(cause.limits())
+        .containsExactly(
+            new Cause.QuotaLimit("limits.memory", "1Gi", "3072Mi"),
+            new Cause.QuotaLimit("pods", "1", "3"));
+    assertThat(cause.fix().field()).isEqualTo("/spec/hard/limits.memory");
   }
 
   @Test

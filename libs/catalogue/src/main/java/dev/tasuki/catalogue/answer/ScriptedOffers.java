@@ -30,6 +30,7 @@ final class ScriptedOffers {
       causes.add(cause(written));
     }
     add(answer, FixLookup.first(causes));
+    answer.put("mayBeLock", FixLookup.mayBeLock(causes));
   }
 
   static void addToTrace(ObjectNode answer, JsonNode call) {

@@ -219,6 +219,19 @@ public final class ProposedFix {
     return fix;
   }
 
+  /** Restores an autoscaler's earlier maximum if that was higher, or else adds half. */
+  public static ProposedFix raiseMaximum(ApiObject scaler) {
+    String field = "/spec/maxReplicas";
+    JsonNode raised = LongNode.valueOf(Math.ceilDiv(scaler.number(field) * 3, 2));
+    return Writes.earlier(scaler, field).map(JsonNode::asLong).orElse(0L) > scaler.number(field)
+        ? restore(scaler, field, raised)
+        : ofField(
+            scaler,
+            field,
+            raised,
+            Text.of("diagnosis.fix-set", "spec.maxReplicas", scaler, raised.toString()));
+  }
+
   public static ProposedFix growVolume(ApiObject claim) {
     return new ProposedFix(Fix.Action.GROW_VOLUME, claim, Text.of("diagnosis.fix-volume"));
   }

@@ -1,5 +1,6 @@
 package dev.tasuki.diagnosis.rule;
 
+import dev.tasuki.catalogue.kubernetes.diagnosis.Cause;
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.catalogue.kubernetes.diagnosis.KeptSeries;
 import dev.tasuki.diagnosis.change.TemplateFields;
@@ -28,6 +29,7 @@ public final class Suspect {
   private Optional<Workload> workload = Optional.empty();
   private String reason = "";
   private String error = "";
+  private List<Cause.QuotaLimit> limits = List.of();
   private boolean vague;
   private String pod = "";
   private String container = "";
@@ -54,6 +56,16 @@ public final class Suspect {
     pod = failingPod;
     container = failingContainer;
     return this;
+  }
+
+  /** The limits of a quota that the missing pods exceed. */
+  public Suspect limits(List<Cause.QuotaLimit> exhausted) {
+    limits = exhausted.stream().limit(10).toList();
+    return this;
+  }
+
+  public List<Cause.QuotaLimit> limits() {
+    return limits;
   }
 
   /** Which variant of its kind it is, for programs. */

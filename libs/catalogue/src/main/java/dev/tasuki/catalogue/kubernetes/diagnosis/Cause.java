@@ -75,17 +75,35 @@ public record Cause(
             example = "postgresql:25006")
         @Bounds(max = "400")
         String error,
+    @Describe(
+            value = "For `quota`, each limit that the missing pods exceed.",
+            example = "[ { resource: pods } ]")
+        @Bounds(max = "10")
+        List<QuotaLimit> limits,
     @Describe(value = "The runbook that fixes it.", example = "{ runbook: gitops-fix }")
         Offer offer) {
   public Cause {
     evidence = List.copyOf(evidence);
     ruledOut = List.copyOf(ruledOut);
     symptoms = List.copyOf(symptoms);
+    limits = List.copyOf(limits);
   }
+
+  /** One exhausted limit of a ResourceQuota. */
+  @TypeName("kubernetes.Diagnose.QuotaLimit")
+  public record QuotaLimit(
+      @Describe(value = "What it limits.", example = "limits.memory") @Bounds(max = "400")
+          String resource,
+      @Describe(value = "Its present value.", example = "1Gi") @Bounds(max = "64") String limit,
+      @Describe(
+              value = "The value with room for the missing pods and one more.",
+              example = "1536Mi")
+          @Bounds(max = "64")
+          String needed) {}
 
   public Cause with(Offer chosen) {
     return new Cause(
         kind, namespace, object, workload, pod, container, related, summary, evidence, ruledOut,
-        symptoms, fix, managedBy, reason, error, chosen);
+        symptoms, fix, managedBy, reason, error, limits, chosen);
   }
 }

@@ -177,7 +177,12 @@ public final class Diagnose {
               value =
                   "What was diagnosed exists and was read, and shows neither a related cause nor harm.",
               example = "false")
-          boolean clear) {
+          boolean clear,
+      @Describe(
+              value =
+                  "No runbook fixes a related cause, and a database lock would explain them all.",
+              example = "false")
+          boolean mayBeLock) {
     public Output {
       route = List.copyOf(route);
       series = List.copyOf(series);

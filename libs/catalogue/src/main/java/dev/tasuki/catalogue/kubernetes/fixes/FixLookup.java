@@ -2,11 +2,13 @@ package dev.tasuki.catalogue.kubernetes.fixes;
 
 import dev.tasuki.catalogue.gitops.TraceFault;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Cause;
+import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Offer;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -71,6 +73,25 @@ public record FixLookup(List<TeamRow> teamRows, String namespace, String asked, 
         .flatMap(Function.identity())
         .findFirst()
         .orElseGet(Offer::none);
+  }
+
+  /** A database lock logs no error, so it shows as a symptom without a fix, or as no cause. */
+  public static boolean mayBeLock(List<Cause> causes) {
+    Set<CauseKind> symptoms =
+        Set.of(
+            CauseKind.DATABASE,
+            CauseKind.SERVER,
+            CauseKind.CONNECTION_LIMIT,
+            CauseKind.DEPENDENCY,
+            CauseKind.SLOW,
+            CauseKind.READINESS_PROBE);
+    return causes.stream()
+        .filter(Cause::related)
+        .allMatch(
+            one ->
+                symptoms.contains(one.kind())
+                    && one.offer().shipped().isEmpty()
+                    && !one.offer().team());
   }
 
   /** What the fix has to diagnose to find this cause again. A pod may be gone by then. */

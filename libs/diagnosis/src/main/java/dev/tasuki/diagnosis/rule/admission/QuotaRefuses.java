@@ -2,6 +2,7 @@ package dev.tasuki.diagnosis.rule.admission;
 
 import static dev.tasuki.diagnosis.change.TemplateFields.RESOURCES;
 
+import dev.tasuki.catalogue.kubernetes.diagnosis.Cause;
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Change;
 import dev.tasuki.diagnosis.change.WorkloadRelease;
@@ -18,6 +19,8 @@ import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -27,6 +30,9 @@ public final class QuotaRefuses implements WorkloadRule {
   private static final Pattern QUOTA = Pattern.compile("(?:exceeded|failed) quota: ([-a-z0-9.]+)");
   private static final Pattern DEMANDED = Pattern.compile("must specify ([-\\w./]+)");
   private static final Pattern REQUESTED = Pattern.compile("requested: ([-\\w./]+)=([^, ]+)");
+
+  private static final Pattern REQUESTS = Pattern.compile("requested: (\\S+)");
+  private static final Pattern AMOUNT = Pattern.compile("([-\\w./]+)=([^,]+)");
 
   @Override
   public Optional<Suspect> check(Situation situation, Workload workload) {
@@ -69,24 +75,35 @@ public final class QuotaRefuses implements WorkloadRule {
     suspect.because(Phrases.written(situation, quota));
     DemandedResources.of(workload, message)
         .ifPresent(demanded -> suspect.fix(demanded.fix(situation, quota)));
-    Matcher requested = REQUESTED.matcher(message);
-    if (requested.find()) {
+    // One more, so that a rollout has room too.
+    long pods = Math.max(0, workload.desired() - workload.live().size()) + 1;
+    Instant imposed = Writes.edit(quota, "spec.hard").map(Change::at).orElse(quota.created());
+    List<Cause.QuotaLimit> exhausted = new ArrayList<>();
+    Matcher requested = AMOUNT.matcher(ApiFields.group(REQUESTS, message).orElse(""));
+    while (requested.find()) {
       String resource = requested.group(1);
-      // One more, so that a rollout has room too.
-      long pods = Math.max(0, workload.desired() - workload.live().size()) + 1;
       double needed =
           ApiFields.quantity(quota.text("/status/used" + ApiFields.step(resource)))
               + pods * ApiFields.quantity(requested.group(2));
-      double hard = ApiFields.quantity(quota.text("/spec/hard" + ApiFields.step(resource)));
-      Instant imposed = Writes.edit(quota, "spec.hard").map(Change::at).orElse(quota.created());
-      // A limit of zero is a ban, which any increase would lift.
-      if (hard == 0 && !new WorkedWithout(situation, imposed).isShownFor(workload)) {
-        suspect.advise(Text.of("diagnosis.quota-forbids", resource, workload));
-      } else if (needed > hard) {
-        suspect.fix(
-            ProposedFix.raiseQuota(quota, resource, written(resource, needed))
-                .thenRestart(workload));
+      String limit = quota.text("/spec/hard" + ApiFields.step(resource));
+      if (limit.isEmpty() || needed <= ApiFields.quantity(limit)) {
+        continue;
       }
+      // A limit of zero is a ban, which any increase would lift.
+      if (ApiFields.quantity(limit) == 0
+          && !new WorkedWithout(situation, imposed).isShownFor(workload)) {
+        suspect.advise(Text.of("diagnosis.quota-forbids", resource, workload));
+        return;
+      }
+      exhausted.add(new Cause.QuotaLimit(resource, limit, written(resource, needed)));
+    }
+    if (!exhausted.isEmpty()) {
+      Cause.QuotaLimit first = exhausted.getFirst();
+      suspect
+          .limits(exhausted)
+          .fix(
+              ProposedFix.raiseQuota(quota, first.resource(), first.needed())
+                  .thenRestart(workload));
     }
   }
 

@@ -4,7 +4,6 @@ import static dev.tasuki.diagnosis.change.TemplateFields.REQUESTS;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.IntNode;
-import com.fasterxml.jackson.databind.node.LongNode;
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Change;
 import dev.tasuki.diagnosis.change.WorkloadRelease;
@@ -126,12 +125,7 @@ public final class AutoscalerFails implements ClusterRule {
       if (!situation.failing(workload).isEmpty()) {
         return Optional.of(suspect.advise(Text.of("diagnosis.scaler-full-failing")));
       }
-      return Optional.of(
-          suspect.fix(
-              ProposedFix.restore(
-                  scaler,
-                  "/spec/maxReplicas",
-                  LongNode.valueOf(Math.ceilDiv(scaler.number("/spec/maxReplicas") * 3, 2)))));
+      return Optional.of(suspect.fix(ProposedFix.raiseMaximum(scaler)));
     }
     // Pods that are not Ready have no metrics, which is then a symptom.
     return scaler
