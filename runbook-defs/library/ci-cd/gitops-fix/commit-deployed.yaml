@@ -1,6 +1,7 @@
 block: commit-deployed
 title: Wait until the commit is deployed
-summary: An Application without auto-sync is synced by argocd-sync-recover, which asks for an approval of what that overwrites.
+summary: >-
+  An Application without auto-sync is synced by argocd-sync-recover, which asks for an approval of what that overwrites.
 parameters:
   kind: { type: string, description: "Application, Kustomization or HelmRelease" }
   namespace: { type: string, description: Its namespace }

@@ -2,7 +2,7 @@ texts: ja
 title: Git での障害修正（Argo CD・Flux が修正を維持）
 summary: >-
   問題のフィールドを変更したコミットを特定し、そのコミットだけをリバートするプルリクエストを作成します。原因のコミットがない場合は、値が 1 か所だけにあるときに限り、新しい値を書き込みます。
-  差分への 1 回の承認の後、必須のレビューとチェックが済みしだいマージします。修正が同期され、障害が解消すると終了します。
+  ブランチのプッシュとプルリクエストの作成は、承認の前に行います。差分への 1 回の承認の後、必須のレビューとチェックが済みしだいマージします。修正が同期され、障害が解消すると終了します。
   リポジトリは tasuki.yml での宣言が必要です。競合や判断がつかない場合は、ファイルと行を示して引き継ぎます。
   Git を待てない場合は、release-rollback または pod-oom-eviction-recover に urgent を指定します。
 symptoms.1: Argo CD や Flux が問題のあるコミットを同期した
@@ -17,17 +17,16 @@ why.title: 原因を診断
 nothing.message: コミットで修正できる原因は見つかりませんでした。
 trace.title: 原因のコミットと Git での修正方法を特定
 trace.evidence: 原因のコミットと修正の計画
-byHand.message: ${steps.trace.origin.ja}${steps.trace.note.ja}
 before.title: ワークロード、Pod、リリース履歴を確認
 finding.fix: ${vars.object} を Git で修正
-finding.message: ${steps.trace.origin.ja}実行すると、${vars.fix.repository} の ${vars.fix.base} へのプルリクエストで修正します。${steps.trace.note.ja}
+finding.message: ${steps.trace.origin.ja}実行すると、${vars.edit.repository} の ${vars.edit.base} へのプルリクエストで修正します。${steps.trace.note.ja}
 form.title: 値を確認
-form.text: ${vars.fix.file} の ${vars.fix.field} の値は候補であり、記録された以前の値ではありません。確認し、必要なら修正してください。
+form.text: ${vars.edit.file} の ${vars.edit.field} の値は候補であり、記録された以前の値ではありません。確認し、必要なら修正してください。
 form.fields.value: 設定する値
 commit.title: 修正を新しいブランチにコミット
 request.title: プルリクエストを作成
 fix.title: 修正をマージ
-fix.gate: プルリクエスト ${steps.request.url} を ${vars.fix.base} にマージし、${vars.deployer.kind} ${vars.deployer.name} にデプロイさせますか？${vars.reasons.ja}${vars.edit}
+fix.gate: プルリクエスト ${steps.request.url} を ${vars.edit.base} にマージし、${vars.deployer.kind} ${vars.deployer.name} にデプロイさせますか？${vars.reasons.ja}${vars.valueChange}
 soon.title: プルリクエストをマージできるか確認
 soon.status: ${result.summary.ja}
 tell.title: プルリクエストが待っているものをオーナーに通知
@@ -40,7 +39,10 @@ merge.title: プルリクエストをマージ
 merge.undo: 修正をリバートすると、障害が再びデプロイされます。
 refresh.title: 新しいコミットの取得を要求
 after.title: 修正で Pod が入れ替わるか確認
-restart.gate: 修正は同期されましたが、${vars.changed} の Pod は古い値のままです。再起動しますか？
+restart.gate: 修正は同期されましたが、${vars.workload} の Pod は古い値のままです。再起動しますか？
 again.title: 原因の解消を確認
 again.status: ${result.finding.ja}
 fixed.message: ${vars.object} の修正をマージし、同期しました（${steps.request.url}）。${steps.harm.summary.ja}
+pods.title: 修正を Pod に反映
+gone.message: 障害はすでに解消しているため、何も変更していません。
+byHand.message: ${steps.trace.origin.ja}

@@ -76,7 +76,7 @@ cases:
     answers:
       why: { causes: [{ kind: release, related: true, object: Deployment/api, fix: { action: roll-back, namespace: shop, object: Deployment/api } }] }
     responders: []
-    expect: { outcome: handed-over, message: No cause was found that a commit would fix, ran: [] }
+    expect: { outcome: handed-over, message: No cause was found that a commit would fix, proposes: { runbook: workload-diagnose }, ran: [] }
 
   - name: a suggested value is confirmed, and pods that still have the old one are restarted
     answers:
@@ -172,3 +172,8 @@ cases:
       outcome: done
       ran: [commit, request, merge, refresh]
       inputs: { trace: { namespace: shop, object: ConfigMap/edge, action: set-field, field: /data }, after: { of: Deployment/edge } }
+
+  - name: an execution says so if the fault is already gone
+    answers: { why: { clear: true } }
+    responders: []
+    expect: { outcome: no-action, message: already gone, ran: [] }

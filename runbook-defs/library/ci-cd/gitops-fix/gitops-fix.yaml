@@ -3,18 +3,29 @@ title: Fix a fault in Git, so that Argo CD or Flux keeps the fix
 category: ci-cd
 owner: "@platform-sre"
 summary: >-
-  Finds the commit that changed the faulty field, and opens a pull request that reverts that commit alone. If no commit is to
-  blame, it sets the new value, provided that it stands in exactly one place. After one approval of the difference it merges the
-  pull request, once the required reviews and checks allow that. It ends when the fix is synced and the harm is gone. The
-  repository must be declared in tasuki.yml. A conflict or a doubt is handed over with file and line. If the fix cannot wait
-  for Git, use release-rollback or pod-oom-eviction-recover with "urgent".
+  Finds the commit that changed the faulty field, and opens a pull request that reverts that commit alone. If no commit
+  is to blame, it sets the new value, provided that it stands in exactly one place. It pushes the branch and opens the
+  pull request before any approval. After one approval of the difference it merges, once the required reviews and checks
+  allow that. It ends when the fix is synced and the harm is gone. The repository must be declared in tasuki.yml. A
+  conflict or a doubt is handed over with file and line. If the fix cannot wait for Git, use release-rollback or
+  pod-oom-eviction-recover with "urgent".
 symptoms:
   - a bad commit was synced by Argo CD or Flux
   - a change in the cluster is reverted by GitOps
   - revert a commit in the deployment repository
+# Changes: BEFORE ANY APPROVAL, it pushes one commit to a new branch tasuki/ID and opens a pull request, which may
+#          start the repository's CI. After approval, it merges that and has Argo CD or Flux fetch it. If needed, it
+#          syncs an Application without auto-sync, restarts pods that still have the old value, and deletes a pod that
+#          blocks a StatefulSet.
+# Asks:    once before the merge, and again before a sync, a restart or a deletion. If the new value is only a
+#          suggestion, a form asks for it before the push.
+# Refuses: before the push, a cause that no commit would fix, a repository that tasuki.yml does not declare, a value
+#          that stands in several places, and a revert across a schema change or to an image that is gone from ECR. It
+#          does not merge a conflict, and holds the run if a new memory limit fits no node.
+# Undoes:  the pull request and the branch, if the approval is denied or the fault goes away first. A merge stays.
 target: cluster
 max-duration: 16d                         # reviews may take days
-premise:                                  # checked again after approval; if false, the pull request is closed and the run ends
+premise:                                  # checked again after approval; if false, the run ends
   - workload-has-cause: { namespace: "${params.namespace}", workload: "${params.workload}" }
 parameters:
   namespace: { type: name, description: Its namespace }
@@ -32,48 +43,63 @@ preflight:
     title: Find the cause
     action: kubernetes.diagnose
     with: { namespace: "${params.namespace}", of: "${params.workload}" }
-  - set:
-      deployed: >-
-        steps.why.causes.filter(c, c.related && params.only in ["", c.object, c.fix.object] && c.managedBy.tool in ["argocd", "flux"]
+  - id: gone
+    when: run.mode != "diagnose" && steps.why.clear
+    finish: { outcome: no-action, finding: true, message: "The fault is already gone, so nothing was changed." }
+  - set:                                  # the causes that lie in a manifest which Argo CD or Flux deploys
+      causes: >-
+        steps.why.causes.filter(c, c.related && params.only in ["", c.object, c.fix.object]
+        && c.managedBy.tool in ["argocd", "flux"]
         && (c.fix.action in ["roll-back", "set-field", "raise-memory", "raise-cpu", "raise-quota"]
         || c.kind == "config-changed" && c.object.startsWith("ConfigMap/")))
   - id: nothing
-    when: size(vars.deployed) == 0
-    finish: { outcome: handed-over, finding: true, message: "No cause was found that a commit would fix.",
-              next: workload-diagnose, with: { namespace: "${params.namespace}", workload: "${params.workload}" } }
-  - set: { cause: "vars.deployed[0]", proposed: "vars.deployed[0].fix" }
+    when: size(vars.causes) == 0
+    finish: { outcome: handed-over, finding: true, offer: "${steps.why.offer}",
+              message: No cause was found that a commit would fix. }
+  - set: { cause: "vars.causes[0]", fix: "vars.causes[0].fix" }
   - set:
-      home: listed(vars.proposed.namespace, vars.cause.namespace)
-      object: listed(vars.proposed.object, vars.cause.object)
-      wholeData: vars.proposed.action == "manual"   # only Git knows what that ConfigMap held before
+      revertsConfigMap: vars.fix.action == "manual"     # only Git knows what it held before the edit
+      replacesPods: vars.fix.action in ["roll-back", "raise-memory", "raise-cpu"]
+      objectNamespace: 'vars.fix.namespace != "" ? vars.fix.namespace : vars.cause.namespace'
+      object: 'vars.fix.object != "" ? vars.fix.object : vars.cause.object'
   - id: trace
     title: Find the commit, and how to fix it in Git
     action: git.trace
-    with: { namespace: "${vars.home}", object: "${vars.object}", action: '${vars.wholeData ? "set-field" : vars.proposed.action}',
-            field: '${vars.wholeData ? "/data" : vars.proposed.field}', container: "${vars.proposed.container}", toRevision: "${vars.proposed.toRevision}",
-            value: "${vars.proposed.after}", argoNamespace: "${params.argoNamespace}" }
+    with:
+      namespace: ${vars.objectNamespace}
+      object: ${vars.object}
+      action: '${vars.revertsConfigMap ? "set-field" : vars.fix.action}'
+      field: '${vars.revertsConfigMap ? "/data" : vars.fix.field}'
+      container: ${vars.fix.container}
+      toRevision: ${vars.fix.toRevision}
+      value: ${vars.fix.after}
+      argoNamespace: ${params.argoNamespace}
     evidence: The faulty commit and the planned fix
 
 decide:
-  - id: byHand
+  - id: byHand                            # says where to edit, and offers a fix in the cluster if one would stay
     when: steps.trace.way != "git"
-    finish: { outcome: handed-over, finding: true, message: "${steps.trace.origin.en} ${steps.trace.note.en}" }
+    finish: { outcome: handed-over, finding: true, offer: "${steps.trace.offer}", message: "${steps.trace.origin.en}" }
   - set:
-      fix: steps.trace.fix
-      deployer: steps.trace.deployer
+      edit: steps.trace.fix               # the commit to revert, or else the file and field to change
+      deployer: steps.trace.deployer      # the Application, Kustomization or HelmRelease
       branch: '"tasuki/" + uuid(run.id + string(run.started))'
-      ofPods: vars.proposed.action in ["roll-back", "raise-memory", "raise-cpu"]
-      changed: >-
-        vars.proposed.action in ["roll-back", "raise-memory", "raise-cpu"] ? vars.object
-        : vars.wholeData && vars.cause.workload.matches("^(Deployment|StatefulSet|DaemonSet)/") ? vars.cause.workload : vars.proposed.thenRestart
+      memoryLimitMi: 'vars.fix.action == "raise-memory" ? int(quantity(vars.fix.after)) / 1048576 : 0'
+      workload: >-                        # the workload that needs new pods; empty for none
+        vars.replacesPods ? vars.object
+        : vars.revertsConfigMap && vars.cause.workload.matches("^(Deployment|StatefulSet|DaemonSet)/")
+        ? vars.cause.workload : vars.fix.thenRestart
   - id: before
     title: Read the workload, its pods and its releases
-    when: vars.changed != ""
+    when: vars.workload != ""
     action: kubernetes.workload
-    with: { namespace: "${vars.home}", of: "${vars.changed}", toRevision: "${vars.proposed.toRevision}" }
-    keep: { revision: result.release.revision, images: result.release.previousImages, forwardOnly: result.release.forwardOnly }
+    with: { namespace: "${vars.objectNamespace}", of: "${vars.workload}", toRevision: "${vars.fix.toRevision}" }
+    keep:
+      revision: result.release.revision
+      images: result.release.previousImages
+      forwardOnly: result.release.forwardOnly
   - id: checks
-    when: vars.proposed.action == "roll-back"
+    when: vars.fix.action == "roll-back"
     run: release-checks
     with: { images: "${steps.before.images.orValue([])}", forwardOnly: "${steps.before.forwardOnly.orValue(false)}" }
   - id: finding
@@ -83,47 +109,59 @@ decide:
       fix: Fix ${vars.object} in Git
       finding: true
       message: >-
-        ${steps.trace.origin.en} This run would fix it by a pull request to ${vars.fix.base} of ${vars.fix.repository}. ${steps.trace.note.en}
+        ${steps.trace.origin.en} This run would fix it by a pull request to ${vars.edit.base} of
+        ${vars.edit.repository}. ${steps.trace.note.en}
 
 act:
   - id: form
     title: Confirm the value
-    when: vars.fix.revert == "" && vars.proposed.action == "set-field" && !vars.proposed.known
+    when: vars.edit.revert == "" && vars.fix.action == "set-field" && !vars.fix.known
     ask:
       who: ["@owner"]
-      text: The value for ${vars.fix.field} in ${vars.fix.file} is a suggestion, not a recorded earlier value. Check it, and correct it if necessary.
+      text: >-
+        The value for ${vars.edit.field} in ${vars.edit.file} is a suggestion, not a recorded earlier value. Check it,
+        and correct it if necessary.
       fields:
-        value: { type: string, min: 1, max: 200, default: "${vars.fix.to}", description: The value to set }
+        value: { type: string, min: 1, max: 200, default: "${vars.edit.to}", description: The value to set }
       within: 1h
-  - lock: git/${vars.home}/${vars.object}
+  - set: { newValue: steps.form.value.orValue(vars.edit.to) }
+  - lock: git/${vars.objectNamespace}/${vars.object}
     steps:
+      # Propose. These two steps need no approval, and leave the deployed branch as it is.
       - id: commit
         title: Commit the fix to a new branch
         action: git.commit
-        with: { repository: "${vars.fix.repository}", base: "${vars.fix.base}", branch: "${vars.branch}", revert: "${vars.fix.revert}",
-                file: "${vars.fix.file}", field: "${vars.fix.field}", from: "${vars.fix.from}", to: "${steps.form.value.orValue(vars.fix.to)}" }
+        with: { repository: "${vars.edit.repository}", base: "${vars.edit.base}", branch: "${vars.branch}",
+                revert: "${vars.edit.revert}", file: "${vars.edit.file}", field: "${vars.edit.field}",
+                from: "${vars.edit.from}", to: "${vars.newValue}" }
       - id: request
         title: Open a pull request
         action: git.open-pull-request
-        with: { repository: "${vars.fix.repository}", base: "${vars.fix.base}", branch: "${vars.branch}", title: "${steps.commit.subject}",
-                body: "${vars.object} in ${vars.home} on ${target.name}, run ${run.id}.\n${steps.trace.origin.en}" }
+        with:
+          repository: ${vars.edit.repository}
+          base: ${vars.edit.base}
+          branch: ${vars.branch}
+          title: ${steps.commit.subject}
+          body: "${vars.object} in ${vars.objectNamespace} on ${target.name}, run ${run.id}.\n${steps.trace.origin.en}"
+
+      # Merge, after approval.
       - set:
-          reasons: translated([vars.cause.summary.en, steps.trace.origin.en, steps.trace.note.en].filter(s, s != "").join(" "))
-          edit: >-                         # the difference hides the value of a variable
-            vars.fix.revert == "" ? " (" + vars.fix.from + " → " + steps.form.value.orValue(vars.fix.to) + ")" : ""
+          reasons: >-
+            translated([vars.cause.summary.en, steps.trace.origin.en, steps.trace.note.en].filter(s, s != "").join(" "))
+          valueChange: >-                 # the difference that approvers see hides the value of a variable
+            vars.edit.revert == "" ? " (" + vars.edit.from + " → " + vars.newValue + ")" : ""
       - id: fix
         title: Merge the fix
         gate: >-
-          Merge the pull request ${steps.request.url} into ${vars.fix.base}, for ${vars.deployer.kind} ${vars.deployer.name} to deploy?
-          ${vars.reasons.en}${vars.edit}
+          Merge the pull request ${steps.request.url} into ${vars.edit.base}, for ${vars.deployer.kind}
+          ${vars.deployer.name} to deploy? ${vars.reasons.en}${vars.valueChange}
         guards:
-          - memory-fits:
-              { limitMi: '${vars.proposed.action == "raise-memory" ? int(quantity(vars.proposed.after)) / 1048576 : 0}', moreMi: 0 }
+          - memory-fits: { limitMi: "${vars.memoryLimitMi}", moreMi: 0 }
         steps:
           - id: soon
             title: Check that the pull request can be merged
             action: git.pull-request
-            with: { repository: "${vars.fix.repository}", base: "${vars.fix.base}", branch: "${vars.branch}" }
+            with: { repository: "${vars.edit.repository}", base: "${vars.edit.base}", branch: "${vars.branch}" }
             until: result.state != "waiting"
             status: ${result.summary.en}
             every: 5s
@@ -138,10 +176,10 @@ act:
           - id: reviewed
             title: Wait for the required reviews and checks
             action: git.pull-request
-            with: { repository: "${vars.fix.repository}", base: "${vars.fix.base}", branch: "${vars.branch}" }
+            with: { repository: "${vars.edit.repository}", base: "${vars.edit.base}", branch: "${vars.branch}" }
             until: result.state != "waiting"
             status: ${result.summary.en}
-            every: '${params.steady < duration("1m") ? duration("5s") : duration("1m")}'
+            every: '${unlessBrief(params.steady, "1m")}'
             within: 14d
           - id: stuck
             when: steps.reviewed.state in ["stuck", "closed"]
@@ -153,9 +191,11 @@ act:
           - id: merge
             title: Merge the pull request
             action: git.merge
-            with: { repository: "${vars.fix.repository}", base: "${vars.fix.base}", branch: "${vars.branch}" }
+            with: { repository: "${vars.edit.repository}", base: "${vars.edit.base}", branch: "${vars.branch}" }
             timeout: 1d                   # a push after the approval starts the reviews again
             undo: { none: Reverting the fix would deploy the fault again. }
+
+      # Deploy.
       - id: refresh
         title: Have the new commit fetched
         action: gitops.refresh
@@ -164,29 +204,30 @@ act:
       - id: synced
         run: commit-deployed
         with: { kind: "${vars.deployer.kind}", namespace: "${vars.deployer.namespace}", name: "${vars.deployer.name}",
-                byItself: "${vars.deployer.syncsByItself}", repository: "${vars.fix.repository}", base: "${vars.fix.base}",
-                commit: "${steps.merge.commit}" }
+                byItself: "${vars.deployer.syncsByItself}", repository: "${vars.edit.repository}",
+                base: "${vars.edit.base}", commit: "${steps.merge.commit}" }
   - id: pods
-    when: vars.changed != ""
-    lock: workload/${vars.home}/${vars.changed}
+    title: Make sure that the pods have the fix
+    when: vars.workload != ""
+    lock: workload/${vars.objectNamespace}/${vars.workload}
     steps:
       - id: after
         title: Check whether the fix replaces the pods
         action: kubernetes.workload
-        with: { namespace: "${vars.home}", of: "${vars.changed}" }
+        with: { namespace: "${vars.objectNamespace}", of: "${vars.workload}" }
         keep: { revision: result.release.revision, observed: result.observed }
         until: result.observed
         every: 5s
         within: 2m
       - id: restart
-        when: "!vars.ofPods && steps.after.revision == steps.before.revision.orValue(-1)"
-        gate: The fix is synced, but the pods of ${vars.changed} still have the old value. Restart them?
+        when: "!vars.replacesPods && steps.after.revision == steps.before.revision.orValue(-1)"
+        gate: The fix is synced, but the pods of ${vars.workload} still have the old value. Restart them?
         run: workload-restart
-        with: { namespace: "${vars.home}", workload: "${vars.changed}",
-                trial: '${params.steady < duration("1m") ? params.steady : duration("1m")}' }
+        with: { namespace: "${vars.objectNamespace}", workload: "${vars.workload}",
+                trial: '${min([params.steady, duration("1m")])}' }
       - id: settle
         run: workload-settle
-        with: { namespace: "${vars.home}", workload: "${vars.changed}", steady: 5s }
+        with: { namespace: "${vars.objectNamespace}", workload: "${vars.workload}", steady: 5s }
 
 verify:
   - id: again
@@ -199,7 +240,7 @@ verify:
       finding: result.finding
     until: result.gone && result.read
     status: ${result.finding.en}
-    every: '${params.steady < duration("1m") ? duration("5s") : duration("20s")}'
+    every: '${unlessBrief(params.steady, "20s")}'
     stable: ${params.steady}
     within: ${params.steady + duration("15m")}
   - id: harm
