@@ -32,3 +32,4 @@ ofCronJob.message: ${params.job} には CronJob がなく、実行中か、再�
 finding.message: '開始は ${steps.it.job.created} です。後続の Job が処理済みでないか確認してください: ${listed(steps.it.later, "なし")}。'
 copy.undo: 途中で止めるほうが害が大きい場合があるため、Job は続行します。止める必要があれば削除してください。
 copy.title: Job のコピーを起動
+finding.fix: ${steps.why.offer.title.ja}

@@ -7,7 +7,7 @@ given:
       metadata: { uid: u1, creationTimestamp: "2026-01-05T02:00:00Z", ownerReferences: [{ kind: CronJob, name: bill }] }
       status: { conditions: [{ type: Failed, status: "True", reason: BackoffLimitExceeded }] }
     others: {}
-    why: { workload: Job/bill-1, finding: { en: "Job/bill-1 has failed (BackoffLimitExceeded)." }, causes: [{ kind: job-failed, fix: { action: rerun, namespace: shop, object: Job/bill-1 } }] }
+    why: { workload: Job/bill-1, finding: { en: "Job/bill-1 has failed (BackoffLimitExceeded)." }, causes: [{ kind: job-failed, related: true, fix: { action: rerun, namespace: shop, object: Job/bill-1 } }] }
     log: { containers: [{ text: "starting\nconnection refused\n" }] }
     schedule: {}
     stop: { gone: true }
@@ -70,7 +70,7 @@ cases:
   - name: no rerun is proposed after a memory kill
     mode: diagnose
     answers:
-      why: { workload: Job/bill-1, finding: { en: "OOMKilled" }, causes: [{ kind: memory-limit, fix: { action: manual } }] }
+      why: { workload: Job/bill-1, finding: { en: "OOMKilled" }, causes: [{ kind: memory-limit, related: true, fix: { action: manual } }] }
     responders: []
     expect: { outcome: handed-over, message: OOMKilled, ran: [] }
   - name: a failed Job without a CronJob is copied

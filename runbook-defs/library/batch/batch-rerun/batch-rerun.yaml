@@ -45,16 +45,17 @@ preflight:
     on-failure: continue                  # its pods may be gone
 
 decide:
+  - id: sameAgain                         # such as a memory kill; execute once that is fixed
+    when: run.mode == "diagnose" && !params.deleteRunning && (steps.why.offer.runbook != "batch-rerun" || steps.why.offer.team)
+    finish: { outcome: handed-over, finding: true, offer: "${steps.why.offer}" }
   - id: ofCronJob
     assert: vars.cronJob != "" || (steps.it.job.failure != "" && !steps.it.job.owned && !params.job.endsWith("-rerun"))
     message: '${params.job} has no CronJob, and it still runs, is a rerun itself, or has another owner. Recreate it from its source. ${steps.why.finding.en}'
-  - id: sameAgain                         # such as a memory kill; execute once that is fixed
-    when: run.mode == "diagnose" && !steps.why.causes.exists(c, c.fix.action == "rerun" || c.kind == "job-running")
-    finish: { outcome: handed-over, finding: true }
   - id: finding
     when: run.mode == "diagnose"
     finish:
       outcome: done
+      fix: ${steps.why.offer.title.en}
       finding: true
       message: >-
         It began at ${steps.it.job.created}. Check whether later Jobs did the work: ${listed(steps.it.later, "none")}.

@@ -25,7 +25,7 @@ symptoms:
 # Undoes:  the pull request and the branch, if the approval is denied or the fault goes away first. A merge stays.
 target: cluster
 max-duration: 16d                         # reviews may take days
-premise:                                  # checked again after approval; if false, the run ends
+premise:                                  # checked again after approval; if false, the pull request is closed
   - workload-has-cause: { namespace: "${params.namespace}", workload: "${params.workload}" }
 parameters:
   namespace: { type: name, description: Its namespace }

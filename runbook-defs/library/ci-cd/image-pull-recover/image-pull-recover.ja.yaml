@@ -1,6 +1,6 @@
 texts: ja
 title: 取得できないイメージの復旧
-summary: イメージを取得できない理由を調べます。タグが消えていて Deployment の Pod がまだそのイメージで動いていれば、そのダイジェストに固定します。image で ECR のコピーなどを指定することもできます。承認が必要で、変更は残るため Git にも反映してください。取得できない新リリースは release-rollback に引き継ぎます。認証情報・ネットワーク・再ビルド・アーカイブ済みイメージ、Deployment 以外や GitOps 管理のワークロードは手動で対応します。署名は検証しません。
+summary: イメージを取得できない理由を調べます。タグが消えていて Deployment の Pod がまだそのイメージで動いていれば、そのダイジェストに固定します。image で ECR のコピーなどを指定することもできます。承認が必要で、変更は残るため Git にも反映してください。取得できない新リリースには切り戻しを提案します。認証情報・ネットワーク・再ビルド・アーカイブ済みイメージ、Deployment 以外や GitOps 管理のワークロードは手動で対応します。署名は検証しません。
 symptoms.1: ImagePullBackOff になる
 symptoms.2: イメージの取得に失敗する
 symptoms.3: イメージのタグが見つからない
@@ -19,10 +19,9 @@ pin.gate: >-
   ${vars.name} ${params.image.hasValue() ? "のイメージを変更" : "を稼働中のイメージに固定"}しますか？${params.image.hasValue() ? "新しいイメージは " + vars.image + " です。" : "タグが消えているため、同じイメージをダイジェストで取得するようにします。"}事前の試行なしで全 Pod を入れ替えます。現在 ${steps.app.available} 個が稼働中で、更新中も ${steps.app.kept} 個は維持されます。
 unpin.title: 実行前のリビジョンに戻す
 why.title: 原因を診断
-trace.title: Git で修正できるか確認
-inGit.fix: '${vars.name} を Git で修正'
 byHand.message: 'ワークロードの定義元に設定できるイメージ: ${listed(vars.image, "不明")}。'
 finding.fix: '${vars.name} ${params.image.hasValue() ? "のイメージを変更" : "を稼働中のイメージに固定"}'
 finding.message: 実行すると ${vars.image} を設定します。誰がタグを削除したかと、リポジトリのライフサイクルポリシーがダイジェストも削除していないかを確認してください。
 pinned.message: >-
   ${vars.name} の Pod は ${vars.image} で正常です。${steps.harm.summary.ja}イメージを Git にも反映してください。
+gone.message: 障害はすでに解消しているため、何も変更していません。

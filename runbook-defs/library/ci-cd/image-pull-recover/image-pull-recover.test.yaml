@@ -16,7 +16,7 @@ given:
         - metadata: { name: api-0 }
           spec: { containers: [{ name: api, image: "r.example/api:1.6" }] }
           status: { containerStatuses: [{ name: api, ready: true, imageID: "r.example/api@sha256:bb" }] }
-    why: { workload: Deployment/api, causes: [{ kind: image-missing, workload: Deployment/api, fix: { action: manual } }] }
+    why: { workload: Deployment/api, causes: [{ kind: image-missing, related: true, reason: still-running, object: Deployment/api, workload: Deployment/api, fix: { action: manual } }] }
     before: { containers: [{ name: api, image: "r.example/api:1.7" }] }
     ready: { done: true, available: 2 }
 cases:
@@ -53,17 +53,17 @@ cases:
     expect: { undone: [pin], inputs: { pin/undo/unpin: { toRevision: 4 } } }
   - name: a refusal of the registry is handed over
     answers:
-      why: { workload: Deployment/api, finding: { en: "403 Forbidden" }, causes: [{ kind: image-denied, workload: Deployment/api, fix: { action: manual } }] }
+      why: { workload: Deployment/api, finding: { en: "403 Forbidden" }, causes: [{ kind: image-denied, related: true, workload: Deployment/api, fix: { action: manual } }] }
     expect: { outcome: handed-over, message: 403 Forbidden, ran: [] }
   - name: a new release goes to its rollback
     answers:
-      why: { workload: Deployment/api, finding: { en: "The new revision 5" }, causes: [{ kind: image-missing, workload: Deployment/api, fix: { action: roll-back, namespace: shop, object: Deployment/api } }] }
+      why: { workload: Deployment/api, finding: { en: "The new revision 5" }, causes: [{ kind: image-missing, related: true, workload: Deployment/api, fix: { action: roll-back, namespace: shop, object: Deployment/api } }] }
       pods: {}
       app: { workload: Deployment/api, olderReady: 2, release: { revision: 5, previous: 4 }, fault: { status: ErrImagePull } }
-    expect: { outcome: handed-over, ran: [], message: new revision 5 }
+    expect: { outcome: handed-over, ran: [], proposes: { runbook: workload-diagnose } }
   - name: another cause is handed over
     answers:
-      why: { workload: Deployment/api, finding: { en: "It crashes" }, causes: [{ kind: crash, workload: Deployment/api, fix: { action: manual } }] }
+      why: { workload: Deployment/api, finding: { en: "It crashes" }, causes: [{ kind: crash, related: true, workload: Deployment/api, fix: { action: manual } }] }
     expect: { outcome: handed-over, message: crashes, ran: [] }
   - name: the image is pushed before approval
     answers: { workload-fails/latest: [{ failing: 1 }, {}] }
@@ -84,6 +84,11 @@ cases:
     answers:
       kubernetes.workload:
         { workload: Deployment/api, failing: 1, managedBy: { tool: argocd, name: shop }, fault: { pod: api-2, container: api, status: ImagePullBackOff } }
-      why: { workload: Deployment/api, causes: [{ kind: image-missing, workload: Deployment/api, fix: { action: roll-back, toRevision: 3 } }] }
-      trace: { way: git }
-    expect: { outcome: handed-over, states: { inGit: done }, ran: [] }
+      why: { workload: Deployment/api, causes: [{ kind: image-missing, related: true, workload: Deployment/api, managedBy: { tool: argocd },
+             fix: { action: roll-back, namespace: shop, object: Deployment/api, toRevision: 3 } }] }
+    expect: { outcome: handed-over, proposes: { runbook: gitops-fix }, ran: [] }
+
+  - name: an execution says so if the fault is already gone
+    answers: { why: { clear: true } }
+    responders: []
+    expect: { outcome: no-action, message: already gone, ran: [] }

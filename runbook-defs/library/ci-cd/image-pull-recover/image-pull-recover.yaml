@@ -5,7 +5,7 @@ owner: "@platform-sre"
 summary: >-
   Finds out why an image cannot be pulled. If its tag is gone and pods of the Deployment still run it, it pins the
   Deployment to their digest, or to the "image" that you specify, such as a copy in ECR. The change needs approval and
-  stays, so commit it to Git too. A new release that cannot be pulled is handed over to release-rollback. Credentials, the
+  stays, so commit it to Git too. For a new release that cannot be pulled, it offers the rollback. Credentials, the
   network, rebuilds, archived images, workloads other than Deployments, and workloads that GitOps would revert need manual
   work. It does not check signatures.
 symptoms:
@@ -40,14 +40,20 @@ preflight:
     title: Find the cause
     action: kubernetes.diagnose
     with: { namespace: "${params.namespace}", of: "${params.workload}" }
+  - id: gone
+    when: run.mode != "diagnose" && steps.why.clear
+    finish: { outcome: no-action, finding: true, message: "The fault is already gone, so nothing was changed." }
   - id: well                              # never while pods are missing
     when: size(steps.why.causes) == 0
     finish: { outcome: no-action, finding: true }
   - { id: app, action: kubernetes.workload, with: { namespace: "${params.namespace}", of: "${params.workload}" } }
   - set: { name: steps.app.workload, fault: steps.app.fault, release: steps.app.release, cause: "steps.why.causes[0]" }
   - id: other
-    when: '!vars.cause.kind.startsWith("image-") || vars.cause.workload != vars.name'
-    finish: { outcome: handed-over, finding: true }
+    when: >-
+      !vars.cause.kind.startsWith("image-") || vars.cause.workload != vars.name
+      || run.mode == "diagnose" && !params.image.hasValue()
+      && (steps.why.offer.team || !(steps.why.offer.runbook in ["", "image-pull-recover"]))
+    finish: { outcome: handed-over, finding: true, offer: "${steps.why.offer}" }
   - id: pods
     action: kubernetes.list
     with: { apiVersion: v1, kind: Pod, namespace: "${params.namespace}", selector: "${steps.app.selector}" }
@@ -66,28 +72,15 @@ decide:
       gone: vars.cause.kind == "image-missing" && !steps.pods.wanted.contains("@")
   - set:
       image: 'params.image.orValue(vars.gone && size(vars.digests) == 1 ? steps.pods.wanted + "@" + vars.digests[0] : "")'
-  - id: trace
-    title: Find out whether Git can be fixed
-    when: vars.cause.fix.action == "roll-back" && steps.app.managedBy.tool in ["argocd", "flux"]
-    action: git.trace
-    with: { namespace: "${params.namespace}", object: "${vars.name}", action: "${vars.cause.fix.action}", container: "${vars.cause.fix.container}",
-            toRevision: "${vars.cause.fix.toRevision}", value: "${vars.cause.fix.after}" }
-    on-failure: continue
-  - id: inGit
-    when: steps.trace.way.orValue("") == "git"
-    finish: { fix: 'Fix ${vars.name} in Git',
-              outcome: handed-over, finding: true, next: gitops-fix, with: { namespace: "${params.namespace}", workload: "${vars.name}" } }
+  - set:
+      canSetImage: >-
+        vars.image != "" && !vars.fault.init && vars.name.startsWith("Deployment/")
+        && !(steps.app.managedBy.tool in ["argocd", "flux", "controller"])
   - id: newRelease
-    when: vars.image == "" && vars.cause.fix.action == "roll-back"
-    finish:
-      outcome: handed-over
-      finding: true
-      next: release-rollback
-      with: { namespace: "${params.namespace}", workload: "${vars.name}" }
+    when: '!vars.canSetImage && vars.cause.fix.action == "roll-back"'
+    finish: { outcome: handed-over, finding: true, offer: "${steps.why.offer}" }
   - id: byHand
-    when: >-
-      vars.image == "" || vars.fault.init || !vars.name.startsWith("Deployment/")
-      || steps.app.managedBy.tool in ["argocd", "flux", "controller"]
+    when: "!vars.canSetImage"
     finish:
       outcome: handed-over
       finding: true

@@ -3,8 +3,9 @@ given:
   target: { name: prod-a, region: ap-northeast-1 }
   params: { namespace: shop, workload: Deployment/api, onlyIfStuck: true, steady: 5s }
   answers:
+    sql.sessions: {}
     kubernetes.recovery: { gone: true, summary: { en: The error rate has gone from 40 % to 0 %. } }
-    why: { workload: Deployment/api, causes: [{ kind: release, fix: { action: roll-back, namespace: shop, object: Deployment/api, toRevision: 40 } }] }
+    why: { workload: Deployment/api, causes: [{ kind: release, related: true, fix: { action: roll-back, namespace: shop, object: Deployment/api, toRevision: 40 } }] }
     app:
       { workload: Deployment/api, desired: 3, failing: 1, release: { revision: 41, previous: 40, at: now-20m },
         fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
@@ -223,7 +224,7 @@ cases:
 
   - name: an old release is not suspected
     answers:
-      why: { workload: Deployment/api, causes: [{ kind: crash, fix: { action: restart, namespace: shop, object: Deployment/api } }] }
+      why: { workload: Deployment/api, causes: [{ kind: crash, related: true, fix: { action: restart, namespace: shop, object: Deployment/api } }] }
       app:
         { workload: Deployment/api, desired: 3, failing: 1, release: { revision: 41, previous: 40, at: now-3d },
           fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
@@ -282,7 +283,7 @@ cases:
     mode: diagnose
     answers:
       app: { workload: Deployment/api, desired: 1, release: { revision: 1 } }
-      why: { workload: Deployment/api, finding: { en: "ResourceQuota/budget refuses" }, causes: [{ kind: quota, fix: { action: manual } }] }
+      why: { workload: Deployment/api, finding: { en: "ResourceQuota/budget refuses" }, causes: [{ kind: quota, related: true, fix: { action: manual } }] }
     expect: { outcome: handed-over, message: ResourceQuota/budget, ran: [] }
 
   - name: a later release rolls out while the approval is open
@@ -292,3 +293,34 @@ cases:
     responders:
       - { at: back, by: hanako, approve: true, after: 5m }
     expect: { outcome: no-action, message: A later release of Deployment/api, ran: [] }
+
+  - name: an execution says so if the fault is already gone
+    answers: { why: { clear: true }, app: { done: true } }
+    responders: []
+    expect: { outcome: no-action, message: already gone, ran: [] }
+
+  - name: a database lock behind the failure gets its fix
+    mode: diagnose
+    answers:
+      why: { causes: [{ kind: readiness-probe, related: true, fix: { action: manual } }] }
+      sql.sessions: { database: orders, cause: locks, sessions: [4711-7f3a], clients: [Job/backfill], summary: { en: Job/backfill holds a lock. } }
+    expect: { outcome: handed-over, message: holds a lock, proposes: { runbook: db-sessions-end } }
+
+  - name: a database lock is named even where no session may be ended
+    mode: diagnose
+    answers:
+      why: { causes: [{ kind: readiness-probe, related: true, fix: { action: manual } }] }
+      sql.sessions: { database: orders, cause: locks, summary: { en: Job/backfill holds a lock. } }
+    expect: { outcome: handed-over, message: holds a lock, proposes: false }
+
+  - name: a rollout that is stuck for another cause gets the fix of that cause
+    mode: diagnose
+    answers:
+      why: { causes: [{ kind: node-down, related: true, object: Node/n1, fix: { action: manual } }] }
+    expect: { outcome: handed-over, proposes: { runbook: node-replace, params: { node: n1 } } }
+
+  - name: a responder may roll back a release in which the diagnosis sees no fault
+    params: { onlyIfStuck: false }
+    answers: { why: { clear: true } }
+    responders: [{ at: back, by: hanako, approve: true }]
+    expect: { outcome: done, ran: [back/deployment] }

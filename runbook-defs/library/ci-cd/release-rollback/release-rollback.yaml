@@ -61,7 +61,28 @@ preflight:
       causes: >-
         steps.why.causes.filter(c, c.fix.action == "roll-back" && c.fix.object == vars.name && c.fix.namespace == vars.space
         || params.workload.startsWith("Application/") && c.managedBy == steps.app.managedBy && c.fix.action in ["roll-back", "set-field"])
-  - set: { fix: "vars.causes[?0].optMap(c, c.fix)" }
+  - set:
+      fix: vars.causes[?0].optMap(c, c.fix)
+      blamed: size(vars.causes) > 0       # being recent is no evidence
+      named: params.toRevision > 0 || params.argoId.hasValue()
+      rolledOut: params.onlyIfStuck && steps.app.done
+      offered: >-                         # the table of fixes offers the very change that this runbook makes
+        !steps.why.offer.team && vars.causes.exists(c, c.offer == steps.why.offer
+        && (c.offer.runbook == "release-rollback"
+        || c.offer.runbook == "workload-diagnose" && c.fix.toRevision == vars.release.previous))
+  - id: gone                              # a responder who starts it directly may know more than the diagnosis
+    when: run.mode != "diagnose" && steps.why.clear && (run.offered && !vars.named || vars.rolledOut)
+    finish: { outcome: no-action, finding: true, message: "The fault is already gone, so nothing was changed." }
+  - id: proof
+    title: Save logs, manifest and events as evidence
+    when: steps.app.fault.pod != ""
+    run: workload-evidence
+    with: { namespace: "${vars.space}", pod: "${steps.app.fault.pod}" }
+  - id: other
+    when: >-
+      run.mode == "diagnose" && !vars.named && !(params.urgent && vars.blamed)
+      && (vars.blamed || steps.why.offer.runbook != "") && (!vars.offered || vars.rolledOut)
+    finish: { outcome: handed-over, finding: true, offer: "${steps.why.offer}" }
   - id: trace
     title: Find the commit, and who would revert a rollback
     when: steps.app.managedBy.tool != "" && !vars.name.startsWith("Pod/")
@@ -77,11 +98,6 @@ preflight:
     when: vars.byArgo && steps.trace.deployer.pauseHolds.orValue(false)
     run: argocd-history
     with: { namespace: "${vars.argoIn}", application: "${steps.app.managedBy.name}" }
-  - id: proof
-    title: Save logs, manifest and events as evidence
-    when: steps.app.fault.pod != ""
-    run: workload-evidence
-    with: { namespace: "${vars.space}", pod: "${steps.app.fault.pod}" }
 
 decide:
   - set:                                  # ids of Argo CD's history, or else revisions of the workload
@@ -90,22 +106,21 @@ decide:
         !vars.byArgo ? vars.release.previous : params.argoId.orValue(size(vars.causes) == 0 || steps.history.previous.orValue(-1) < 0
         ? steps.history.previous.orValue(-1) : steps.trace.deployer.goodSync.orValue(-1))
       at: steps.history.at.orValue(vars.release.at)
-      blamed: size(vars.causes) > 0
-      named: params.toRevision > 0 || params.argoId.hasValue()
   - id: well
-    when: params.onlyIfStuck && steps.app.done
+    when: vars.rolledOut
     finish: { outcome: no-action, message: "${vars.name} has rolled out after all." }
-  - id: notBlamed                         # being recent is no evidence
+  - id: database                          # finding a lock ends the run
+    when: run.mode == "diagnose" && steps.why.mayBeLock && !vars.named
+    run: db-sessions-check
+    with: { namespace: "${vars.space}", workload: "${vars.name}" }
+  - id: notBlamed
     when: run.mode == "diagnose" && !vars.blamed && !vars.named
-    finish: { outcome: handed-over, finding: true, message: 'No evidence ties a failure to the present release of ${vars.name}. If you know better, execute this runbook.',
-              next: workload-diagnose, with: { namespace: "${vars.space}", workload: "${vars.name}" } }
+    finish: { outcome: handed-over, finding: true, offer: "${steps.why.offer}",
+              message: 'No evidence ties a failure to the present release of ${vars.name}. If you know better, execute this runbook.' }
   - id: inGit
     when: vars.way == "git" && vars.blamed && !((params.urgent || vars.named) && steps.trace.deployer.pauseHolds.orValue(false))
-    finish: { fix: 'Fix ${vars.name} in Git',
-              outcome: handed-over, next: gitops-fix,
-              finding: true, message: '${params.urgent ? " A pause would not hold, so the fix has to go through Git." : ""}',
-              with: { namespace: "${vars.space}", only: '${vars.fix.object.orValue("")}', argoNamespace: "${vars.argoIn}",
-                      workload: '${params.workload.startsWith("Application/") ? "" : vars.name}' } }
+    finish: { outcome: handed-over, finding: true, offer: "${steps.trace.value().offer}",
+              message: '${params.urgent ? "A pause would not hold, so the fix has to go through Git." : ""}' }
   - id: elsewhere
     when: 'vars.way == "corrected" && vars.blamed || (vars.byArgo ? !steps.trace.deployer.pauseHolds.orValue(false) : vars.way != "direct")'
     finish: { outcome: handed-over, finding: true, message: "A rollback of ${vars.name} in the cluster would not stay. ${vars.note.en}" }
@@ -117,17 +132,14 @@ decide:
       rollback or a failed sync, or the sync that brought the fault is unknown. Specify it with argoId under Argo CD, and with toRevision otherwise.
   - id: old
     when: "!vars.named && !vars.blamed && vars.at + params.recent < now"
-    finish:
-      outcome: handed-over
-      message: The last release of ${vars.name} was at ${vars.at}, too long ago to suspect it. Check its pods.
-      next: pod-crashloop-recover
-      with: { namespace: "${vars.space}", workload: "${vars.name}" }
+    finish: { outcome: handed-over, finding: true, offer: "${steps.why.offer}",
+              message: "The last release of ${vars.name} was at ${vars.at}, too long ago to suspect it." }
   - id: checks
     run: release-checks
     with: { images: "${vars.release.previousImages}", forwardOnly: "${vars.release.forwardOnly}" }
   - id: finding
     when: run.mode == "diagnose"
-    finish: { fix: 'Roll ${vars.name} back',
+    finish: { fix: '${vars.offered && !vars.named ? steps.why.offer.title.en : fill("Roll {0} back", vars.name)}',
               outcome: done, finding: true, message: 'This run would roll back to ${vars.to} from ${vars.from}, deployed at ${vars.at}
               (${vars.byArgo ? "entries of the history of Application " + steps.app.managedBy.name : "revisions of " + vars.name}). Check whether it migrated data.' }
 
@@ -151,7 +163,7 @@ act:
               Roll ${vars.name} back from revision ${vars.from}, deployed at ${vars.at}, to ${vars.to}?${vars.blamed ? "" : " The diagnosis ties no failure to it."}
             run: workload-roll-back
             with: { namespace: "${vars.space}", workload: "${vars.name}", from: "${vars.from}", to: "${vars.to}",
-                    trial: '${params.steady < duration("1m") ? params.steady : duration("1m")}' }
+                    trial: '${min([params.steady, duration("1m")])}' }
       - id: settle
         title: Wait until it is healthy; ask before deleting a pod that blocks a StatefulSet
         run: workload-settle

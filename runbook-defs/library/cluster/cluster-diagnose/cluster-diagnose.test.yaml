@@ -3,6 +3,7 @@ given:
   target: { name: prod-a }
   mode: diagnose
   answers:
+    sql.sessions: {}
     api: { ok: true }
     nodes:
       items:
@@ -63,3 +64,21 @@ cases:
       pods: { items: [{ namespace: a, name: api-1, ready: false }, { namespace: kube-system, name: coredns-1, ready: false }] }
       why: { finding: { en: CoreDNS crashes. }, causes: [{ kind: crash, related: true }] }
     expect: { outcome: handed-over, message: "CoreDNS crashes. No node of 2 reports a fault.", states: { podFails: done } }
+
+  - name: a database lock behind the failure gets its fix
+    mode: diagnose
+    params: { workload: Service/api }
+    answers:
+      asService: { items: [{ namespace: shop, name: api }] }
+      ofWorkload: {}
+      sql.sessions: { database: orders, cause: locks, sessions: [4711-7f3a], clients: [Job/backfill], summary: { en: Job/backfill holds a lock. } }
+    expect: { outcome: handed-over, message: holds a lock, proposes: { runbook: db-sessions-end } }
+
+  - name: a database lock is named even where no session may be ended
+    mode: diagnose
+    params: { workload: Service/api }
+    answers:
+      asService: { items: [{ namespace: shop, name: api }] }
+      ofWorkload: {}
+      sql.sessions: { database: orders, cause: locks, summary: { en: Job/backfill holds a lock. } }
+    expect: { outcome: handed-over, message: holds a lock, proposes: false }

@@ -43,9 +43,13 @@ preflight:
         title: Find out why ${params.workload} fails
         action: kubernetes.diagnose
         with: { namespace: "${vars.namespaces[0]}", of: "${params.workload}" }
+      - id: database                      # finding a lock ends the run
+        when: steps.ofWorkload.mayBeLock
+        run: db-sessions-check
+        with: { namespace: "${vars.namespaces[0]}", workload: "${params.workload}" }
       - id: workloadFound
         finish: { outcome: handed-over, finding: true, message: "${params.workload} is in ${vars.namespaces[0]}.",
-                  next: workload-diagnose, with: { namespace: "${vars.namespaces[0]}", workload: "${params.workload}" } }
+                  offer: "${steps.ofWorkload.offer}" }
   - id: nodes
     title: Read the nodes
     action: kubernetes.list
@@ -126,8 +130,7 @@ decide:
       with: { node: "${vars.node}" }
   - id: podFails
     when: steps.why.causes.orValue([]).exists(c, c.related)
-    finish: { outcome: handed-over, finding: true, message: "${vars.seen.en}", next: workload-diagnose,
-              with: { namespace: "${steps.pods.first[0]}", workload: "Pod/${steps.pods.first[1]}" } }
+    finish: { outcome: handed-over, finding: true, message: "${vars.seen.en}", offer: "${steps.why.value().offer}" }
   - id: nodeQuiet
     when: vars.node != ""
     finish: { outcome: handed-over, next: node-retire, with: { node: "${vars.node}" }, finding: true,

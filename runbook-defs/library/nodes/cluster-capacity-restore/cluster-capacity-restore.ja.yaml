@@ -27,6 +27,7 @@ after.title: 変更が反映され、ノード待ちの Pod が減るまで確�
 after.status: ${result.finding.ja}
 more.message: ${vars.fix.name} を拡張しましたが、まだ足りません。${steps.after.finding.ja}
 done.message: ${vars.fix.name} の${vars.what.ja}を ${vars.fix.after} に引き上げました。ノード待ちの Pod はありません。同じ変更をコードに反映してください。
+ofPod.title: Pod が稼働しない原因を診断
 words:
   the {0} limit: 上限（{0}）
   the number of nodes: ノード数

@@ -51,9 +51,11 @@ cases:
     responders: []
     expect: { outcome: handed-over, ran: [], message: no instances }
   - name: an autoscaler that is down goes to the diagnosis of its pod
-    answers: { why: { causes: [autoscaler-down], fix: { action: diagnose-pod, namespace: kube-system, name: karpenter-6d9f-x2x4z } } }
+    answers:
+      why: { causes: [autoscaler-down], fix: { action: diagnose-pod, namespace: kube-system, name: karpenter-6d9f-x2x4z } }
+      ofPod: { causes: [{ kind: node-down, related: true, object: Node/n1, fix: { action: manual } }] }
     responders: []
-    expect: { outcome: handed-over, ran: [] }
+    expect: { outcome: handed-over, proposes: { runbook: node-replace }, ran: [] }
   - name: an alert of Karpenter gives its NodePool
     alert: { name: KarpenterNodepoolNearCapacity, labels: { cluster: prod-a, namespace: kube-system, job: karpenter, nodepool: general } }
     expect: { starts: { start: propose, params: { pool: general } } }

@@ -34,15 +34,17 @@ preflight:
 
 decide:
   - set: { fix: steps.why.fix }
-  - id: pod                               # the autoscaler's own, or the oldest that waits
+  - id: ofPod                             # the autoscaler's own, or the oldest that waits
+    title: Find out why the pod does not run
     when: vars.fix.action == "diagnose-pod"
-    finish:
-      outcome: handed-over
-      finding: true
-      next: workload-diagnose
-      with: { namespace: "${vars.fix.namespace}", workload: "Pod/${vars.fix.name}" }
+    action: kubernetes.diagnose
+    with: { namespace: "${vars.fix.namespace}", of: "Pod/${vars.fix.name}" }
+    on-failure: continue
+  - id: pod
+    when: steps.ofPod.hasValue()
+    finish: { outcome: handed-over, finding: true, offer: "${steps.ofPod.value().offer}" }
   - id: manual
-    when: vars.fix.action == "manual"
+    when: vars.fix.action in ["manual", "diagnose-pod"]
     finish: { outcome: handed-over, finding: true }
   - set:
       what: >-

@@ -4,8 +4,7 @@ summary: >-
   Pod がクラッシュする原因を切り分け、ログを保全します。新しいリリースが原因なら切り戻します。
   再起動するのは、emptyDir に残ったロックファイルなど、再起動で原因がなくなる場合だけです。
   setting を指定すると、ConfigMap の値を戻してから再起動します。いずれも承認が必要です。
-  メモリ不足と GitOps のリリースは専用のランブックに引き継ぎます。
-  ワークロード、ノード、呼び出し先にあるその他の原因は、修正案を示して引き継ぎます。
+  その他の原因と、GitOps が元に戻すリリースには、修正の対応表にある修正を提案します。
   変更後も失敗が続く場合は、変更を残したまま担当者の判断を待ちます。
 symptoms.1: CrashLoopBackOff
 symptoms.2: Pod が再起動を繰り返す
@@ -32,9 +31,7 @@ mended.message: >-
 back.title: ワークロードを切り戻し
 restart.title: ワークロードを再起動
 why.title: 原因を診断
-trace.title: Git で修正できるか確認
-node.fix: 'ノード ${vars.cause.object.split("/")[1]} を置き換え'
-inGit.fix: '${vars.name} を Git で修正'
-finding.fix: '${vars.cause.fix.title.ja}'
+finding.fix: '${steps.why.offer.title.ja}'
 finding.message: >-
   発報中のアラート: ${listed(steps.around.awsIssues + steps.around.alerts, "確認できたものなし")}。
+gone.message: 障害はすでに解消しているため、何も変更していません。

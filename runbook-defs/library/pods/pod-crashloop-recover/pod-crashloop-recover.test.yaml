@@ -5,7 +5,7 @@ given:
   answers:
     control: {}
     kubernetes.recovery: { gone: true, summary: { en: The error rate has gone from 40 % to 0 %. } }
-    why: { workload: Deployment/api, finding: { en: "A fix would roll back to revision 40." }, causes: [{ kind: release, fix: { action: roll-back, namespace: shop, object: Deployment/api, toRevision: 40 } }] }
+    why: { workload: Deployment/api, finding: { en: "A fix would roll back to revision 40." }, causes: [{ kind: release, related: true, fix: { action: roll-back, namespace: shop, object: Deployment/api, toRevision: 40 } }] }
     app:
       { workload: Deployment/api, desired: 3, failing: 1, release: { revision: 41, previous: 40, at: now-20m },
         fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
@@ -45,7 +45,7 @@ cases:
   - name: a recent release that the diagnosis does not blame is not rolled back
     mode: diagnose
     answers:
-      why: { workload: Deployment/api, finding: { en: "A fix would restart" }, causes: [{ kind: crash, fix: { action: restart, namespace: shop, object: Deployment/api } }] }
+      why: { workload: Deployment/api, finding: { en: "A fix would restart" }, causes: [{ kind: crash, related: true, fix: { action: restart, namespace: shop, object: Deployment/api } }] }
     expect: { outcome: done, message: would restart, ran: [] }
 
   - name: a bad release is rolled back
@@ -76,7 +76,7 @@ cases:
 
   - name: the pod that blocks a StatefulSet is deleted, and an undo brings the revision back
     answers:
-      why: { workload: StatefulSet/api, causes: [{ kind: release, fix: { action: roll-back, namespace: shop, object: StatefulSet/api, toRevision: 40 } }] }
+      why: { workload: StatefulSet/api, causes: [{ kind: release, related: true, fix: { action: roll-back, namespace: shop, object: StatefulSet/api, toRevision: 40 } }] }
       app:
         { workload: StatefulSet/api, desired: 3, failing: 1, release: { revision: 41, previous: 40, at: now-20m },
           fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
@@ -94,7 +94,7 @@ cases:
 
   - name: an undo gives a DaemonSet its revision from before the run
     answers:
-      why: { workload: DaemonSet/api, causes: [{ kind: release, fix: { action: roll-back, namespace: shop, object: DaemonSet/api, toRevision: 40 } }] }
+      why: { workload: DaemonSet/api, causes: [{ kind: release, related: true, fix: { action: roll-back, namespace: shop, object: DaemonSet/api, toRevision: 40 } }] }
       app:
         { workload: DaemonSet/api, desired: 3, failing: 1, release: { revision: 41, previous: 40, at: now-20m },
           fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
@@ -110,7 +110,7 @@ cases:
 
   - name: a Deployment without a new release is restarted
     answers:
-      why: { workload: Deployment/api, causes: [{ kind: crash, fix: { action: restart, namespace: shop, object: Deployment/api } }] }
+      why: { workload: Deployment/api, causes: [{ kind: crash, related: true, fix: { action: restart, namespace: shop, object: Deployment/api } }] }
       app:
         { workload: Deployment/api, desired: 3, failing: 1, release: { revision: 41, previous: 40, at: now-3d },
           fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
@@ -120,7 +120,7 @@ cases:
 
   - name: a StatefulSet without a new release is restarted
     answers:
-      why: { workload: StatefulSet/api, causes: [{ kind: crash, fix: { action: restart, namespace: shop, object: StatefulSet/api } }] }
+      why: { workload: StatefulSet/api, causes: [{ kind: crash, related: true, fix: { action: restart, namespace: shop, object: StatefulSet/api } }] }
       app:
         { workload: StatefulSet/api, desired: 3, failing: 1, release: { revision: 41, previous: 40, at: now-3d },
           fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
@@ -130,7 +130,7 @@ cases:
 
   - name: a DaemonSet without a new release is restarted
     answers:
-      why: { workload: DaemonSet/api, causes: [{ kind: crash, fix: { action: restart, namespace: shop, object: DaemonSet/api } }] }
+      why: { workload: DaemonSet/api, causes: [{ kind: crash, related: true, fix: { action: restart, namespace: shop, object: DaemonSet/api } }] }
       app:
         { workload: DaemonSet/api, desired: 3, failing: 1, release: { revision: 41, previous: 40, at: now-3d },
           fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
@@ -160,43 +160,60 @@ cases:
 
   - name: lack of memory goes to its runbook
     answers:
-      why: { workload: Deployment/api, finding: { en: "memory limit 256Mi" }, causes: [{ kind: memory-limit, fix: { action: raise-memory, namespace: shop, object: Deployment/api } }] }
-    expect: { outcome: handed-over, message: limit 256Mi, ran: [] }
+      why: { workload: Deployment/api, finding: { en: "memory limit 256Mi" }, causes: [{ kind: memory-limit, related: true, fix: { action: raise-memory, after: 384Mi, namespace: shop, object: Deployment/api } }] }
+    expect: { outcome: handed-over, message: limit 256Mi, proposes: { runbook: workload-diagnose }, ran: [] }
 
   - name: a node that is down goes to its runbook
     answers:
-      why: { workload: Deployment/api, finding: { en: "Node/n1 has not been Ready" }, causes: [{ kind: node-down, object: Node/n1, fix: { action: manual } }] }
-    expect: { outcome: handed-over, message: Node/n1, ran: [] }
+      why: { workload: Deployment/api, finding: { en: "Node/n1 has not been Ready" }, causes: [{ kind: node-down, related: true, object: Node/n1, fix: { action: manual } }] }
+    expect: { outcome: handed-over, proposes: { runbook: node-replace, params: { node: n1 } }, ran: [] }
 
   - name: a release by Argo CD goes to release-rollback
     answers:
-      app:
-        { workload: Deployment/api, desired: 3, failing: 1, managedBy: { tool: argocd, name: shop },
-          release: { revision: 41, previous: 40, at: now-20m },
-          fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
-      trace: { way: pause }
-    expect: { outcome: handed-over, message: "roll back to revision 40", states: { gitOps: done }, ran: [] }
+      why:
+        causes:
+          - { kind: release, related: true, managedBy: { tool: argocd, name: shop },
+              fix: { action: roll-back, namespace: shop, object: Deployment/api, toRevision: 40 },
+              offer: { runbook: release-rollback, parameters: { namespace: shop, workload: Deployment/api } } }
+    expect: { outcome: handed-over, proposes: { runbook: release-rollback }, ran: [] }
 
   - name: a release from a declared repository goes to gitops-fix
     answers:
-      app: { workload: Deployment/api, desired: 3, failing: 1, managedBy: { tool: flux, name: shop }, release: { revision: 41, previous: 40 },
-             fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
-      trace: { way: git }
-    expect: { outcome: handed-over, states: { inGit: done }, ran: [] }
+      why:
+        causes:
+          - { kind: release, related: true, managedBy: { tool: flux, name: shop },
+              fix: { action: roll-back, namespace: shop, object: Deployment/api, toRevision: 40 } }
+    expect: { outcome: handed-over, proposes: { runbook: gitops-fix }, ran: [] }
+
+  - name: a team's row does not stop an execution
+    answers:
+      why:
+        causes:
+          - { kind: release, related: true, offer: { runbook: shop-rollback, team: true },
+              fix: { action: roll-back, namespace: shop, object: Deployment/api, toRevision: 40 } }
+    responders: [{ at: back, by: hanako, approve: true }]
+    expect: { outcome: done, ran: [back/deployment] }
+
+  - name: pods that are not Ready behind a database lock get the fix of that lock
+    mode: diagnose
+    answers:
+      why: { causes: [{ kind: readiness-probe, related: true, fix: { action: manual } }] }
+      sql.sessions: { database: orders, cause: locks, sessions: [4711-7f3a], clients: [Job/backfill], summary: { en: Job/backfill holds a lock. } }
+    expect: { outcome: handed-over, proposes: { runbook: db-sessions-end }, ran: [] }
 
   - name: a missing Secret is handed over
     answers:
-      why: { workload: Deployment/api, finding: { en: "Secret/db is missing" }, causes: [{ kind: config-missing, fix: { action: manual } }] }
-    expect: { outcome: handed-over, message: Secret/db, ran: [] }
+      why: { workload: Deployment/api, finding: { en: "Secret/db is missing" }, causes: [{ kind: config-missing, related: true, fix: { action: manual } }] }
+    expect: { outcome: handed-over, message: Secret/db, proposes: false, ran: [] }
 
   - name: the release of another workload is not rolled back here
     answers:
-      why: { workload: Deployment/api, finding: { en: "Deployment/db crashes" }, causes: [{ kind: release, object: Deployment/db, fix: { action: roll-back, namespace: shop, object: Deployment/db, toRevision: 40 } }] }
+      why: { workload: Deployment/api, finding: { en: "Deployment/db crashes" }, causes: [{ kind: release, related: true, object: Deployment/db, fix: { action: roll-back, namespace: shop, object: Deployment/db, toRevision: 40 } }] }
     expect: { outcome: handed-over, message: Deployment/db, ran: [] }
 
   - name: a single pod is handed over
     answers:
-      why: { workload: Pod/api, finding: { en: "Pod/api crashes" }, causes: [{ kind: crash, fix: { action: manual } }] }
+      why: { workload: Pod/api, finding: { en: "Pod/api crashes" }, causes: [{ kind: crash, related: true, fix: { action: manual } }] }
       app:
         { workload: Pod/api, desired: 3, failing: 1, release: { revision: 0 },
           fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
@@ -205,7 +222,7 @@ cases:
   - name: pods that admission refuses are never called no-action
     answers:
       app: { workload: Deployment/api, desired: 1 }
-      why: { workload: Deployment/api, finding: { en: "violates PodSecurity" }, causes: [{ kind: pod-security, fix: { action: manual } }] }
+      why: { workload: Deployment/api, finding: { en: "violates PodSecurity" }, causes: [{ kind: pod-security, related: true, fix: { action: manual } }] }
     expect: { outcome: handed-over, message: PodSecurity, ran: [] }
 
   - name: the alert names a StatefulSet
@@ -279,3 +296,15 @@ cases:
     answers:
       why: { finding: { en: Pod/api-1 does not exist } }
     expect: { outcome: no-action, message: does not exist, ran: [] }
+
+  - name: an execution says so if the fault is already gone
+    answers: { why: { clear: true } }
+    responders: []
+    expect: { outcome: no-action, message: already gone, ran: [] }
+
+  - name: a database lock is named even where no session may be ended
+    mode: diagnose
+    answers:
+      why: { causes: [{ kind: readiness-probe, related: true, fix: { action: manual } }] }
+      sql.sessions: { database: orders, cause: locks, summary: { en: Job/backfill holds a lock. } }
+    expect: { outcome: handed-over, message: holds a lock, proposes: false }

@@ -6,9 +6,8 @@ summary: >-
   Finds out why the pods of a workload crash, and saves their logs as evidence. If a new release is the cause, it rolls
   back. It restarts the failing pods only where that removes the cause, as with a stale lock file in an emptyDir. With
   "setting" it restores a ConfigMap value and restarts the pods. Each change needs approval.
-  Out-of-memory failures and GitOps releases are handed over to their own runbooks. Any other cause, in
-  the workload, its node or what it calls, is named with its fix and handed over. If
-  the pods still fail afterwards, the change stays and the run is held.
+  For any other cause, and for a release that GitOps would bring back, it offers what the table of fixes names. If the
+  pods still fail afterwards, the change stays and the run is held.
 symptoms: [CrashLoopBackOff, pods keep restarting, pod is not Ready, container exits at its start]
 target: cluster
 max-duration: 45m
@@ -47,6 +46,9 @@ preflight:
       outcome: handed-over
       message: >-
         No cause was found, but Tasuki may not read ${vars.denied.join(", ")}. Apply the roles that "tasuki permissions" generates, and start again.
+  - id: gone
+    when: run.mode != "diagnose" && steps.why.clear
+    finish: { outcome: no-action, finding: true, message: "The fault is already gone, so nothing was changed." }
   - id: well                              # never while pods are missing
     when: size(steps.why.causes) == 0
     finish: { outcome: no-action, finding: true }
@@ -65,44 +67,20 @@ preflight:
 decide:
   - set:                                  # the proposed fix, if it is one of this workload
       fix: 'vars.cause.fix.object == vars.name && vars.cause.fix.namespace == params.namespace ? vars.cause.fix.action : ""'
-  - set: { badRelease: 'params.setting == "" && vars.fix == "roll-back" && vars.cause.fix.toRevision == vars.release.previous' }
-  - id: trace
-    title: Find out whether Git can be fixed
-    when: params.setting == "" && vars.fix in ["roll-back", "raise-memory"] && steps.app.managedBy.tool in ["argocd", "flux"]
-    action: git.trace
-    with: { namespace: "${params.namespace}", object: "${vars.name}", action: "${vars.cause.fix.action}", container: "${vars.cause.fix.container}",
-            toRevision: "${vars.cause.fix.toRevision}", value: "${vars.cause.fix.after}" }
-    on-failure: continue
-  - id: inGit
-    when: steps.trace.way.orValue("") == "git"
-    finish: { fix: 'Fix ${vars.name} in Git',
-              outcome: handed-over, finding: true, next: gitops-fix, with: { namespace: "${params.namespace}", workload: "${vars.name}" } }
-  - id: memory
-    when: params.setting == "" && (vars.fix == "raise-memory" || vars.cause.kind == "evicted")
-    finish:
-      outcome: handed-over
-      finding: true
-      next: pod-oom-eviction-recover
-      with: { namespace: "${params.namespace}", workload: "${vars.name}" }
-  - id: node
-    when: vars.cause.kind == "node-down" && vars.cause.object.startsWith("Node/")
-    finish:
-      fix: 'Replace the node ${vars.cause.object.split("/")[1]}'
-      outcome: handed-over
-      finding: true
-      next: node-replace
-      with: { node: '${vars.cause.object.split("/")[1]}' }
-  - id: gitOps                            # the tool would bring the release back at once
-    when: vars.badRelease && steps.app.managedBy.tool in ["argocd", "flux", "controller"]
-    finish:
-      outcome: handed-over
-      finding: true
-      next: release-rollback
-      with: { namespace: "${params.namespace}", workload: "${vars.name}", recent: "${params.recent}" }
-  - id: byHand
-    when: vars.name.startsWith("Pod/") || vars.fault.pod == "" || params.setting == "" && !vars.badRelease && vars.fix != "restart"
-    finish: { outcome: handed-over, finding: true, next: workload-diagnose,
-              with: { namespace: "${params.namespace}", workload: "${vars.name}" } }
+      offered: vars.cause.offer == steps.why.offer && steps.why.offer.runbook == "workload-diagnose" && !steps.why.offer.team
+  - set:
+      badRelease: >-
+        params.setting == "" && vars.fix == "roll-back" && vars.cause.fix.toRevision == vars.release.previous
+        && fixChoice(vars.cause) != "reverted"
+  - id: database                          # finding a lock ends the run
+    when: run.mode == "diagnose" && steps.why.mayBeLock && params.setting == ""
+    run: db-sessions-check
+    with: { namespace: "${params.namespace}", workload: "${vars.name}" }
+  - id: byHand                            # it offers itself only for the very change that the table of fixes offers
+    when: >-
+      vars.name.startsWith("Pod/") || vars.fault.pod == ""
+      || params.setting == "" && (!vars.badRelease && vars.fix != "restart" || run.mode == "diagnose" && !vars.offered)
+    finish: { outcome: handed-over, finding: true, offer: "${steps.why.offer}" }
   - id: checks
     when: vars.badRelease
     run: release-checks
@@ -110,7 +88,7 @@ decide:
   - id: finding
     when: run.mode == "diagnose" && params.setting == ""
     finish:
-      fix: '${vars.cause.fix.title.en}'
+      fix: '${steps.why.offer.title.en}'
       outcome: done
       finding: true
       message: >-
@@ -135,7 +113,7 @@ act:
               " Passed over, since their pods did not serve: revision " + vars.release.passedOver.map(r, string(r)).join(", ") + "."}
             run: workload-roll-back
             with: { namespace: "${params.namespace}", workload: "${vars.name}", from: "${vars.release.revision}", to: "${vars.release.previous}",
-                    trial: '${params.steady < duration("1m") ? params.steady : duration("1m")}' }
+                    trial: '${min([params.steady, duration("1m")])}' }
           - id: restart
             title: Restart the workload
             when: "!vars.badRelease"
@@ -145,7 +123,7 @@ act:
               " The cause may be in what Tasuki may not read: " + vars.denied.join(", ") + ". Generate its roles anew with tasuki permissions."}
             run: workload-restart
             with: { namespace: "${params.namespace}", workload: "${vars.name}", all: '${params.setting != ""}', downtime: "${params.downtime}",
-                    trial: '${params.steady < duration("1m") ? params.steady : duration("1m")}' }
+                    trial: '${min([params.steady, duration("1m")])}' }
       - id: settle
         title: Wait until it is healthy; ask before deleting a pod that blocks a StatefulSet
         run: workload-settle

@@ -4,7 +4,7 @@ given:
   params: { namespace: shop, workload: Deployment/api, steady: 5s }
   answers:
     kubernetes.recovery: { gone: true, summary: { en: The error rate has gone from 40 % to 0 %. } }
-    why: { workload: Deployment/api, finding: { en: "It is killed at its memory limit 256Mi." }, causes: [{ kind: memory-limit, workload: Deployment/api, container: api, fix: { action: raise-memory, namespace: shop, object: Deployment/api } }] }
+    why: { workload: Deployment/api, finding: { en: "It is killed at its memory limit 256Mi." }, causes: [{ kind: memory-limit, related: true, workload: Deployment/api, container: api, fix: { action: raise-memory, after: 384Mi, namespace: shop, object: Deployment/api } }] }
     find:
       { workload: Deployment/api, desired: 3, failing: 1, namespace: shop, lastRestart: now-2m,
         release: { revision: 41 }, fault: { pod: api-1, container: api, ended: OOMKilled, exitCode: 137,
@@ -68,7 +68,7 @@ cases:
 
   - name: the pod that blocks a StatefulSet is deleted, and an undo brings the revision back
     answers:
-      why: { workload: StatefulSet/api, causes: [{ kind: memory-limit, workload: StatefulSet/api, container: api, fix: { action: raise-memory, namespace: shop, object: StatefulSet/api } }] }
+      why: { workload: StatefulSet/api, causes: [{ kind: memory-limit, related: true, workload: StatefulSet/api, container: api, fix: { action: raise-memory, after: 384Mi, namespace: shop, object: StatefulSet/api } }] }
       find:
         { workload: StatefulSet/api, desired: 3, failing: 1, namespace: shop, lastRestart: now-2m,
           release: { revision: 41 }, fault: { pod: api-1, container: api, ended: OOMKilled, exitCode: 137,
@@ -87,7 +87,7 @@ cases:
 
   - name: an undo gives a DaemonSet its revision from before the run
     answers:
-      why: { workload: DaemonSet/api, causes: [{ kind: memory-limit, workload: DaemonSet/api, container: api, fix: { action: raise-memory, namespace: shop, object: DaemonSet/api } }] }
+      why: { workload: DaemonSet/api, causes: [{ kind: memory-limit, related: true, workload: DaemonSet/api, container: api, fix: { action: raise-memory, after: 384Mi, namespace: shop, object: DaemonSet/api } }] }
       find:
         { workload: DaemonSet/api, desired: 3, failing: 1, namespace: shop, lastRestart: now-2m,
           release: { revision: 41 }, fault: { pod: api-1, container: api, ended: OOMKilled, exitCode: 137,
@@ -174,13 +174,13 @@ cases:
 
   - name: an eviction for a pod's own limit is handed over
     answers:
-      why: { workload: Deployment/api, finding: { en: "a storage limit of their own" }, causes: [{ kind: evicted-own-limit, workload: Deployment/api, fix: { action: manual } }] }
+      why: { workload: Deployment/api, finding: { en: "a storage limit of their own" }, causes: [{ kind: evicted-own-limit, related: true, workload: Deployment/api, fix: { action: manual } }] }
     expect: { outcome: handed-over, message: their own, ran: [] }
 
   - name: diagnose explains an eviction
     mode: diagnose
     answers:
-      why: { workload: Deployment/api, finding: { en: "The node reports no pressure now." }, causes: [{ kind: evicted, workload: Deployment/api, fix: { action: manual } }] }
+      why: { workload: Deployment/api, finding: { en: "The node reports no pressure now." }, causes: [{ kind: evicted, related: true, object: Deployment/api, workload: Deployment/api, fix: { action: manual } }] }
       find:
         { namespace: shop, workload: Deployment/api, selector: app=api, fault: { pod: api-1, node: n1,
           status: Evicted } }
@@ -188,7 +188,7 @@ cases:
 
   - name: evicted pods are deleted
     answers:
-      why: { workload: Deployment/api, finding: { en: "The node reports no pressure now." }, causes: [{ kind: evicted, workload: Deployment/api, fix: { action: manual } }] }
+      why: { workload: Deployment/api, finding: { en: "The node reports no pressure now." }, causes: [{ kind: evicted, related: true, object: Deployment/api, workload: Deployment/api, fix: { action: manual } }] }
       find:
         { namespace: shop, workload: Deployment/api, selector: app=api, fault: { pod: api-1, node: n1,
           status: Evicted } }
@@ -201,7 +201,7 @@ cases:
   - name: a deletion of evicted pods whose effect cannot be measured is not verified
     answers:
       kubernetes.recovery: { error: denied }
-      why: { workload: Deployment/api, finding: { en: "The node reports no pressure now." }, causes: [{ kind: evicted, workload: Deployment/api, fix: { action: manual } }] }
+      why: { workload: Deployment/api, finding: { en: "The node reports no pressure now." }, causes: [{ kind: evicted, related: true, object: Deployment/api, workload: Deployment/api, fix: { action: manual } }] }
       find:
         { namespace: shop, workload: Deployment/api, selector: app=api, fault: { pod: api-1, node: n1,
           status: Evicted } }
@@ -214,7 +214,7 @@ cases:
   - name: a deletion of evicted pods after which the harm remains is handed over
     answers:
       kubernetes.recovery: { remains: true }
-      why: { workload: Deployment/api, finding: { en: "The node reports no pressure now." }, causes: [{ kind: evicted, workload: Deployment/api, fix: { action: manual } }] }
+      why: { workload: Deployment/api, finding: { en: "The node reports no pressure now." }, causes: [{ kind: evicted, related: true, object: Deployment/api, workload: Deployment/api, fix: { action: manual } }] }
       find:
         { namespace: shop, workload: Deployment/api, selector: app=api, fault: { pod: api-1, node: n1,
           status: Evicted } }
@@ -226,12 +226,12 @@ cases:
 
   - name: a node under pressure is handed over
     answers:
-      why: { workload: Deployment/api, finding: { en: "Node/n1 has had DiskPressure" }, causes: [{ kind: node-pressure, object: Node/n1, fix: { action: manual } }] }
+      why: { workload: Deployment/api, finding: { en: "Node/n1 has had DiskPressure" }, causes: [{ kind: node-pressure, related: true, object: Node/n1, fix: { action: manual } }] }
       find:
         { namespace: shop, workload: Deployment/api, selector: app=api, fault: { pod: api-1, node: n1,
           status: Evicted } }
       node: { items: [{ conditions: { DiskPressure: "True", Ready: "True" } }] }
-    expect: { outcome: handed-over, message: "n1 has had DiskPressure", ran: [] }
+    expect: { outcome: handed-over, proposes: { runbook: node-retire, params: { node: n1 } }, ran: [] }
 
   - name: the alert names a pod
     alert: { name: KubernetesContainerOomKiller, labels: { cluster: prod-a, namespace: shop, pod: api-1 } }
@@ -253,7 +253,7 @@ cases:
   - name: the pods of an operator are resized in place, and their template stays
     params: { inPlace: true }
     answers:
-      why: { workload: StatefulSet/api, causes: [{ kind: memory-limit, workload: StatefulSet/api, container: api, fix: { action: raise-memory, namespace: shop, object: StatefulSet/api } }] }
+      why: { workload: StatefulSet/api, causes: [{ kind: memory-limit, related: true, workload: StatefulSet/api, container: api, fix: { action: raise-memory, after: 384Mi, namespace: shop, object: StatefulSet/api } }] }
       find:
         { workload: StatefulSet/api, desired: 3, namespace: shop, lastRestart: now-2m, managedBy: { tool: controller },
           fault: { pod: api-1, container: api, ended: OOMKilled, memoryLimitBytes: 268435456 } }
@@ -268,7 +268,7 @@ cases:
     params: { inPlace: true }
     answers:
       kubernetes.recovery: { error: denied }
-      why: { workload: StatefulSet/api, causes: [{ kind: memory-limit, workload: StatefulSet/api, container: api, fix: { action: raise-memory, namespace: shop, object: StatefulSet/api } }] }
+      why: { workload: StatefulSet/api, causes: [{ kind: memory-limit, related: true, workload: StatefulSet/api, container: api, fix: { action: raise-memory, after: 384Mi, namespace: shop, object: StatefulSet/api } }] }
       find:
         { workload: StatefulSet/api, desired: 3, namespace: shop, lastRestart: now-2m, managedBy: { tool: controller },
           fault: { pod: api-1, container: api, ended: OOMKilled, memoryLimitBytes: 268435456 } }
@@ -279,7 +279,7 @@ cases:
     params: { inPlace: true }
     answers:
       kubernetes.recovery: { remains: true }
-      why: { workload: StatefulSet/api, causes: [{ kind: memory-limit, workload: StatefulSet/api, container: api, fix: { action: raise-memory, namespace: shop, object: StatefulSet/api } }] }
+      why: { workload: StatefulSet/api, causes: [{ kind: memory-limit, related: true, workload: StatefulSet/api, container: api, fix: { action: raise-memory, after: 384Mi, namespace: shop, object: StatefulSet/api } }] }
       find:
         { workload: StatefulSet/api, desired: 3, namespace: shop, lastRestart: now-2m, managedBy: { tool: controller },
           fault: { pod: api-1, container: api, ended: OOMKilled, memoryLimitBytes: 268435456 } }
@@ -303,7 +303,7 @@ cases:
   - name: an undo gives the resized pods of a StatefulSet their limit and request back
     params: { inPlace: true }
     answers:
-      why: { workload: StatefulSet/api, causes: [{ kind: memory-limit, workload: StatefulSet/api, container: api, fix: { action: raise-memory, namespace: shop, object: StatefulSet/api } }] }
+      why: { workload: StatefulSet/api, causes: [{ kind: memory-limit, related: true, workload: StatefulSet/api, container: api, fix: { action: raise-memory, after: 384Mi, namespace: shop, object: StatefulSet/api } }] }
       find:
         { workload: StatefulSet/api, desired: 3, namespace: shop, lastRestart: now-2m,
           fault: { pod: api-1, container: api, ended: OOMKilled, memoryRequestBytes: 268435456, memoryLimitBytes: 268435456 } }
@@ -318,7 +318,7 @@ cases:
   - name: an undo gives the resized pods of a DaemonSet their limit and request back
     params: { inPlace: true }
     answers:
-      why: { workload: DaemonSet/api, causes: [{ kind: memory-limit, workload: DaemonSet/api, container: api, fix: { action: raise-memory, namespace: shop, object: DaemonSet/api } }] }
+      why: { workload: DaemonSet/api, causes: [{ kind: memory-limit, related: true, workload: DaemonSet/api, container: api, fix: { action: raise-memory, after: 384Mi, namespace: shop, object: DaemonSet/api } }] }
       find:
         { workload: DaemonSet/api, desired: 3, namespace: shop, lastRestart: now-2m,
           fault: { pod: api-1, container: api, ended: OOMKilled, memoryRequestBytes: 268435456, memoryLimitBytes: 268435456 } }
@@ -337,7 +337,7 @@ cases:
 
   - name: evicted pods are kept if the pressure returns
     answers:
-      why: { workload: Deployment/api, causes: [{ kind: evicted, workload: Deployment/api, fix: { action: manual } }] }
+      why: { workload: Deployment/api, causes: [{ kind: evicted, related: true, object: Deployment/api, workload: Deployment/api, fix: { action: manual } }] }
       find: { namespace: shop, workload: Deployment/api, selector: app=api, fault: { pod: api-1, node: n1, status: Evicted } }
       node: { items: [{ conditions: { DiskPressure: "True", Ready: "True" } }] }
     expect: { outcome: handed-over, message: n1 still has DiskPressure, ran: [] }
@@ -350,4 +350,63 @@ cases:
   - name: an init container is handed over
     answers:
       find: { workload: Deployment/api, namespace: shop, fault: { pod: api-1, container: api, init: true, ended: OOMKilled, memoryLimitBytes: 268435456 } }
-    expect: { outcome: handed-over, message: at their source, ran: [] }
+    expect: { outcome: handed-over, proposes: { runbook: workload-diagnose }, ran: [] }
+
+  - name: a release that leaks gets its rollback, also in an execution
+    answers:
+      why:
+        causes:
+          - { kind: memory-leak, related: true, workload: Deployment/api, container: api,
+              fix: { action: roll-back, namespace: shop, object: Deployment/api } }
+    expect: { outcome: handed-over, proposes: { runbook: workload-diagnose }, ran: [] }
+
+  - name: a responder who names a percentage buys time for a release that leaks
+    params: { percent: 200 }
+    answers:
+      why:
+        causes:
+          - { kind: memory-leak, related: true, workload: Deployment/api, container: api,
+              fix: { action: roll-back, namespace: shop, object: Deployment/api } }
+    responders: [{ at: raise, by: hanako, approve: true }]
+    expect: { outcome: done, inputs: { memory/deployment: { memoryLimit: 512Mi } } }
+
+  - name: no higher limit is offered for a leak without a release
+    mode: diagnose
+    answers:
+      why:
+        causes:
+          - { kind: memory-leak, related: true, workload: Deployment/api, container: api,
+              fix: { action: manual, namespace: shop, object: Deployment/api } }
+    expect: { outcome: handed-over, proposes: false }
+
+  - name: an execution still raises a limit that a release has lowered
+    answers:
+      why:
+        causes:
+          - { kind: memory-limit, related: true, workload: Deployment/api, container: api,
+              fix: { action: roll-back, namespace: shop, object: Deployment/api } }
+    responders: [{ at: raise, by: hanako, approve: true }]
+    expect: { outcome: done, inputs: { memory/deployment: { memoryLimit: 384Mi } } }
+
+  - name: the new limit is the one that the diagnosis proposes
+    answers:
+      why:
+        causes:
+          - { kind: memory-limit, related: true, workload: Deployment/api, container: api,
+              fix: { action: raise-memory, after: 400Mi, namespace: shop, object: Deployment/api } }
+    responders: [{ at: raise, by: hanako, approve: true }]
+    expect: { outcome: done, inputs: { memory/deployment: { memoryLimit: 400Mi } } }
+
+  - name: a container without a limit is handed over
+    answers:
+      why:
+        causes:
+          - { kind: memory-limit, related: true, workload: Deployment/api, container: api,
+              fix: { action: manual, namespace: shop, object: Deployment/api } }
+      find: { workload: Deployment/api, namespace: shop, fault: { pod: api-1, container: api, ended: OOMKilled } }
+    expect: { outcome: handed-over, message: at their source, proposes: false }
+
+  - name: an execution says so if the fault is already gone
+    answers: { why: { clear: true } }
+    responders: []
+    expect: { outcome: no-action, message: already gone, ran: [] }

@@ -8,7 +8,8 @@ summary: >-
   paused, provided that the pause would hold, until Git has the limit too. With inPlace it resizes only the running pods, also under Flux
   or an operator. If pods were evicted, it deletes all failed pods of the workload after approval. For a node that is still under pressure
   it proposes node-retire. If both happened, a run handles one: the failure of a running pod that is not Ready, or otherwise the later one.
-  A memory leak needs manual work. For an autoscaler at its maximum, use pod-pending-resolve.
+  For any other cause it offers what the table of fixes names, such as the rollback of a release that leaks memory.
+  For an autoscaler at its maximum, use pod-pending-resolve.
 symptoms: [OOMKilled, exit code 137, pods are evicted, node has memory or disk pressure]
 target: cluster
 max-duration: 1h
@@ -20,14 +21,15 @@ parameters:
     type: string
     pattern: (Deployment|StatefulSet|DaemonSet|Pod|Node)/[-a-z0-9.]+
     description: Such as Deployment/api or Pod/NAME; Node/NAME for a workload evicted from that node
-  percent: { type: int, default: 150, min: 110, max: 200, description: The new limit in percent of the present one }
+  percent: { type: int, default: 150, min: 110, max: 200,
+             description: "The new limit in percent of the present one; 150 takes the limit that the diagnosis proposes" }
   inPlace: { type: bool, default: false, description: Resize the running pods and leave the template; needs Kubernetes 1.33 }
   urgent: { type: bool, default: false, description: Under Argo CD pause auto-sync and raise the limit without waiting for Git }
   downtime: { type: bool, default: false, description: Accept a rollout that leaves too few pods }
   argoNamespace: { type: name, default: argocd, description: Where Argo CD runs }
   steady: { type: duration, default: 30m, min: 5s, max: 1h, description: How long it must stay healthy }
 triggers:                                 # "start: propose" diagnoses, and a responder may then execute; no "start" only diagnoses
-  - source: any                           # KubePodCrashLooping does not say why; pod-crashloop-recover hands over
+  - source: any                           # KubePodCrashLooping does not say why, and starts pod-crashloop-recover
     when: alert.failure == "pod-out-of-memory"
     target: ${alert.object.cluster}
     with: { namespace: "${alert.object.namespace}", workload: "${alert.object.workload}" }
@@ -57,39 +59,58 @@ preflight:                                # a false assert undoes and ends the r
     title: Find the cause
     action: kubernetes.diagnose
     with: { namespace: "${vars.app.namespace}", of: "${vars.app.workload}" }
+  - id: gone
+    when: run.mode != "diagnose" && steps.why.clear
+    finish: { outcome: no-action, finding: true, message: "The fault is already gone, so nothing was changed." }
   - id: well                              # never while pods are missing
     when: size(steps.why.causes) == 0
     finish: { outcome: no-action, finding: true }
   - set: { cause: "steps.why.causes[0]" }
-  - id: pressed
-    when: vars.cause.kind == "node-pressure"
-    finish: { outcome: handed-over, finding: true, next: node-retire, with: { node: '${vars.cause.object.split("/")[1]}' } }
-  - id: other                             # such as a pod's own storage limit
+  - set:
+      evicted: vars.cause.kind == "evicted" && vars.fault.status == "Evicted"
+      killed: >-
+        vars.cause.kind in ["memory-limit", "memory-injected", "memory-leak"]
+        && vars.cause.container == vars.fault.container && vars.fault.status != "Evicted"
+      releaseLeaks: vars.cause.kind == "memory-leak" && vars.cause.fix.action == "roll-back"
+      insisted: params.percent != 150 || params.inPlace || params.urgent
+      offered: >-                         # the table of fixes offers the very change that this runbook makes
+        vars.cause.offer == steps.why.offer && !steps.why.offer.team
+        && (steps.why.offer.runbook == "pod-oom-eviction-recover"
+        || steps.why.offer.runbook == "workload-diagnose" && vars.cause.fix.action == "raise-memory")
+  - id: other
     when: >-
-      vars.cause.workload != vars.app.workload
-      || !(vars.fault.status == "Evicted" ? vars.cause.kind == "evicted" : vars.cause.kind.startsWith("memory-") && vars.cause.container == vars.fault.container)
-    finish: { outcome: handed-over, finding: true }
+      vars.cause.workload != vars.app.workload || !vars.evicted && !vars.killed
+      || !vars.insisted && (vars.releaseLeaks || run.mode == "diagnose" && !vars.offered)
+    finish: { outcome: handed-over, finding: true, offer: "${steps.why.offer}" }
   - id: proof
     title: Save logs, manifest and events as evidence
     run: workload-evidence
     with: { namespace: "${vars.app.namespace}", pod: "${vars.fault.pod}" }
 
 decide:
-  - set: { oldMi: vars.fault.memoryLimitBytes / 1048576, newMi: vars.fault.memoryLimitBytes * params.percent / 100 / 1048576 }
-  - set:                                  # a request that equals the limit grows with it
-      request: 'vars.fault.memoryRequestBytes == vars.fault.memoryLimitBytes ? string(vars.newMi) + "Mi" : ""'
-      moreMi: >-
-        vars.fault.memoryRequestBytes == vars.fault.memoryLimitBytes
-        ? vars.app.desired * vars.fault.memoryLimitBytes * (params.percent - 100) / 100 / 1048576 : 0
+  - set:
+      oldMi: vars.fault.memoryLimitBytes / 1048576
+      newBytes: >-
+        vars.cause.fix.action == "raise-memory" && params.percent == 150 ? int(quantity(vars.cause.fix.after))
+        : int(double(vars.fault.memoryLimitBytes * params.percent) / 100.0)
+      requestGrows: vars.fault.memoryRequestBytes == vars.fault.memoryLimitBytes
+  - set:
+      newMi: vars.newBytes / 1048576
+      request: 'vars.requestGrows ? string(vars.newBytes / 1048576) + "Mi" : ""'
+      moreMi: 'vars.requestGrows ? vars.app.desired * (vars.newBytes - vars.fault.memoryLimitBytes) / 1048576 : 0'
+      unsuited: >-
+        vars.app.workload.startsWith("Pod/")
+        || vars.killed && (vars.oldMi == 0 || vars.fault.init || vars.app.olderFailing > 0)
+  - id: byAnother
+    when: vars.unsuited && !(steps.why.offer.runbook in ["", "pod-oom-eviction-recover"])
+    finish: { outcome: handed-over, finding: true, offer: "${steps.why.offer}" }
   - id: byHand
-    when: >-
-      vars.app.workload.startsWith("Pod/") || vars.fault.status != "Evicted"
-      && (vars.oldMi == 0 || vars.fault.init || vars.app.olderFailing > 0)
+    when: vars.unsuited
     finish: { outcome: handed-over, finding: true, message: 'Set its resources at their source: Tasuki does not for a
               single pod, an init container or an unfinished rollout.' }
   - id: trace
     title: Find out who would revert a new limit
-    when: vars.owner.tool != "" && vars.fault.status != "Evicted" && !params.inPlace
+    when: vars.owner.tool != "" && vars.killed && !params.inPlace
     action: git.trace
     with: { namespace: "${vars.app.namespace}", object: "${vars.app.workload}", action: raise-memory, container: "${vars.fault.container}",
             value: "${vars.newMi}Mi", argoNamespace: "${params.argoNamespace}" }
@@ -97,23 +118,20 @@ decide:
       way: steps.trace.way.orValue("direct")
       pauses: steps.trace.deployer.pauseHolds.orValue(false)
       argoIn: listed(steps.trace.deployer.namespace.orValue(""), params.argoNamespace)
-      note: translated(steps.trace.note.optMap(n, n.en).orValue(""))
   - id: inGit
     when: vars.way == "git" && !(params.urgent && vars.pauses)
-    finish: { fix: 'Fix ${vars.app.workload} in Git',
-              outcome: handed-over, next: gitops-fix,
-              finding: true, message: '${params.urgent ? " A pause would not hold, so the fix has to go through Git." : ""}',
-              with: { namespace: "${vars.app.namespace}", workload: "${vars.app.workload}", argoNamespace: "${vars.argoIn}" } }
+    finish: { outcome: handed-over, finding: true, offer: "${steps.trace.value().offer}",
+              message: '${params.urgent ? "A pause would not hold, so the fix has to go through Git." : ""}' }
   - id: elsewhere
     when: vars.way in ["manual", "corrected"]
-    finish: { outcome: handed-over, finding: true, message: "${vars.note.en}" }
+    finish: { outcome: handed-over, finding: true, offer: "${steps.trace.value().offer}" }
 
 act:
   - id: findingEvicted
-    when: run.mode == "diagnose" && vars.fault.status == "Evicted"
-    finish: { outcome: done, finding: true }
+    when: run.mode == "diagnose" && vars.evicted
+    finish: { outcome: done, finding: true, fix: "${vars.cause.offer.title.en}" }
   - id: evicted
-    when: vars.fault.status == "Evicted"
+    when: vars.evicted
     run: workload-clear-evicted           # ends the run
     with:
       { namespace: "${vars.app.namespace}", workload: "${vars.app.workload}", selector: "${vars.app.selector}",
@@ -165,7 +183,7 @@ act:
             run: workload-set-memory
             with: { namespace: "${vars.app.namespace}", workload: "${vars.app.workload}", container: "${vars.fault.container}",
                     limit: "${vars.newMi}Mi", request: "${vars.request}", from: "${vars.app.release.revision}",
-                    trial: '${params.steady < duration("1m") ? params.steady : duration("1m")}' }
+                    trial: '${min([params.steady, duration("1m")])}' }
       - id: settle
         title: Wait until it is healthy; ask before deleting a pod that blocks a StatefulSet
         run: workload-settle

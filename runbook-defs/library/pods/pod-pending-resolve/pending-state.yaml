@@ -12,22 +12,17 @@ steps:
   - id: events
     action: kubernetes.events
     with: { namespace: "${params.namespace}", warnings: true, since: 20m }
-    keep:                                 # "… exceeded quota: NAME, requested: …, used: …, limited: pods=2,limits.cpu=4"
+    keep:
       scheduler: >-
         result.events.filter(e, e.reason == "FailedScheduling" && e.about.split("/")[?1].orValue("") in steps.pods.waiting)
         .map(e, e.message.split(" preemption:")[0])[?0].orValue("")
-      quota: >-
-        result.events.filter(e, e.message.matches("exceeded quota: .*limited: "))
-        .map(e, e.message.split("exceeded quota: ")[1])[?0].orValue("")
-  - id: quota
-    when: steps.events.quota != ""
-    action: kubernetes.list
-    with: { apiVersion: v1, kind: ResourceQuota, namespace: "${params.namespace}",
-            fields: 'metadata.name=${steps.events.quota.split(",")[0]}' }
-    keep:                                 # only limits that nobody has changed since the event
-      full: >-
-        steps.events.quota.split("limited: ")[1].split(",").map(l, l.split("=")).filter(l, size(l) == 2
-        && result.items.exists(q, q.spec.hard[?l[0]].orValue("") == l[1])).map(l, {"resource": l[0], "limit": l[1]})
+  - id: diagnosis
+    action: kubernetes.diagnose
+    with: { namespace: "${params.namespace}" }
+    keep:
+      quota: result.causes.filter(c, size(c.limits) > 0).map(c, c.object.split("/")[1])[?0].orValue("")
+      limits: result.causes.filter(c, size(c.limits) > 0).map(c, c.limits)[?0].orValue([])
+      partial: result.moreCauses > 0 || result.unread.exists(u, u.why in ["slow", "failed"])
   - id: scalers
     action: kubernetes.list
     with: { kind: HorizontalPodAutoscaler, namespace: "${params.namespace}" }
@@ -36,7 +31,7 @@ outputs:
   pods: steps.pods.count
   waiting: size(steps.pods.waiting)
   scheduler: steps.events.scheduler
-  quota: steps.events.quota.split(",")[0]
-  limits: steps.quota.full.orValue([])
+  quota: steps.diagnosis.quota
+  limits: 'steps.diagnosis.limits.map(l, {"resource": l.resource, "limit": l.limit})'
   scalers: steps.scalers.full
-  short: size(steps.pods.waiting) + size(steps.quota.full.orValue([])) + size(steps.scalers.full) > 0
+  short: size(steps.pods.waiting) + size(steps.diagnosis.limits) + size(steps.scalers.full) > 0 || steps.diagnosis.partial

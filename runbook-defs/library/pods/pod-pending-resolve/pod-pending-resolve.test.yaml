@@ -5,19 +5,28 @@ given:
   answers:
     control: {}
     kubernetes.recovery: { gone: true, summary: { en: The error rate has gone from 40 % to 0 %. } }
-    why: { causes: [{ kind: quota, object: ResourceQuota/compute, fix: { action: raise-quota, namespace: shop, object: ResourceQuota/compute } }] }
+    why:
+      causes:
+        - { kind: quota, related: true, object: ResourceQuota/compute, limits: [{ resource: pods, limit: "3", needed: "6" }],
+            fix: { action: raise-quota, namespace: shop, object: ResourceQuota/compute } }
+    diagnosis: {}
     pods: {}
-    events:
-      events: [{ message: 'forbidden: exceeded quota: compute, requested: pods=1, used: pods=3, limited: limits.memory=1Gi,pods=3' }]
-    quota: { items: [{ spec: { hard: { pods: "3", limits.memory: 2Gi } } }] }
+    events: {}
     scalers: { items: [{ name: api, limited: true, minReplicas: 2, maxReplicas: 5, currentReplicas: 5 }] }
     before: {}
     placed: { items: [{ created: now, nodeName: n1 }] }
 cases:
   - name: diagnose names the limits that nobody has raised since
     mode: diagnose
-    expect: { outcome: done, ran: [], message: "would add 50 % to pods=3." }
+    expect: { outcome: done, ran: [], message: "would raise pods 3 → 6." }
+  - name: a quota is raised to what the pods need
+    answers:
+      scalers: {}
+      diagnosis: { causes: [{ kind: quota, object: ResourceQuota/compute, limits: [{ resource: pods, limit: "3", needed: "6" }] }] }
+    responders: [{ at: limits, by: hanako, approve: true }, { at: limits, by: taro, approve: true }]
+    expect: { outcome: done, inputs: { limits.0/raise: { patch: { spec: { hard: { pods: "6" } } } } } }
   - name: a quota is raised, and an undo sets it back
+    params: { percent: 50 }
     answers: { placed: { error: denied } }
     responders:
       - { at: limits, by: hanako, approve: true }
@@ -31,7 +40,7 @@ cases:
   - name: a node group grows no further than its maximum
     params: { namespace: shop, nodegroup: web }
     answers:
-      why: { causes: [{ kind: no-room, fix: { action: manual } }] }
+      why: { causes: [{ kind: no-room, related: true, fix: { action: manual } }] }
       pods: { items: [{ name: api-1, phase: Pending }] }
       events: { events: [{ about: Pod shop/api-1, reason: FailedScheduling, message: "0/6 nodes are available: 6 Insufficient cpu." }] }
       group: { nodegroup: { scalingConfig: { minSize: 1, desiredSize: 6, maxSize: 8 } } }
@@ -44,7 +53,7 @@ cases:
     params: { namespace: shop, nodegroup: web }
     answers:
       kubernetes.recovery: { error: denied }
-      why: { causes: [{ kind: no-room, fix: { action: manual } }] }
+      why: { causes: [{ kind: no-room, related: true, fix: { action: manual } }] }
       pods: { items: [{ name: api-1, phase: Pending }] }
       events: { events: [{ about: Pod shop/api-1, reason: FailedScheduling, message: "0/6 nodes are available: 6 Insufficient cpu." }] }
       group: { nodegroup: { scalingConfig: { minSize: 1, desiredSize: 6, maxSize: 8 } } }
@@ -57,7 +66,7 @@ cases:
     params: { namespace: shop, nodegroup: web }
     answers:
       kubernetes.recovery: { remains: true }
-      why: { causes: [{ kind: no-room, fix: { action: manual } }] }
+      why: { causes: [{ kind: no-room, related: true, fix: { action: manual } }] }
       pods: { items: [{ name: api-1, phase: Pending }] }
       events: { events: [{ about: Pod shop/api-1, reason: FailedScheduling, message: "0/6 nodes are available: 6 Insufficient cpu." }] }
       group: { nodegroup: { scalingConfig: { minSize: 1, desiredSize: 6, maxSize: 8 } } }
@@ -68,18 +77,17 @@ cases:
   - name: a taint is handed over
     params: { namespace: shop, nodegroup: web }
     answers:
-      why: { finding: { en: "untolerated taint" }, causes: [{ kind: node-tainted, fix: { action: manual } }] }
+      why: { finding: { en: "untolerated taint" }, causes: [{ kind: node-tainted, related: true, fix: { action: manual } }] }
       pods: { items: [{ name: api-1, phase: Pending }] }
       events: { events: [{ about: Pod shop/api-1, reason: FailedScheduling, message: 6 had untolerated taint. preemption no }] }
     expect: { outcome: handed-over, ran: [], message: untolerated taint }
   - name: an autoscaler is raised, and an undo sets it back
-    answers: { why: { causes: [{ kind: autoscaler-at-maximum, object: HorizontalPodAutoscaler/api, fix: { action: set-field, namespace: shop, object: HorizontalPodAutoscaler/api } }] }, events: {}, placed: { error: denied } }
+    answers: { why: { causes: [{ kind: autoscaler-at-maximum, related: true, object: HorizontalPodAutoscaler/api, fix: { action: set-field, after: "8", namespace: shop, object: HorizontalPodAutoscaler/api } }] }, placed: { error: denied } }
     responders: [{ at: widen, by: hanako, approve: true }, { at: placed, by: taro, choose: undo, reason: the database suffers }]
     expect: { undone: [widen], inputs: { widen: { patch: { spec: { maxReplicas: 8 } } } } }
   - name: an autoscaler that KEDA would reset is handed over with the place to edit
     answers:
-      why: { causes: [{ kind: autoscaler-at-maximum, object: HorizontalPodAutoscaler/api, fix: { action: set-field, namespace: shop, object: HorizontalPodAutoscaler/api } }] }
-      events: {}
+      why: { causes: [{ kind: autoscaler-at-maximum, related: true, object: HorizontalPodAutoscaler/api, fix: { action: set-field, after: "8", namespace: shop, object: HorizontalPodAutoscaler/api } }] }
       control: { reverts: true, where: { en: "Change it in ScaledObject shop/api." } }
     expect: { outcome: handed-over, ran: [], message: ScaledObject shop/api }
   - name: where nothing waits nothing is done
@@ -87,8 +95,7 @@ cases:
     expect: { outcome: no-action, ran: [] }
   - name: the load falls before approval
     answers:
-      why: { causes: [{ kind: autoscaler-at-maximum, object: HorizontalPodAutoscaler/api, fix: { action: set-field, namespace: shop, object: HorizontalPodAutoscaler/api } }] }
-      events: {}
+      why: { causes: [{ kind: autoscaler-at-maximum, related: true, object: HorizontalPodAutoscaler/api, fix: { action: set-field, after: "8", namespace: shop, object: HorizontalPodAutoscaler/api } }] }
       pending-still/latest/scalers: [{ items: [{ limited: true, maxReplicas: 5, currentReplicas: 5 }] }, {}]
     responders: [{ at: widen, by: hanako, approve: true }]
     expect: { outcome: no-action, ran: [], message: waits any more }
@@ -97,14 +104,17 @@ cases:
     expect: { starts: { params: { autoscaler: api } } }
   - name: nodes are not added for a request that none could meet
     answers:
-      why: { finding: { en: "more than any node has" }, causes: [{ kind: request-too-large, fix: { action: manual } }] }
-      events: {}
+      why: { finding: { en: "more than any node has" }, causes: [{ kind: request-too-large, related: true, fix: { action: manual } }] }
     expect: { outcome: handed-over, message: any node has, ran: [] }
   - name: a full cluster needs a node group
     answers:
-      why: { causes: [{ kind: no-room, fix: { action: manual } }] }
-      events: {}
+      why: { causes: [{ kind: no-room, related: true, fix: { action: manual } }] }
     expect: { outcome: handed-over, message: nodegroup, ran: [] }
   - name: an alert names its pod
     alert: { name: KubePodNotReady, labels: { cluster: prod-a, namespace: shop, pod: api-1 } }
     expect: { starts: { params: { workload: Pod/api-1 } } }
+
+  - name: an execution says so if the fault is already gone
+    answers: { why: { clear: true } }
+    responders: []
+    expect: { outcome: no-action, message: already gone, ran: [] }

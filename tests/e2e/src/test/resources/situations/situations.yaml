@@ -225,7 +225,7 @@ memory-grows:
     - deploy: { spec: { replicas: 1 }, first: "sleep 5; dd if=/dev/zero of=/dev/null bs=36M count=1 || exit 137" }
     - shows: '"lastState":\{"terminated":\{[^}]*OOMKilled'
   findings:
-    - { ends: handed-over, says: [memory limit 32Mi, "next: pod-oom-eviction-recover"] }
+    - { ends: handed-over, says: [memory limit 32Mi, "next: workload-diagnose"] }
     - { runbook: pod-oom-eviction-recover, says: [memory limit 32Mi, to 48Mi] }
   fixes: [{ runbook: pod-oom-eviction-recover, says: [are healthy with 48Mi] }]
 memory-of-a-child:                        # a kubelet does not resize a container that does not run
@@ -253,7 +253,7 @@ evicted-for-its-own-limit:
 
 tag-never-pushed:
   steps: [{ deploy: {} }, ready, { deploy: { container: { image: "127.0.0.1:5000/app:v9" } } }, { shows: ImagePullBackOff }]
-  findings: [{ runbook: image-pull-recover, ends: handed-over, says: ["app:v9", not found, "next: release-rollback"] }]
+  findings: [{ runbook: image-pull-recover, ends: handed-over, says: ["app:v9", not found, "next: workload-diagnose"] }]
   fixes: [{ runbook: release-rollback, says: [are healthy on release 1] }]
 tag-deleted:
   steps:
@@ -291,7 +291,7 @@ pending-quota:
     - kubectl: [wait, resourcequota/few, "--for=jsonpath={.status.used.pods}=2", --timeout=4m]
     - deploy: { spec: { replicas: 3 } }
     - shows: exceeded quota
-  findings: [{ runbook: pod-pending-resolve, says: [ResourceQuota/few, 50 % to pods=2] }]
+  findings: [{ runbook: pod-pending-resolve, says: [ResourceQuota/few, would raise pods 2 → 4] }]
   fixes: [{ runbook: pod-pending-resolve }]
 webhook-fails-while-ready:
   steps:
@@ -365,7 +365,7 @@ job-hangs:
     - job: { first: "[ $POOL != 0 ] || { echo waiting for a lock; sleep 999; }" }
     - shows: '"phase":"Running"'
     - set: { POOL: "10" }
-  findings: [{ runbook: batch-rerun, says: [still runs, waiting for a lock] }]
+  findings: [{ runbook: batch-rerun, ends: handed-over, says: [still runs, waiting for a lock, deleteRunning=true] }]
   fixes: [{ runbook: batch-rerun, with: { deleteRunning: true }, says: [is DELETED, nightly-1-rerun has succeeded] }]
 job-out-of-memory:
   steps: [{ job: { first: "echo sorting; exec dd if=/dev/zero of=/dev/null bs=100M count=1" } }, { shows: BackoffLimitExceeded }]

@@ -29,10 +29,10 @@ controllers:
     when: vars.it.status.hard != vars.it.spec.hard
     status: { hard: "${vars.it.spec.hard}" }
   - each: /apis/apps/v1/namespaces/full-$ROUND/replicasets    # its next try, without its pause of minutes
-    when: vars.quota.status.hard.pods == "3" && vars.it.status.replicas < 3
+    when: vars.quota.status.hard.pods != "2" && vars.it.status.replicas < 3
     patch: { metadata: { annotations: { tried: "${now}" } } }
 alert: { name: KubeQuotaFullyUsed, labels: { namespace: full-$ROUND, resource: pods } }
-finding: [ResourceQuota/compute refuses the pods of Deployment/api, to pods=2]
+finding: [ResourceQuota/compute refuses the pods of Deployment/api, would raise pods 2 →]
 kill-at: patch resourcequotas
 recovered: [vars.api.status.readyReplicas == 3]
 undo:

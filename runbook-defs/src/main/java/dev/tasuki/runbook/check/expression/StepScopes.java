@@ -35,6 +35,7 @@ public final class StepScopes {
               new Field("started", new ValueType.Moment()),
               new Field("reason", TEXT),
               new Field("drill", new ValueType.Bool()),
+              new Field("offered", new ValueType.Bool()),
               new Field("incident", TEXT)));
   private static final Structure TARGET =
       new Structure(

@@ -162,6 +162,7 @@ public final class StepBindings {
     variable.put("started", run.memory.started.orElse(start.at()));
     variable.put("reason", start.reason());
     variable.put("drill", start.occasion().map(Occasion::drill).orElse(false));
+    variable.put("offered", start.occasion().flatMap(Occasion::fix).isPresent());
     variable.put("incident", start.occasion().map(Occasion::incident).orElse(""));
     return variable;
   }
