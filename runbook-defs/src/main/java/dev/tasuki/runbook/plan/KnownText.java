@@ -42,7 +42,7 @@ public final class KnownText implements ShownTemplates {
   private final boolean expressions;
   private final Optional<Call> call;
   private final Locale language;
-  private final Placeholders placeholders;
+  private final UnknownValues placeholders;
 
   /** The block whose inside this is, and the scope around it. */
   private record Call(Step.Block block, KnownText caller) {}
@@ -54,7 +54,7 @@ public final class KnownText implements ShownTemplates {
     this.expressions = expressions;
     this.call = call;
     this.language = language;
-    this.placeholders = new Placeholders(language);
+    this.placeholders = new UnknownValues(language);
   }
 
   /** What only the run will know stands as its name, such as {@code ‹version›}. */

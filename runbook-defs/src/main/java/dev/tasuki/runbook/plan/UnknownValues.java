@@ -15,12 +15,12 @@ import java.util.Optional;
  * ‹db.writer›} for {@code steps.db.writer}. Text that the author wrote inside the expression stays,
  * because it may be a warning to approvers.
  */
-final class Placeholders {
+final class UnknownValues {
   private static final String NAMELESS = "‹?›";
 
   private final Locale language;
 
-  Placeholders(Locale language) {
+  UnknownValues(Locale language) {
     this.language = language;
   }
 
@@ -39,7 +39,9 @@ final class Placeholders {
     return switch (call.function()) {
       case "_?_:_" -> either(of(given.get(1)), of(given.get(2)));
       case "_+_" ->
-          call.any(Placeholders::isText) ? of(given.getFirst()) + of(given.getLast()) : named(call);
+          call.any(UnknownValues::isText)
+              ? of(given.getFirst()) + of(given.getLast())
+              : named(call);
       case "size" -> "‹N›";
       case "counted" -> "‹N› " + of(given.getLast()) + (given.size() == 2 ? "s" : "");
       default -> named(call);
