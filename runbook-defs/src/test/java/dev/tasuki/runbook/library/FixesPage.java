@@ -41,7 +41,7 @@ final class FixesPage {
       page.append(line(word(reverter), meaning(reverter)));
     }
     page.append(
-        "\n## 3. The runbook of each fix\n\nIf no row matches, no runbook is offered.\n\n| fix | control | object | runbook | parameters |\n| --- | --- | --- | --- | --- |\n");
+        "\n## 3. The runbook of each fix\n\nIf no row matches, as for most fixes under the control `other`, the finding has instructions and no button. The same holds for [protected objects](#which-runbook-fixes-a-cause). The placeholders are [explained above](#offer-your-own-runbook).\n\n| fix | control | object | runbook | parameters |\n| --- | --- | --- | --- | --- |\n");
     for (FixKind fix : FixKind.values()) {
       FixTable.rows(fix).forEach(row -> page.append(row(fix, row)));
     }
