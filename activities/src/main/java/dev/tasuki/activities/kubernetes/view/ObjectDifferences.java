@@ -14,6 +14,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 
 /**
@@ -90,11 +91,16 @@ public final class ObjectDifferences {
     return List.copyOf(some);
   }
 
-  /** A four-digit checksum shows that a value changed, but is too short to reveal the value. */
+  /**
+   * An approval is bound to these marks, so a hidden setting has a long checksum. That of a
+   * credential has four digits, which are too few to reveal it.
+   */
   private static JsonNode masked(JsonNode object, String salt) {
-    return new DifferenceMasking(
-            (path, value) -> "(hidden #" + checksum(salt + path + "=" + value, 4) + ")")
-        .in(object);
+    return new DifferenceMasking(mark(salt, 16)).in(object, mark(salt, 4));
+  }
+
+  private static BiFunction<String, JsonNode, String> mark(String salt, int digits) {
+    return (path, value) -> "(hidden #" + checksum(salt + path + "=" + value, digits) + ")";
   }
 
   static String checksum(String text, int digits) {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.values.json.Json;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -156,5 +157,25 @@ final class ObjectDifferencesTest {
         .singleElement()
         .matches(line -> line.contains("hunter") == shown);
     assertThat(ObjectDifferences.of(read(after)).toString().contains("hunter")).isEqualTo(shown);
+  }
+
+  @Test
+  void anApprovalOfOneHiddenFileDoesNotFitAnother() {
+    String map = "{'kind': 'ConfigMap', 'data': {'Corefile': 'cache %d'}}";
+    // With four digits, about seven pairs of these would be equal.
+    assertThat(
+            IntStream.rangeClosed(1, 1_000)
+                .mapToObj(seconds -> between(map.formatted(seconds), map.formatted(0)).getFirst()))
+        .doesNotHaveDuplicates()
+        .noneMatch(line -> line.contains("cache"));
+  }
+
+  @Test
+  void controlCharactersInAVisibleValueAreEscaped() {
+    assertThat(between("{'spec': {'note': 'a'}}", "{'spec': {'note': 'b\\u001b\\u202e'}}"))
+        .singleElement()
+        .asString()
+        .contains("\"b")
+        .doesNotContain("\u001b", "\u202e");
   }
 }

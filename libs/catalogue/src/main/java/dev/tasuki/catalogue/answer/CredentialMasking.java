@@ -34,7 +34,7 @@ public final class CredentialMasking {
       Pattern.compile("(?i).*(?:token|passw|passphrase|secret|credential|api-?key|private-?key).*");
 
   /** Matches what stands in the place of a masked value. */
-  public static final Pattern MARKS = Pattern.compile("\\(hidden(?: #[0-9a-f]{4}| [0-9]+)?\\)");
+  public static final Pattern MARKS = Pattern.compile("\\(hidden(?: #[0-9a-f]{4,16}| [0-9]+)?\\)");
 
   private static final Pattern COPY = Pattern.compile("(?i).*last-?applied.*");
 

@@ -20,7 +20,12 @@ public record DifferenceMasking(BiFunction<String, JsonNode, String> mask) {
 
   /** Returns a masked copy. */
   public JsonNode in(JsonNode object) {
-    return hide("", FieldPlace.ROOT, object, CredentialMasking.in(object, mask));
+    return in(object, mask);
+  }
+
+  /** The same, with another mark for the values that results hide too. */
+  public JsonNode in(JsonNode object, BiFunction<String, JsonNode, String> credentialMask) {
+    return hide("", FieldPlace.ROOT, object, CredentialMasking.in(object, credentialMask));
   }
 
   /** Walks a value and its copy, in which credentials are already masked, side by side. */
