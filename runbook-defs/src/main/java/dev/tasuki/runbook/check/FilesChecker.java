@@ -15,6 +15,7 @@ import dev.tasuki.runbook.parse.Limits;
 import dev.tasuki.runbook.parse.ParsedFile;
 import dev.tasuki.runbook.parse.ParsedRunbook;
 import dev.tasuki.runbook.parse.ParsedTexts;
+import dev.tasuki.runbook.parse.Skeletons;
 import dev.tasuki.runbook.parse.YamlFile;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
@@ -47,7 +48,7 @@ public final class FilesChecker {
    * @param runbooks without errors in them or in what they use, by id
    * @param problems errors and warnings of all files, by file, line and column
    * @param asked the runbooks, blocks and guards of the first layer, as they were parsed
-   * @param files of all layers, as they were read
+   * @param files of all layers, as they were read, with skeletons filled in
    */
   public record Checked(
       SortedMap<String, CheckedRunbook> runbooks,
@@ -111,7 +112,7 @@ public final class FilesChecker {
       Optional<TasukiConfiguration> configuration) {
     List<List<YamlFile>> files =
         layers.stream().map(layer -> EachFile.map(layer, YamlFile::read)).toList();
-    return check(files, Adjustment.NONE, catalogue, configuration);
+    return check(Skeletons.expanded(files), Adjustment.NONE, catalogue, configuration);
   }
 
   private static Checked check(
@@ -135,7 +136,9 @@ public final class FilesChecker {
     }
     Roles roles = configuration.<Roles>map(ConfiguredRoles::new).orElse(Roles.AS_WRITTEN);
     Linker linker = Linker.of(bodies, catalogue, roles, problems);
-    read.forEach(file -> problems.addAll(file.problems()));
+    read.stream()
+        .filter(file -> file.body().isEmpty())
+        .forEach(file -> problems.addAll(file.problems()));
     Set<String> own =
         read.stream()
             .flatMap(
@@ -283,7 +286,7 @@ public final class FilesChecker {
     return "%s:%d:%d:%s".formatted(place.file(), place.line(), place.column(), problem.code().id());
   }
 
-  /** A problem of a block that shows only where it is copied in. */
+  /** A problem of a block or skeleton that shows only where it is copied in. */
   private static Problem seenIn(Judged file, Problem problem) {
     Text where = Text.of("block.used-by", file.source().file());
     return problem.withHint(problem.hintText().map(hint -> hint.then(where)).orElse(where));

@@ -1,9 +1,13 @@
 package dev.tasuki.runbook.copy;
 
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.runbook.library.RunbookFolders;
+import dev.tasuki.runbook.library.ShippedFiles;
 import dev.tasuki.runbook.link.Translation;
+import dev.tasuki.runbook.parse.FileKind;
 import dev.tasuki.runbook.parse.FileParser;
 import dev.tasuki.runbook.parse.ParsedFile;
+import dev.tasuki.runbook.parse.Skeletons;
 import dev.tasuki.runbook.parse.YamlFile;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
@@ -120,7 +124,16 @@ public final class CopyCheck {
 
   /** With limits as they are written: a new value outdates no translation. */
   private static Optional<ParsedFile> parsed(Optional<SourceText> source) {
-    return source.flatMap(text -> FileParser.parse(YamlFile.read(text), new Problems()));
+    return source.flatMap(text -> FileParser.parse(expanded(text), new Problems()));
+  }
+
+  private static YamlFile expanded(SourceText text) {
+    List<YamlFile> shipped =
+        ShippedFiles.needed(List.of(), List.of(text)).stream()
+            .filter(file -> RunbookFolders.kind(file).equals(Optional.of(FileKind.SKELETON)))
+            .map(YamlFile::read)
+            .toList();
+    return Skeletons.expanded(List.of(List.of(YamlFile.read(text)), shipped)).getFirst().getFirst();
   }
 
   private static Map<String, String> english(Optional<SourceText> source) {

@@ -47,7 +47,7 @@ public final class ShippedCopy {
     return ShippedFiles.sharedIds().stream()
         .filter(
             id ->
-                Pattern.compile("(?:run: |- |\\[|, )" + id + "(?![\\w/.-]| \\w)")
+                Pattern.compile("(?:run: |extends: |- |\\[|, )" + id + "(?![\\w/.-]| \\w)")
                     .matcher(all)
                     .find())
         .toList();

@@ -46,6 +46,7 @@ final class ReplacedFiles {
       Optional<FileKind> replaced =
           shipped
               .flatMap(RunbookFolders::kind)
+              .filter(kind -> kind != FileKind.SKELETON)
               .filter(kind -> (kind == FileKind.GUARD) == (file.kind() == FileKind.GUARD));
       if (replaced.isEmpty()) {
         file.replacesShipped().ifPresent(place -> warnings.add(replacesNothing(file, place)));

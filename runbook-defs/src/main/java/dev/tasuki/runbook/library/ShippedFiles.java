@@ -140,7 +140,7 @@ public final class ShippedFiles {
    * The files of these ids, and all that they or the user's files may use. An id counts wherever it
    * stands in a text, so that nothing has to be parsed to find them.
    */
-  static List<SourceText> needed(Collection<String> ids, List<SourceText> own) {
+  public static List<SourceText> needed(Collection<String> ids, List<SourceText> own) {
     return needed(ids, own, Set.of());
   }
 

@@ -86,6 +86,10 @@ public final class Translations {
     if (original.isEmpty()) {
       return new Judged(file, Optional.empty(), Map.of(), List.of(ofNobody(file, id, directory)));
     }
+    // A missing body has been reported, and is no reason to remove the translations of its steps.
+    if (original.get().definition().body().isEmpty()) {
+      return new Judged(file, Optional.empty(), Map.of(), List.of());
+    }
     Problems problems = new Problems();
     SortedMap<String, String> given = given(file, id, original.get().definition(), problems);
     Map<String, String> words =

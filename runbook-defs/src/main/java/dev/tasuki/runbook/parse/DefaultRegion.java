@@ -22,7 +22,7 @@ public final class DefaultRegion {
   static final String KEY = "region";
 
   /** The keys below which further steps stand. Others hold data, which may look like a step. */
-  private static final Set<String> STEPS =
+  static final Set<String> STEPS =
       Set.of(
           "preflight",
           "decide",
@@ -148,7 +148,7 @@ public final class DefaultRegion {
         : change.apply(node);
   }
 
-  private static String text(Mapping step, String key) {
+  static String text(Mapping step, String key) {
     return step.entry(key)
         .map(entry -> entry.value() instanceof Scalar value ? value.text() : "")
         .orElse("");

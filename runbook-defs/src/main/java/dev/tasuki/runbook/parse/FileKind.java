@@ -12,6 +12,7 @@ public enum FileKind {
   RUNBOOK("runbook", "A run of its own: runbook: ID."),
   BLOCK("block", "A building block, copied into whoever runs it: block: ID."),
   GUARD("guard", "Reads and asserts that are made afresh before each disruptive step: guard: ID."),
+  SKELETON("skeleton", "Steps with slots, which the runbooks that extend it fill: skeleton: ID."),
   TEST("test", "Cases of a runbook: test: ID."),
   TEXTS("texts", "A runbook's texts in another language, in ID.ja.yaml: texts: ja.");
 
@@ -34,6 +35,7 @@ public enum FileKind {
       case RUNBOOK -> Text.of("word.runbook");
       case BLOCK -> Text.of("word.block");
       case GUARD -> Text.of("word.guard");
+      case SKELETON -> Text.of("word.skeleton");
       case TEST -> Text.of("word.test");
       case TEXTS -> Text.literal(word);
     };

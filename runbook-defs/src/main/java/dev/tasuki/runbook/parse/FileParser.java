@@ -58,6 +58,8 @@ public final class FileParser {
               new ParsedFile.Body(
                   PartParser.parse(
                       FileKind.GUARD, file, AwsSpelling.inCalls(map, problems), problems)));
+      // Its steps are parsed in the runbooks that extend it.
+      case SKELETON -> Optional.empty();
       case TEXTS -> Optional.of(new ParsedFile.Texts(TextsParser.parse(file, map, problems)));
       case TEST ->
           key.get().value() instanceof Scalar id

@@ -54,6 +54,8 @@ final class RunbookParser {
     String owner = owner();
     var _ = top.word("replaces", Keywords.REPLACED);
     top.skip(LimitsParser.KEY);
+    top.skip(Skeletons.EXTENDS);
+    top.skip(Skeletons.FILL);
     var _ = top.text(DefaultRegion.KEY);
     Optional<String> summary = top.text("summary");
     List<String> symptoms = top.texts("symptoms").stream().map(Scalar::text).toList();
@@ -126,7 +128,8 @@ final class RunbookParser {
       phases.add(phase(PhaseName.STEPS, steps));
     }
     boolean written = phases.stream().anyMatch(phase -> !top.list(phase.name().word()).isEmpty());
-    if (!written) {
+    // If a skeleton could not be filled, the reason has been reported.
+    if (!written && (plain.isPresent() || top.find(Skeletons.EXTENDS).isEmpty())) {
       file.problems.error(
           RunbookError.KEY_MISSING,
           top.place(),

@@ -34,6 +34,10 @@ public record YamlFile(SourceText source, Optional<YamlNode> root, List<Problem>
     return mapping().flatMap(FileKind::key).map(FileKind::of);
   }
 
+  public boolean is(FileKind kind) {
+    return kind().equals(Optional.of(kind));
+  }
+
   /** The value of the key that sets the file's kind: an id, or the language of a translation. */
   public Optional<String> head() {
     return mapping()
@@ -44,7 +48,8 @@ public record YamlFile(SourceText source, Optional<YamlNode> root, List<Problem>
   /** The id of the runbook, block or guard that it defines. */
   public Optional<String> defines() {
     return kind()
-        .filter(kind -> kind != FileKind.TEXTS && kind != FileKind.TEST)
+        .filter(
+            kind -> kind != FileKind.TEXTS && kind != FileKind.TEST && kind != FileKind.SKELETON)
         .flatMap(_ -> head());
   }
 

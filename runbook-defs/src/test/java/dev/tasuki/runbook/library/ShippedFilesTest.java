@@ -120,7 +120,8 @@ final class ShippedFilesTest {
     List<String> names = ShippedFiles.all().stream().map(SourceText::file).toList();
     for (SourceText file : definitions()) {
       String id = file.file().replaceAll("^shipped:|\\.yaml$", "");
-      assertThat(file.content()).containsPattern("(?m)^(runbook|block|guard): " + id + "\\s");
+      assertThat(file.content())
+          .containsPattern("(?m)^(runbook|block|guard|skeleton): " + id + "\\s");
       assertThat(names).containsOnlyOnce(file.file(), "shipped:" + id + ".ja.yaml");
     }
   }

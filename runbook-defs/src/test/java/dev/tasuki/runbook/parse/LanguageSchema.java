@@ -37,6 +37,7 @@ final class LanguageSchema {
     runbook();
     part(FileKind.BLOCK);
     part(FileKind.GUARD);
+    skeleton();
     RunbookTestSchema.define(definitions);
     Map<String, Object> parameter = new LinkedHashMap<>(field("Its value if none is given."));
     parameter.put("formerly", text("An earlier name, under which it may still be given."));
@@ -118,6 +119,12 @@ final class LanguageSchema {
               ref("step")));
     }
     keys.put("steps", list("The body, where it has no phases.", ref("step")));
+    keys.put("extends", id("The skeleton whose steps are the body.", SchemaParts.KEBAB));
+    keys.put(
+        "fill",
+        named(
+            "By the id of a step of the skeleton: keys to set on it, steps that replace it, or omit.",
+            schema("anyOf", List.of(ref("partialStep"), ref("steps"), schema("const", "omit")))));
     Map<String, Object> runbook =
         object(
             FileKind.RUNBOOK.meaning(),
@@ -125,8 +132,8 @@ final class LanguageSchema {
             keys);
     runbook.put(
         "anyOf",
-        List.of(PhaseName.values()).stream()
-            .map(phase -> SchemaParts.required(phase.word()))
+        Stream.concat(Stream.of(PhaseName.values()).map(PhaseName::word), Stream.of("extends"))
+            .map(SchemaParts::required)
             .toList());
     definitions.put("runbook", runbook);
   }
@@ -136,6 +143,19 @@ final class LanguageSchema {
       case PREFLIGHT, DECIDE, VERIFY -> false;
       case STEPS, PROTECT, ACT -> true;
     };
+  }
+
+  private void skeleton() {
+    String meaning = FileKind.SKELETON.meaning();
+    Map<String, Object> keys =
+        schema(
+            "skeleton",
+            id(meaning, SchemaParts.KEBAB),
+            "summary",
+            text("What it is for, in a sentence or two."),
+            "steps",
+            list("The body of the runbooks that extend it.", ref("partialStep")));
+    definitions.put("skeleton", object(meaning, List.of("skeleton", "steps"), keys));
   }
 
   private void part(FileKind kind) {

@@ -54,6 +54,22 @@ final class StepSchema {
     step.put("allOf", List.of(ref("inputsOfAction")));
     definitions.put("step", step);
     definitions.put("steps", list("Steps, in order.", ref("step")));
+    definitions.put("partialStep", partialStep(properties));
+  }
+
+  /** A skeleton and a runbook each have some keys of a step, so no key requires another. */
+  private static Map<String, Object> partialStep(Map<String, Object> ofStep) {
+    Map<String, Object> keys = new LinkedHashMap<>();
+    ofStep.keySet().forEach(key -> keys.put(key, ref("step/properties/" + key)));
+    List.of("steps", "parallel", "choose", "otherwise", "finally")
+        .forEach(key -> keys.put(key, list("Steps, which may be slots.", ref("partialStep"))));
+    keys.put("undo", schema("anyOf", List.of(ref("step/properties/undo"), keys.get("steps"))));
+    keys.put(
+        "slot",
+        SchemaParts.word(
+            "In a skeleton: whether a runbook must fill this step.",
+            List.of("required", "optional")));
+    return object("Some keys of a step.", List.of(), keys);
   }
 
   private static Map<String, Object> is(StepKind kind) {

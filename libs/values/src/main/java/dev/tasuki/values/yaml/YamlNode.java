@@ -100,6 +100,24 @@ public sealed interface YamlNode {
     }
   }
 
+  /** A copy of a node whose problems are all reported at the position of {@code at}. */
+  static YamlNode movedTo(YamlNode node, Scalar at) {
+    return switch (node) {
+      case Scalar it ->
+          new Scalar(
+              at.place(), it.text(), it.style(), it.value(), at.layout().writtenAs(at.text()));
+      case Nothing _ -> new Nothing(at.place());
+      case Listing list ->
+          new Listing(at.place(), list.items().stream().map(item -> movedTo(item, at)).toList());
+      case Mapping map ->
+          new Mapping(
+              at.place(),
+              map.entries().stream()
+                  .map(it -> new Entry((Scalar) movedTo(it.key(), at), movedTo(it.value(), at)))
+                  .toList());
+    };
+  }
+
   /**
    * Converts a node to JSON: strings, numbers, booleans, lists and sorted maps. Null values are
    * dropped from maps and lists.
