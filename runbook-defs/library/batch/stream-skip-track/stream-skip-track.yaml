@@ -16,56 +16,36 @@ parameters:
   bisected: { type: bool, default: false, description: Whether failed batches were split before }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 
-steps:
-  - set: { bisect: '(params.bisected ? "--" : "--no-") + "bisect-batch-on-function-error"' }
-  - set:
-      how: >-
-        translated(fill("{0} still skips records. To go back: aws lambda update-event-source-mapping --uuid {1} --maximum-retry-attempts -1 {2} --region {3}.",
-        params.name, params.mapping, vars.bisect, params.region == "" ? target.region : params.region))
-  - parallel:
-      - steps:
-          - { id: first, title: Wait before the first check, wait: 15m }
-          - id: inForce
-            title: Wait until the retries are set back
-            action: aws.call
-            with: { service: lambda, operation: ListEventSourceMappings, complete: true,
-                    params: { functionName: "${params.name}" } }
-            keep: { skips: 'result.eventSourceMappings.exists(m, m.uuid == params.mapping && m.maximumRetryAttempts == 3)' }
-            until: "!result.skips"
-            status: it still gives up after three retries
-            every: 15m
-            within: 180d
-            on-failure: continue
-          - id: read
-            assert: state.inForce == "done" || failure.inForce == "not-found"
-            message: It is not known whether the measure has ended (${state.inForce} ${failure.inForce}).
-            on-failure: hold
-          - id: ended
-            finish: { outcome: done, message: "The mapping ${params.mapping} has another number of retries, or is gone." }
-      - id: offers                        # it ends before Temporal's usual retention, after which a change would be refused
-        title: Offer to restore the retries
-        when: run.mode == "execute"
-        foreach: { in: [1, 2, 3, 4], as: offer }
-        timeout: 28d
-        on-timeout: continue
-        steps:
-          - { id: later, title: Wait before the next check, wait: '${offer == 1 ? duration("15m") : duration("168h")}' }
-          - id: recovered
-            title: Wait until the function has had calls and no errors for 24 hours
-            action: aws.metric
-            with: { namespace: AWS/Lambda, metric: Errors, statistic: Sum, window: 24h, period: 1h,
-                    dimensions: { FunctionName: '${params.name.split(":")[0]}' } }
-            keep: { calm: result.found && result.sum == 0.0 }
-            until: result.calm
-            status: in the last 24 hours it has failed, or was not called
-            every: 1h
-            within: 30d
-            on-failure: continue
-          - id: restore                   # a run of its own, so that this one goes on however that ends
-            title: Ask for approval to restore the retries
-            when: state.recovered == "done"
-            run: stream-retries-restore
-            wait: false
-            with: { name: "${params.name}", mapping: "${params.mapping}", bisected: "${params.bisected}" }
-            on-failure: continue
-      - { id: owner, run: measure-remind, with: { text: "${vars.how.en}", ja: "${vars.how.ja}" } }
+extends: measure-track
+fill:
+  reminder:
+    - set: { bisect: '(params.bisected ? "--" : "--no-") + "bisect-batch-on-function-error"' }
+    - set:
+        how: >-
+          translated(fill("{0} still skips records. To go back: aws lambda update-event-source-mapping --uuid {1} --maximum-retry-attempts -1 {2} --region {3}.",
+          params.name, params.mapping, vars.bisect, params.region == "" ? target.region : params.region))
+  inForce:
+    title: Wait until the retries are set back
+    action: aws.call
+    with: { service: lambda, operation: ListEventSourceMappings, complete: true,
+            params: { functionName: "${params.name}" } }
+    keep: { skips: 'result.eventSourceMappings.exists(m, m.uuid == params.mapping && m.maximumRetryAttempts == 3)' }
+    until: "!result.skips"
+    status: it still gives up after three retries
+  ended:
+    finish: { outcome: done, message: "The mapping ${params.mapping} has another number of retries, or is gone." }
+  offers:
+    title: Offer to restore the retries
+  recovered:
+    title: Wait until the function has had calls and no errors for 24 hours
+    action: aws.metric
+    with: { namespace: AWS/Lambda, metric: Errors, statistic: Sum, window: 24h, period: 1h,
+            dimensions: { FunctionName: '${params.name.split(":")[0]}' } }
+    keep: { calm: result.found && result.sum == 0.0 }
+    until: result.calm
+    status: in the last 24 hours it has failed, or was not called
+    every: 1h
+  restore:
+    title: Ask for approval to restore the retries
+    run: stream-retries-restore
+    with: { name: "${params.name}", mapping: "${params.mapping}", bisected: "${params.bisected}" }

@@ -4,10 +4,8 @@ summary: argo-rollout-abort が開始します。Git での revert などで Rol
 temporary: Rollout ${params.namespace}/${params.rollout} を中止し、安定版に固定中
 parameters.namespace: 対象の Namespace
 parameters.rollout: Rollout の名前
-first.title: 最初の確認まで待つ
 inForce.title: 次のリリースを待つ
 inForce.status: Rollout は中止されたままです
-read.message: 措置が終わったかどうかを確認できません（${state.inForce} ${failure.inForce}）。
 ended.message: ${params.rollout} は中止状態ではなくなりました。
 words:
   "The Rollout {0}/{1} is still aborted, and its template is the bad one. Revert or fix the release in Git.":

@@ -12,28 +12,19 @@ parameters:
   namespace: { type: name, description: Its namespace }
   rollout: { type: name, description: Name of the Rollout }
 
-steps:
-  - set:
-      how: >-
-        translated(fill("The Rollout {0}/{1} is still aborted, and its template is the bad one. Revert or fix the release in Git.",
-        params.namespace, params.rollout))
-  - parallel:
-      - steps:
-          - { id: first, title: Wait before the first check, wait: 15m }
-          - id: inForce
-            title: Wait for the next release
-            action: kubernetes.get
-            with: { apiVersion: argoproj.io/v1alpha1, kind: Rollout, namespace: "${params.namespace}", name: "${params.rollout}" }
-            keep: { aborted: 'result.?status.?abort.orValue(false) == true' }
-            until: "!result.aborted"
-            status: the Rollout is still aborted
-            every: 15m
-            within: 180d
-            on-failure: continue
-          - id: read
-            assert: state.inForce == "done" || failure.inForce == "not-found"
-            message: It is not known whether the measure has ended (${state.inForce} ${failure.inForce}).
-            on-failure: hold
-          - id: ended
-            finish: { outcome: done, message: "${params.rollout} is no longer aborted." }
-      - { id: owner, run: measure-remind, with: { text: "${vars.how.en}", ja: "${vars.how.ja}" } }
+extends: measure-track
+fill:
+  reminder:
+    - set:
+        how: >-
+          translated(fill("The Rollout {0}/{1} is still aborted, and its template is the bad one. Revert or fix the release in Git.",
+          params.namespace, params.rollout))
+  inForce:
+    title: Wait for the next release
+    action: kubernetes.get
+    with: { apiVersion: argoproj.io/v1alpha1, kind: Rollout, namespace: "${params.namespace}", name: "${params.rollout}" }
+    keep: { aborted: 'result.?status.?abort.orValue(false) == true' }
+    until: "!result.aborted"
+    status: the Rollout is still aborted
+  ended:
+    finish: { outcome: done, message: "${params.rollout} is no longer aborted." }

@@ -6,7 +6,6 @@ parameters.group: グループ名
 parameters.cap: 一時的な最大サイズ
 parameters.earlier: 制限する前の最大サイズ
 parameters.region: リージョン。空なら対象のリージョン
-first.title: 最初の確認まで待つ
 inForce.title: 最大サイズが変更されるのを待つ
 inForce.status: 最大サイズはまだ ${params.cap} です
 ended.message: ${params.group} の最大サイズが変わったか、グループがなくなりました。

@@ -14,24 +14,22 @@ parameters:
   earlier: { type: int, min: 0, description: The maximum size before the cap }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 
-steps:
-  - set:
-      how: >-
-        translated(fill("{0} still cannot grow beyond {1}. Once the cause is fixed: aws autoscaling update-auto-scaling-group --auto-scaling-group-name {0} --max-size {2} --region {3}.",
-        params.group, params.cap, params.earlier, params.region == "" ? target.region : params.region))
-  - parallel:
-      - steps:
-          - { id: first, title: Wait before the first check, wait: 15m }
-          - id: inForce
-            title: Wait until the maximum size is changed
-            action: aws.call
-            with: { service: autoscaling, operation: DescribeAutoScalingGroups, complete: true, region: "${params.region}",
-                    params: { autoScalingGroupNames: ["${params.group}"] } }
-            keep: { capped: "result.autoScalingGroups.exists(g, g.maxSize == params.cap)" }
-            until: "!result.capped"
-            status: the maximum size is still ${params.cap}
-            every: 15m
-            within: 180d
-          - id: ended
-            finish: { outcome: done, message: "${params.group} has another maximum size, or is gone." }
-      - { id: owner, run: measure-remind, with: { text: "${vars.how.en}", ja: "${vars.how.ja}" } }
+extends: measure-track
+fill:
+  reminder:
+    - set:
+        how: >-
+          translated(fill("{0} still cannot grow beyond {1}. Once the cause is fixed: aws autoscaling update-auto-scaling-group --auto-scaling-group-name {0} --max-size {2} --region {3}.",
+          params.group, params.cap, params.earlier, params.region == "" ? target.region : params.region))
+  inForce:
+    title: Wait until the maximum size is changed
+    action: aws.call
+    with: { service: autoscaling, operation: DescribeAutoScalingGroups, complete: true, region: "${params.region}",
+            params: { autoScalingGroupNames: ["${params.group}"] } }
+    keep: { capped: "result.autoScalingGroups.exists(g, g.maxSize == params.cap)" }
+    until: "!result.capped"
+    status: the maximum size is still ${params.cap}
+    on-failure: hold
+  read: omit                              # here "not found" does not show that the measure has ended
+  ended:
+    finish: { outcome: done, message: "${params.group} has another maximum size, or is gone." }

@@ -4,7 +4,6 @@ summary: cost-anomaly-contain が開始します。すべてのインスタン�
 temporary: 'コストのため停止中: ${params.instances.join(", ")}'
 parameters.instances: インスタンスの ID
 parameters.region: リージョン。空なら対象のリージョン
-first.title: 最初の確認まで待つ
 inForce.title: インスタンスが起動または終了されるのを待つ
 inForce.status: '停止中: ${result.left.join(", ")}'
 ended.message: すべてのインスタンスが起動または終了されました。

@@ -3,7 +3,6 @@ title: Namespace の一時的な上限を追跡する
 summary: namespace-cost-cap が開始します。ResourceQuota tasuki-cost-cap がなくなると終了します。それまでは担当者にリマインドします。何も変更しません。
 temporary: ${params.namespace} の Pod 数をクォータ tasuki-cost-cap で制限中
 parameters.namespace: 上限を設けた Namespace
-first.title: 最初の確認まで待つ
 inForce.title: クォータが削除されるのを待つ
 inForce.status: クォータはまだあります
 ended.message: ${params.namespace} のクォータ tasuki-cost-cap はなくなりました。

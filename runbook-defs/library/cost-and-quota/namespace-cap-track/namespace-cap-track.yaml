@@ -11,23 +11,21 @@ temporary: The pods of ${params.namespace} are capped by the quota tasuki-cost-c
 parameters:
   namespace: { type: string, max: 63, description: The namespace that is capped }
 
-steps:
-  - set:
-      how: >-
-        translated(fill("The pods of {0} are still capped. Once the cause is fixed: kubectl delete resourcequota tasuki-cost-cap -n {0}.",
-        params.namespace))
-  - parallel:
-      - steps:
-          - { id: first, title: Wait before the first check, wait: 15m }
-          - id: inForce
-            title: Wait until the quota is deleted
-            action: kubernetes.list
-            with: { apiVersion: v1, kind: ResourceQuota, namespace: "${params.namespace}", fields: metadata.name=tasuki-cost-cap }
-            keep: { quotas: size(result.items) }
-            until: result.quotas == 0
-            status: the quota still exists
-            every: 15m
-            within: 180d
-          - id: ended
-            finish: { outcome: done, message: "${params.namespace} no longer has the quota tasuki-cost-cap." }
-      - { id: owner, run: measure-remind, with: { text: "${vars.how.en}", ja: "${vars.how.ja}" } }
+extends: measure-track
+fill:
+  reminder:
+    - set:
+        how: >-
+          translated(fill("The pods of {0} are still capped. Once the cause is fixed: kubectl delete resourcequota tasuki-cost-cap -n {0}.",
+          params.namespace))
+  inForce:
+    title: Wait until the quota is deleted
+    action: kubernetes.list
+    with: { apiVersion: v1, kind: ResourceQuota, namespace: "${params.namespace}", fields: metadata.name=tasuki-cost-cap }
+    keep: { quotas: size(result.items) }
+    until: result.quotas == 0
+    status: the quota still exists
+    on-failure: hold
+  read: omit                              # here "not found" does not show that the measure has ended
+  ended:
+    finish: { outcome: done, message: "${params.namespace} no longer has the quota tasuki-cost-cap." }

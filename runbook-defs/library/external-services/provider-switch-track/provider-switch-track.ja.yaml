@@ -8,10 +8,8 @@ parameters.configMap: 切り替え用のキーを持つ ConfigMap
 parameters.key: そのキー
 parameters.from: 元の値
 parameters.to: 一時的な値
-first.title: 最初の確認まで待つ
 inForce.title: 元に戻されるのを待つ
 inForce.status: ${params.key} はまだ ${params.to} です
-read.message: 措置が終わったかどうかを確認できません（${state.inForce} ${failure.inForce}）。
 ended.message: ${params.configMap} の ${params.key} は ${params.to} ではなくなりました。
 words:
   "{0}/{1} still uses {2}. To go back, start provider-failover with configMap={3}, key={4}, to={5} and permanent=true.":

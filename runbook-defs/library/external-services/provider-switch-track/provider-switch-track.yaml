@@ -16,28 +16,19 @@ parameters:
   from: { type: string, description: The earlier value }
   to: { type: string, max: 200, description: The temporary value }
 
-steps:
-  - set:
-      how: >-
-        translated(fill("{0}/{1} still uses {2}. To go back, start provider-failover with configMap={3}, key={4}, to={5} and permanent=true.",
-        params.namespace, params.deployment, params.to, params.configMap, params.key, params.from))
-  - parallel:
-      - steps:
-          - { id: first, title: Wait before the first check, wait: 15m }
-          - id: inForce
-            title: Wait until it is switched back
-            action: kubernetes.get
-            with: { apiVersion: v1, kind: ConfigMap, namespace: "${params.namespace}", name: "${params.configMap}" }
-            keep: { switched: 'string(result.?data[?params.key].orValue("")) == params.to' }
-            until: "!result.switched"
-            status: ${params.key} is still ${params.to}
-            every: 15m
-            within: 180d
-            on-failure: continue
-          - id: read
-            assert: state.inForce == "done" || failure.inForce == "not-found"
-            message: It is not known whether the measure has ended (${state.inForce} ${failure.inForce}).
-            on-failure: hold
-          - id: ended
-            finish: { outcome: done, message: "${params.key} of ${params.configMap} is no longer ${params.to}." }
-      - { id: owner, run: measure-remind, with: { text: "${vars.how.en}", ja: "${vars.how.ja}" } }
+extends: measure-track
+fill:
+  reminder:
+    - set:
+        how: >-
+          translated(fill("{0}/{1} still uses {2}. To go back, start provider-failover with configMap={3}, key={4}, to={5} and permanent=true.",
+          params.namespace, params.deployment, params.to, params.configMap, params.key, params.from))
+  inForce:
+    title: Wait until it is switched back
+    action: kubernetes.get
+    with: { apiVersion: v1, kind: ConfigMap, namespace: "${params.namespace}", name: "${params.configMap}" }
+    keep: { switched: 'string(result.?data[?params.key].orValue("")) == params.to' }
+    until: "!result.switched"
+    status: ${params.key} is still ${params.to}
+  ended:
+    finish: { outcome: done, message: "${params.key} of ${params.configMap} is no longer ${params.to}." }

@@ -2,7 +2,6 @@ texts: ja
 title: VPC CNI の予備アドレスの削減を追跡する
 summary: vpc-cni-ip-exhaustion が開始します。アドオンの WARM_IP_TARGET が 2 でなくなると終了します。予備アドレスが少ないと Pod の一斉起動が遅くなるため、それまでは担当者にリマインドします。何も変更しません。
 temporary: 各ノードの予備 IP アドレスを 2 個に削減中
-first.title: 最初の確認まで待つ
 inForce.title: 設定が変更されるのを待つ
 inForce.status: WARM_IP_TARGET はまだ 2 です
 ended.message: VPC CNI の予備アドレスの削減は解除されています。

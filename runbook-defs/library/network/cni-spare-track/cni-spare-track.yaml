@@ -9,23 +9,22 @@ target: cluster
 max-duration: 365d
 temporary: Each node keeps only two spare IP addresses
 
-steps:
-  - set:
-      how: >-
-        translated(fill("The nodes of {0} still keep only two spare addresses, which can hinder a recovery. Once the subnets have room, remove WARM_IP_TARGET and MINIMUM_IP_TARGET from the add-on vpc-cni.", target.eks))
-  - parallel:
-      - steps:
-          - { id: first, title: Wait before the first check, wait: 1h }
-          - id: inForce
-            title: Wait until the setting is changed
-            action: aws.call
-            with: { service: eks, operation: DescribeAddon, params: { clusterName: "${target.eks}", addonName: vpc-cni } }
-            keep:                         # the settings are JSON or YAML
-              lowered: 'result.addon.configurationValues.matches("WARM_IP_TARGET[^A-Za-z0-9]+2([^0-9]|$)")'
-            until: "!result.lowered"
-            status: WARM_IP_TARGET is still 2
-            every: 15m
-            within: 180d
-          - id: ended
-            finish: { outcome: done, message: The VPC CNI no longer has the lowered setting. }
-      - { id: owner, run: measure-remind, with: { text: "${vars.how.en}", ja: "${vars.how.ja}" } }
+extends: measure-track
+fill:
+  reminder:
+    - set:
+        how: >-
+          translated(fill("The nodes of {0} still keep only two spare addresses, which can hinder a recovery. Once the subnets have room, remove WARM_IP_TARGET and MINIMUM_IP_TARGET from the add-on vpc-cni.", target.eks))
+  first: { wait: 1h }
+  inForce:
+    title: Wait until the setting is changed
+    action: aws.call
+    with: { service: eks, operation: DescribeAddon, params: { clusterName: "${target.eks}", addonName: vpc-cni } }
+    keep:                                 # the settings are JSON or YAML
+      lowered: 'result.addon.configurationValues.matches("WARM_IP_TARGET[^A-Za-z0-9]+2([^0-9]|$)")'
+    until: "!result.lowered"
+    status: WARM_IP_TARGET is still 2
+    on-failure: hold
+  read: omit                              # here "not found" does not show that the measure has ended
+  ended:
+    finish: { outcome: done, message: The VPC CNI no longer has the lowered setting. }

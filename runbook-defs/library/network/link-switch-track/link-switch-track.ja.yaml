@@ -11,17 +11,14 @@ parameters.alarm: 障害が起きた回線の CloudWatch アラーム。指定�
 parameters.host: 元の回線に戻した後に応答すべき拠点のサーバー
 parameters.port: そのポート
 parameters.region: リージョン。空なら対象のリージョン
-first.title: 最初の確認まで待つ
 inForce.title: ルートが元に戻されるのを待つ
 inForce.status: '予備回線を経由中: ${result.left.join(", ")}'
-read.message: 措置が終わったかどうかを確認できません（${state.inForce} ${failure.inForce}）。
 ended.message: ${params.backup} への静的ルートはなくなりました。
 offers.title: 元の回線に戻すことを提案
 recovered.title: 元の回線のアラームが 30 分間 OK になるのを待つ
 recovered.status: アラームは 30 分間続けて OK になっていません
 recovered.give-up: ${params.alarm} は回線の状態のアラームではありません。
 restore.title: 元の回線に戻す承認を依頼
-later.title: 次の確認まで待つ
 words:
   "{0} still routes over {1}. To go back, delete these static routes: {2}. Point these at {3}: {4}.":
     "{0} はまだ {1} を経由しています。戻すには、次の静的ルートを削除してください: {2}。次のルートは {3} に向けてください: {4}。"

@@ -6,10 +6,8 @@ parameters.targetGroup: ターゲットグループの ARN
 parameters.id: ターゲットのインスタンス ID または IP アドレス
 parameters.port: そのポート
 parameters.region: リージョン。空なら対象のリージョン
-first.title: 最初の確認まで待つ
 inForce.title: ターゲットが再登録されるのを待つ
 inForce.status: ターゲットは登録解除のままです
-read.message: 措置が終わったかどうかを確認できません（${state.inForce} ${failure.inForce}）。
 ended.message: ${params.id} が再登録されたか、ターゲットグループがなくなりました。
 drained.title: 最初の確認まで待つ
 instance.title: インスタンスが終了されるのを待つ

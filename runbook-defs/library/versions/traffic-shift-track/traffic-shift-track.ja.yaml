@@ -8,10 +8,8 @@ parameters.type: レコードの種類
 parameters.from: 重みを失ったレコードのセット ID
 parameters.to: 引き継いだレコードのセット ID
 parameters.before: 元の重み
-first.title: 最初の確認まで待つ
 inForce.title: トラフィックが戻されるのを待つ
 inForce.status: ${params.from} に重みが付いたことはまだ確認できません
-read.message: 措置が終わったかどうかを確認できません（${state.inForce} ${failure.inForce}）。
 ended.message: ${params.from} に再び重みが付いたか、レコードがなくなりました。
 words:
   "{1} still gets no traffic of {0}; the weights were {3}. Restore them, or start multi-cluster-traffic-failover on the other cluster with from={2}, to={1} and permanent=true.":

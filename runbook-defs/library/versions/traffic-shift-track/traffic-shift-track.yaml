@@ -16,33 +16,24 @@ parameters:
   to: { type: string, max: 128, description: Set identifier of the record that took over }
   before: { type: string, description: The earlier weights }
 
-steps:
-  - set:
-      how: >-
-        translated(fill("{1} still gets no traffic of {0}; the weights were {3}. Restore them, or start multi-cluster-traffic-failover on the other cluster with from={2}, to={1} and permanent=true.",
-        params.name, params.from, params.to, params.before))
-  - parallel:
-      - steps:
-          - { id: first, title: Wait before the first check, wait: 15m }
-          - id: inForce
-            title: Wait until the traffic is moved back
-            action: aws.call
-            with: { service: route53, operation: ListResourceRecordSets, limit: 100,
-                    params: { hostedZoneId: "${params.zone}", startRecordName: "${params.name}", startRecordType: "${params.type}" } }
-            keep:
-              drained: >-
-                result.resourceRecordSets.exists(r, r.name == params.name + "." && r.type == params.type
-                && r.setIdentifier == params.from && r.weight == 0)
-              whole: '!result.truncated || result.resourceRecordSets.exists(r, r.name != params.name + "." || r.type != params.type)'
-            until: result.whole && !result.drained
-            status: ${params.from} is not seen to have a weight
-            every: 15m
-            within: 180d
-            on-failure: continue
-          - id: read
-            assert: state.inForce == "done" || failure.inForce == "not-found"
-            message: It is not known whether the measure has ended (${state.inForce} ${failure.inForce}).
-            on-failure: hold
-          - id: ended
-            finish: { outcome: done, message: "${params.from} has a weight again, or its record is gone." }
-      - { id: owner, run: measure-remind, with: { text: "${vars.how.en}", ja: "${vars.how.ja}" } }
+extends: measure-track
+fill:
+  reminder:
+    - set:
+        how: >-
+          translated(fill("{1} still gets no traffic of {0}; the weights were {3}. Restore them, or start multi-cluster-traffic-failover on the other cluster with from={2}, to={1} and permanent=true.",
+          params.name, params.from, params.to, params.before))
+  inForce:
+    title: Wait until the traffic is moved back
+    action: aws.call
+    with: { service: route53, operation: ListResourceRecordSets, limit: 100,
+            params: { hostedZoneId: "${params.zone}", startRecordName: "${params.name}", startRecordType: "${params.type}" } }
+    keep:
+      drained: >-
+        result.resourceRecordSets.exists(r, r.name == params.name + "." && r.type == params.type
+        && r.setIdentifier == params.from && r.weight == 0)
+      whole: '!result.truncated || result.resourceRecordSets.exists(r, r.name != params.name + "." || r.type != params.type)'
+    until: result.whole && !result.drained
+    status: ${params.from} is not seen to have a weight
+  ended:
+    finish: { outcome: done, message: "${params.from} has a weight again, or its record is gone." }

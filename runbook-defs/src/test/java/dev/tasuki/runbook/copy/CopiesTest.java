@@ -66,6 +66,23 @@ final class CopiesTest {
   }
 
   @Test
+  void anOutdatedTranslationIsAlsoFoundInWhatFillsASkeleton() throws IOException {
+    SortedMap<String, String> files = ShippedCopy.files("namespace-cap-track", "ours");
+    Path copy = folder.resolve("ours.yaml");
+    Files.writeString(
+        copy, files.getOrDefault("ours.yaml", "").replace("still exists", "is there"));
+    Files.writeString(folder.resolve("ours.ja.yaml"), files.get("ours.ja.yaml"));
+    Files.writeString(
+        Origin.beside(copy), new Origin("namespace-cap-track", "ours", "1", files).json());
+
+    assertThat(ShippedCopy.shared(files)).containsExactly("measure-track");
+    assertThat(CopyCheck.warnings(copy))
+        .extracting(Problem::message)
+        .containsExactly(
+            "the original of \"inForce.status\" has changed, and this translation has not");
+  }
+
+  @Test
   void aDamagedOriginIsWarnedOf() throws IOException {
     Path copy = copied("", "");
     Files.writeString(Origin.beside(copy), "<<<<<<< HEAD");
