@@ -156,7 +156,12 @@ class WorkloadFixesTest {
         .containsExactly(
             new Cause.QuotaLimit("limits.memory", "1Gi", "3072Mi"),
             new Cause.QuotaLimit("pods", "1", "3"));
-    assertThat(cause.fix().field()).isEqualTo("/spec/hard/limits.memory");
+    assertThat(cause.fix().field()).isEqualTo("/spec/hard");
+    assertThat(cause.fix().after())
+        .isEqualTo("{\"limits.cpu\":\"8\",\"limits.memory\":\"3072Mi\",\"pods\":\"3\"}");
+    assertThat(cause.offer().runbook()).isEqualTo("workload-diagnose");
+    assertThat(cause.offer().title().english())
+        .isEqualTo("Raise ResourceQuota/few to limits.memory=3072Mi, pods=3");
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.tasuki.diagnosis.rule.admission;
 
 import static dev.tasuki.diagnosis.change.TemplateFields.RESOURCES;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Cause;
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Change;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** A ResourceQuota is used up, or demands resources that the pods do not declare. */
 public final class QuotaRefuses implements WorkloadRule {
@@ -98,13 +100,30 @@ public final class QuotaRefuses implements WorkloadRule {
       exhausted.add(new Cause.QuotaLimit(resource, limit, written(resource, needed)));
     }
     if (!exhausted.isEmpty()) {
-      Cause.QuotaLimit first = exhausted.getFirst();
-      suspect
-          .limits(exhausted)
-          .fix(
-              ProposedFix.raiseQuota(quota, first.resource(), first.needed())
-                  .thenRestart(workload));
+      suspect.limits(exhausted).fix(raise(quota, exhausted).thenRestart(workload));
     }
+  }
+
+  /** Raises all limits in one change. A fix in Git edits one value, so it gets only the first. */
+  private static ProposedFix raise(ApiObject quota, List<Cause.QuotaLimit> exhausted) {
+    Cause.QuotaLimit first = exhausted.getFirst();
+    ProposedFix ofFirst = ProposedFix.raiseQuota(quota, first.resource(), first.needed());
+    if (exhausted.size() == 1) {
+      return ofFirst;
+    }
+    ObjectNode hard = quota.at("/spec/hard").deepCopy();
+    exhausted.forEach(limit -> hard.put(limit.resource(), limit.needed()));
+    String raised =
+        exhausted.stream()
+            .map(limit -> limit.resource() + "=" + limit.needed())
+            .collect(Collectors.joining(", "));
+    return ProposedFix.suggest(
+            quota,
+            "/spec/hard",
+            hard,
+            Text.of("fix-title.raise-quota", quota.id(), raised),
+            Text.of("diagnosis.fix-quota", "spec.hard", raised))
+        .orElse(ofFirst);
   }
 
   private static String written(String resource, double amount) {
