@@ -25,3 +25,4 @@ finding.message: 実行すると ${vars.image} を設定します。誰がタグ
 pinned.message: >-
   ${vars.name} の Pod は ${vars.image} で正常です。${steps.harm.summary.ja}イメージを Git にも反映してください。
 gone.message: 障害はすでに解消しているため、何も変更していません。
+trace.title: 診断時に応答が遅かった場合は Git を読み取り

@@ -86,7 +86,17 @@ cases:
         { workload: Deployment/api, failing: 1, managedBy: { tool: argocd, name: shop }, fault: { pod: api-2, container: api, status: ImagePullBackOff } }
       why: { workload: Deployment/api, causes: [{ kind: image-missing, related: true, workload: Deployment/api, managedBy: { tool: argocd },
              fix: { action: roll-back, namespace: shop, object: Deployment/api, toRevision: 3 } }] }
+      trace: { way: git }
     expect: { outcome: handed-over, proposes: { runbook: gitops-fix }, ran: [] }
+
+  - name: a release that Git turns out not to fix goes to release-rollback
+    answers:
+      kubernetes.workload:
+        { workload: Deployment/api, failing: 1, managedBy: { tool: argocd, name: shop }, fault: { pod: api-2, container: api, status: ImagePullBackOff } }
+      why: { workload: Deployment/api, causes: [{ kind: image-missing, related: true, workload: Deployment/api, managedBy: { tool: argocd },
+             fix: { action: roll-back, namespace: shop, object: Deployment/api, toRevision: 3 } }] }
+      trace: { way: pause, deployer: { kind: Application, name: shop, pauseHolds: true } }
+    expect: { outcome: handed-over, proposes: { runbook: release-rollback }, ran: [] }
 
   - name: an execution says so if the fault is already gone
     answers: { why: { clear: true } }

@@ -48,6 +48,16 @@ preflight:
     finish: { outcome: no-action, finding: true }
   - { id: app, action: kubernetes.workload, with: { namespace: "${params.namespace}", of: "${params.workload}" } }
   - set: { name: steps.app.workload, fault: steps.app.fault, release: steps.app.release, cause: "steps.why.causes[0]" }
+  - id: trace
+    title: Read Git, if it was too slow for the diagnosis
+    when: vars.cause.fix.action == "roll-back" && vars.cause.offer == steps.why.offer && steps.why.offer.provisional
+    action: git.trace
+    with: { namespace: "${vars.cause.fix.namespace}", object: "${vars.cause.fix.object}", action: "${vars.cause.fix.action}",
+            container: "${vars.cause.fix.container}", toRevision: "${vars.cause.fix.toRevision}", value: "${vars.cause.fix.after}" }
+    on-failure: continue
+  - id: notInGit
+    when: steps.trace.way.orValue("git") != "git"
+    finish: { outcome: handed-over, finding: true, offer: "${steps.trace.value().offer}" }
   - id: other
     when: >-
       !vars.cause.kind.startsWith("image-") || vars.cause.workload != vars.name

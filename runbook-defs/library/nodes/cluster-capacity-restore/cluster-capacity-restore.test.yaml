@@ -56,6 +56,12 @@ cases:
       ofPod: { causes: [{ kind: node-down, related: true, object: Node/n1, fix: { action: manual } }] }
     responders: []
     expect: { outcome: handed-over, proposes: { runbook: node-replace }, ran: [] }
+  - name: a role that may not diagnose the pod still gets the finding
+    answers:
+      why: { finding: { en: Karpenter is down. }, fix: { action: diagnose-pod, namespace: kube-system, name: karpenter-6d9f-x2x4z } }
+      ofPod: { error: denied }
+    responders: []
+    expect: { outcome: handed-over, message: Karpenter is down., ran: [] }
   - name: an alert of Karpenter gives its NodePool
     alert: { name: KarpenterNodepoolNearCapacity, labels: { cluster: prod-a, namespace: kube-system, job: karpenter, nodepool: general } }
     expect: { starts: { start: propose, params: { pool: general } } }

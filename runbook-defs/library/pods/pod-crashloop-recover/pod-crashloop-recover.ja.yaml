@@ -35,3 +35,4 @@ finding.fix: '${steps.why.offer.title.ja}'
 finding.message: >-
   発報中のアラート: ${listed(steps.around.awsIssues + steps.around.alerts, "確認できたものなし")}。
 gone.message: 障害はすでに解消しているため、何も変更していません。
+trace.title: 診断時に応答が遅かった場合は Git を読み取り

@@ -183,7 +183,17 @@ cases:
         causes:
           - { kind: release, related: true, managedBy: { tool: flux, name: shop },
               fix: { action: roll-back, namespace: shop, object: Deployment/api, toRevision: 40 } }
+      trace: { way: git }
     expect: { outcome: handed-over, proposes: { runbook: gitops-fix }, ran: [] }
+
+  - name: a release that Git turns out not to fix goes to release-rollback
+    answers:
+      why:
+        causes:
+          - { kind: release, related: true, managedBy: { tool: argocd, name: shop },
+              fix: { action: roll-back, namespace: shop, object: Deployment/api, toRevision: 40 } }
+      trace: { way: pause, deployer: { kind: Application, name: shop, pauseHolds: true } }
+    expect: { outcome: handed-over, proposes: { runbook: release-rollback }, ran: [] }
 
   - name: a team's row does not stop an execution
     answers:

@@ -72,6 +72,18 @@ decide:
       badRelease: >-
         params.setting == "" && vars.fix == "roll-back" && vars.cause.fix.toRevision == vars.release.previous
         && fixChoice(vars.cause) != "reverted"
+  - id: trace
+    title: Read Git, if it was too slow for the diagnosis
+    when: >-
+      params.setting == "" && vars.fix in ["roll-back", "raise-memory"]
+      && vars.cause.offer == steps.why.offer && steps.why.offer.provisional
+    action: git.trace
+    with: { namespace: "${vars.cause.fix.namespace}", object: "${vars.cause.fix.object}", action: "${vars.cause.fix.action}",
+            container: "${vars.cause.fix.container}", toRevision: "${vars.cause.fix.toRevision}", value: "${vars.cause.fix.after}" }
+    on-failure: continue
+  - id: notInGit
+    when: steps.trace.way.orValue("git") != "git"
+    finish: { outcome: handed-over, finding: true, offer: "${steps.trace.value().offer}" }
   - id: database                          # finding a lock ends the run
     when: run.mode == "diagnose" && steps.why.mayBeLock && params.setting == ""
     run: db-sessions-check

@@ -22,7 +22,9 @@ steps:
     keep:
       quota: result.causes.filter(c, size(c.limits) > 0).map(c, c.object.split("/")[1])[?0].orValue("")
       limits: result.causes.filter(c, size(c.limits) > 0).map(c, c.limits)[?0].orValue([])
-      partial: result.moreCauses > 0 || result.unread.exists(u, u.why in ["slow", "failed"])
+      partial: >-
+        result.moreCauses > 0
+        || result.unread.exists(u, u.why in ["slow", "failed"] || u.what.matches("/(Deployment|ReplicaSet|ResourceQuota)$"))
   - id: scalers
     action: kubernetes.list
     with: { kind: HorizontalPodAutoscaler, namespace: "${params.namespace}" }

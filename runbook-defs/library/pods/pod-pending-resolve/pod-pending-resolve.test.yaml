@@ -19,14 +19,14 @@ cases:
   - name: diagnose names the limits that nobody has raised since
     mode: diagnose
     expect: { outcome: done, ran: [], message: "would raise pods 3 → 6." }
-  - name: a quota is raised to what the pods need
+  - name: a quota is raised by the given percentage
+    params: { percent: 10 }
     answers:
       scalers: {}
       diagnosis: { causes: [{ kind: quota, object: ResourceQuota/compute, limits: [{ resource: pods, limit: "3", needed: "6" }] }] }
     responders: [{ at: limits, by: hanako, approve: true }, { at: limits, by: taro, approve: true }]
-    expect: { outcome: done, inputs: { limits.0/raise: { patch: { spec: { hard: { pods: "6" } } } } } }
+    expect: { outcome: done, inputs: { limits.0/raise: { patch: { spec: { hard: { pods: "4" } } } } } }
   - name: a quota is raised, and an undo sets it back
-    params: { percent: 50 }
     answers: { placed: { error: denied } }
     responders:
       - { at: limits, by: hanako, approve: true }
@@ -99,6 +99,18 @@ cases:
       pending-still/latest/scalers: [{ items: [{ limited: true, maxReplicas: 5, currentReplicas: 5 }] }, {}]
     responders: [{ at: widen, by: hanako, approve: true }]
     expect: { outcome: no-action, ran: [], message: waits any more }
+  - name: a quota that cannot be read again is not taken to have room
+    answers: { scalers: {}, diagnosis: { unread: [{ what: shop/ResourceQuota, why: denied }] } }
+    responders: [{ at: limits, by: hanako, approve: true }, { at: limits, by: taro, approve: true }]
+    expect: { outcome: done, ran: [limits.0/raise] }
+  - name: a quota that Git deploys goes to gitops-fix
+    mode: diagnose
+    answers:
+      why:
+        causes:
+          - { kind: quota, related: true, object: ResourceQuota/compute, limits: [{ resource: pods, limit: "3", needed: "6" }],
+              managedBy: { tool: flux }, fix: { action: raise-quota, namespace: shop, object: ResourceQuota/compute } }
+    expect: { outcome: handed-over, proposes: { runbook: gitops-fix }, ran: [] }
   - name: an alert names its autoscaler
     alert: { name: KubeHpaMaxedOut, labels: { cluster: prod-a, namespace: shop, horizontalpodautoscaler: api } }
     expect: { starts: { params: { autoscaler: api } } }

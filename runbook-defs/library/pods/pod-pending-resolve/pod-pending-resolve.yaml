@@ -4,7 +4,7 @@ category: pods
 owner: "@platform-sre"
 summary: >-
   Finds out what keeps the pods of a namespace from running. After approval, it makes the first change that applies: it
-  raises an exhausted ResourceQuota to what the pods need, adds nodes to the managed node group that you specify, or
+  raises an exhausted ResourceQuota, adds nodes to the managed node group that you specify, or
   raises an autoscaler that is at its maximum. The change stays, so commit it to Git too. If KEDA, Argo CD or Flux would
   revert it, and for other causes such as taints, affinities, cordoned nodes and volumes, it offers what the table of
   fixes names. It deletes no pods and relaxes no disruption budgets.
@@ -24,8 +24,8 @@ parameters:
   workload: { type: string, default: "", pattern: "((Deployment|StatefulSet|DaemonSet|Job|Pod)/[-a-z0-9.]+)?", description: "Such as Pod/NAME; empty for the whole namespace" }
   nodegroup: { type: string, default: "", max: 63, description: The managed node group that may grow }
   autoscaler: { type: string, default: "", max: 253, description: The HorizontalPodAutoscaler; empty for the first at its maximum }
-  percent: { type: int, optional: true, min: 1, max: 50,
-             description: "The increase, in percent; by default what the diagnosis proposes, or else 50" }
+  percent: { type: int, default: 50, min: 1, max: 50,
+             description: "The increase, in percent. At 50, a diagnosis and its button take the value that the diagnosis proposes" }
 triggers:
   - source: any
     when: alert.failure in ["pod-not-ready", "quota-full", "hpa-limited", "daemonset-not-scheduled"]
@@ -51,18 +51,22 @@ preflight:
       quotas: steps.why.causes.filter(c, size(c.limits) > 0)
       noRoom: steps.why.causes.filter(c, c.kind == "no-room")
       atMaximum: steps.why.causes.filter(c, c.kind == "autoscaler-at-maximum")
-  - { id: it, when: size(vars.atMaximum) > 0, run: pending-state, with: { namespace: "${params.namespace}" } }
+  - id: hasRoom
+    when: size(vars.quotas + vars.noRoom + vars.atMaximum) == 0
+    finish: { outcome: handed-over, finding: true, offer: "${steps.why.offer}" }
+  - { id: it, run: pending-state, with: { namespace: "${params.namespace}" } }
 
 decide:
   - set:                                  # more replicas help only where there is room for them
-      scalers: steps.it.scalers.orValue([]).filter(h, params.autoscaler in ["", h.name] && steps.it.waiting.orValue(0) == 0)
+      scalers: steps.it.scalers.filter(h, params.autoscaler in ["", h.name] && steps.it.waiting == 0)
   - set:
       causes: >-
         vars.quotas + vars.noRoom + vars.atMaximum.filter(c, c.object.split("/")[1] == vars.scalers[?0].name.orValue(""))
       lacking: 'size(vars.quotas) > 0 ? "quota" : size(vars.noRoom) > 0 ? "nodes" : size(vars.scalers) > 0 ? "autoscaler" : ""'
   - set:                                  # in a whole namespace, another workload's failure must not hide this cause
       offer: 'params.workload == "" && size(vars.causes) > 0 ? vars.causes[0].offer : steps.why.offer'
-      insisted: 'vars.lacking == "nodes" ? params.nodegroup != "" : params.percent.hasValue()'
+      insisted: >-                        # the parameters decide how much is added, and not the diagnosis
+        vars.lacking == "nodes" ? params.nodegroup != "" : params.percent != 50 || run.mode != "diagnose" && !run.offered
   - set:
       offered: >-                         # the table of fixes offers the very change that this runbook makes
         size(vars.causes) > 0 && vars.causes[0].offer == vars.offer && vars.offer.runbook == "workload-diagnose"
@@ -74,16 +78,15 @@ decide:
     when: vars.lacking == "" || run.mode == "diagnose" && !vars.offered && !vars.insisted
     finish: { outcome: handed-over, finding: true, offer: "${vars.offer}" }
   - set:
-      percent: params.percent.orValue(50)
       quota: 'vars.lacking == "quota" ? vars.quotas[0].object.split("/")[1] : ""'
       limits: >-                          # a percentage is rounded up to a whole core, byte or piece
         vars.quotas[?0].limits.orValue([]).map(l, {"resource": l.resource, "limit": l.limit, "raised":
-        params.percent.optMap(p, string((int(quantity(l.limit) * double(100 + p)) + 99) / 100)).orValue(l.needed)})
+        vars.insisted ? string((int(quantity(l.limit) * double(100 + params.percent)) + 99) / 100) : l.needed})
   - set:
       raises: vars.limits.map(l, l.resource + " " + l.limit + " → " + l.raised).join(", ")
       maxReplicas: >-
         vars.lacking != "autoscaler" ? 0 : vars.offered && !vars.insisted ? int(vars.causes[0].fix.after)
-        : (vars.scalers[0].maxReplicas * (100 + vars.percent) + 99) / 100
+        : (vars.scalers[0].maxReplicas * (100 + params.percent) + 99) / 100
   - id: control
     when: vars.lacking != "nodes"
     action: kubernetes.controllers
@@ -102,7 +105,7 @@ decide:
       fix: '${vars.insisted ? fill("Make room in {0}", params.namespace) : vars.offer.title.en}'
       finding: true
       message: >-
-        ${vars.lacking == "nodes" ? fill("This run would add {0} % to {1}.", string(vars.percent), params.nodegroup)
+        ${vars.lacking == "nodes" ? fill("This run would add {0} % to {1}.", string(params.percent), params.nodegroup)
         : vars.lacking == "quota" ? fill("This run would raise {0}.", vars.raises)
         : fill("This run would raise the maximum of {0} to {1}.", vars.scalers[0].name, string(vars.maxReplicas))}
 
@@ -134,7 +137,7 @@ act:
   - id: nodes
     when: vars.lacking == "nodes"
     run: pending-add-nodes
-    with: { nodegroup: "${params.nodegroup}", percent: "${vars.percent}" }
+    with: { nodegroup: "${params.nodegroup}", percent: "${params.percent}" }
   - id: widen
     title: Raise the autoscaler's maximum
     when: vars.lacking == "autoscaler"

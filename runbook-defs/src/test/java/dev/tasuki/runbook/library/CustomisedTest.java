@@ -91,6 +91,29 @@ final class CustomisedTest {
         .isEqualTo(load("").find("node-retire").orElseThrow().pin().digest());
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "pod-pending-resolve,params.percent > 20 && steps.it.waiting > 0",
+    "pod-crashloop-recover,steps.trace.way.hasValue()",
+    "image-pull-recover,steps.trace.way.hasValue()"
+  })
+  void ownStepsCanReadReleasedParametersAndOutputs(String runbook, String condition)
+      throws IOException {
+    String settings =
+        "  %s: { steps: { before-change: [{ run: preflight, when: '%s' }] } }"
+            .formatted(runbook, condition);
+    Path file =
+        Files.writeString(
+            folder.resolve("tasuki.yml"),
+            INSTALLATION.replace("node-replace, node-retire", runbook) + settings);
+    Library library =
+        Library.load(
+            ConfigurationReader.read(file, new TreeMap<>()).configuration().orElseThrow(),
+            StandardCatalogue.get());
+
+    assertThat(Json.write(library.find(runbook).orElseThrow().definition())).contains(condition);
+  }
+
   @Test
   void theNarrowestSettingHoldsAlsoForAChildOnItsOwnTarget() throws IOException {
     Library library = load(BY_TARGET + "parent: { limits: { notReadyPercent: 33 } }");

@@ -3,6 +3,7 @@ package dev.tasuki.e2e.fixes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.activities.dispatch.HandlerList;
+import dev.tasuki.activities.kubernetes.EventsHandler;
 import dev.tasuki.activities.kubernetes.control.ControllersHandler;
 import dev.tasuki.activities.kubernetes.object.GetObjectHandler;
 import dev.tasuki.activities.kubernetes.object.ListObjectsHandler;
@@ -72,6 +73,7 @@ final class RecordedRuns {
             List.of(
                 new InspectWorkloadHandler(cluster, snapshot::at),
                 new ControllersHandler(cluster),
+                new EventsHandler(cluster, snapshot::at),
                 new GetObjectHandler(cluster),
                 new ListObjectsHandler(cluster)),
             Set.of());
