@@ -129,7 +129,8 @@ public final class DiagnoseCommand extends OutputCommand {
 
   @Override
   public ExitCode execute() throws ReflectiveOperationException {
-    String request = Json.write(request());
+    List<TeamRow> rows = terminal().configurationFile(config).map(this::teamRows).orElse(List.of());
+    String request = Json.write(request(rows));
     if (Boolean.getBoolean(IN_THIS_JVM)) {
       // It ends the JVM with its exit code.
       Class.forName(Program.DIAGNOSE.mainClass())
@@ -139,7 +140,7 @@ public final class DiagnoseCommand extends OutputCommand {
     return ExitCode.ofChild(work(Program.DIAGNOSE, all ? "320m" : "1g", List.of(request)));
   }
 
-  DiagnoseRequest request() {
+  DiagnoseRequest request(List<TeamRow> teamRows) {
     Optional<String> target = withNamespace();
     if (all && (target.isPresent() || snapshot.isPresent())) {
       throw wrongUsage("cli.diagnose.all");
@@ -181,7 +182,7 @@ public final class DiagnoseCommand extends OutputCommand {
         all,
         prometheus,
         labels(),
-        terminal().configurationFile(config).map(this::teamRows).orElse(List.of()));
+        teamRows);
   }
 
   /** Mistakes end the command only if the file was named, since it works without one. */

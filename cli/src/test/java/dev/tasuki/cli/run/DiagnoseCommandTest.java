@@ -14,7 +14,8 @@ final class DiagnoseCommandTest {
   void aKindHasTheNamesThatKubectlTakes() {
     for (String kind : List.of("Deployment", "deploy", "deployments", "deployment.apps")) {
       DiagnoseRequest request =
-          CommandLine.populateCommand(new DiagnoseCommand(), "shop/" + kind + "/api").request();
+          CommandLine.populateCommand(new DiagnoseCommand(), "shop/" + kind + "/api")
+              .request(List.of());
       assertThat(request.namespace()).contains("shop");
       assertThat(request.of()).isEqualTo("Deployment/api");
     }
