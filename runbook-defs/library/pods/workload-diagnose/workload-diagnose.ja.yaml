@@ -36,7 +36,8 @@ fixed.message: >-
 around.title: 周辺の状況を確認
 elsewhere.title: 対応表が示すランブックとともに引き継ぐ
 trace.title: 診断時に応答が遅かった場合は Git を読み取り
-offered.message: ${vars.awsNote.ja}
+notInGit.message: ${vars.faultyCommit.ja}
+offered.message: ${vars.faultyCommit.ja}${vars.awsNote.ja}
 last.title: ほかに残っている問題を確認
 before.title: 診断結果を証跡として保全
 nodes.title: ノードへの Pod の配置を許可

@@ -195,8 +195,8 @@ cases:
   - name: a fault in a declared repository goes to gitops-fix
     answers:
       why: { causes: [{ kind: service-selector, related: true, managedBy: { tool: flux }, fix: { action: set-field, namespace: shop, object: Service/api } }] }
-      trace: { way: git }
-    expect: { outcome: handed-over, proposes: { runbook: gitops-fix, params: { workload: Service/frontend } }, ran: [] }
+      trace: { way: git, origin: { en: Commit 500e9de changed it. } }
+    expect: { outcome: handed-over, message: Commit 500e9de, proposes: { runbook: gitops-fix, params: { workload: Service/frontend } }, ran: [] }
 
   - name: without the repository, the sync that broke a Service goes to release-rollback
     answers:

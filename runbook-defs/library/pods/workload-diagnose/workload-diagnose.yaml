@@ -123,11 +123,15 @@ decide:
                 field: "${vars.fix.field}", container: "${vars.fix.container}", toRevision: "${vars.fix.toRevision}",
                 value: "${vars.fix.after}" }
         on-failure: continue
+      - set:
+          faultyCommit: translated(steps.trace.origin.optMap(o, o.en).orValue(""))
       - id: notInGit
         when: steps.trace.way.orValue("git") != "git"
-        finish: { outcome: handed-over, finding: true, offer: "${steps.trace.value().offer}" }
+        finish: { outcome: handed-over, finding: true, offer: "${steps.trace.value().offer}",
+                  message: "${vars.faultyCommit.en}" }
       - id: offered
-        finish: { outcome: handed-over, finding: true, offer: "${vars.offer}", message: "${vars.awsNote.en}" }
+        finish: { outcome: handed-over, finding: true, offer: "${vars.offer}",
+                  message: "${vars.faultyCommit.en} ${vars.awsNote.en}" }
 
   # The table names this runbook. A diagnosis ends here, with a button that executes it.
   - id: finding

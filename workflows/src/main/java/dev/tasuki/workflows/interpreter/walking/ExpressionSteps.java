@@ -77,7 +77,9 @@ final class ExpressionSteps {
           offer
               .map(
                   it ->
-                      (inLanguageOf(finish, it.note()) + " " + written).strip().replace("。 ", "。"))
+                      (inLanguageOf(finish, it.note()) + " " + written.strip())
+                          .strip()
+                          .replace("。 ", "。"))
               .orElse(written);
       Text message =
           finish.finding().isPresent()
