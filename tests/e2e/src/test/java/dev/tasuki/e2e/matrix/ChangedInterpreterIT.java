@@ -9,11 +9,14 @@ import dev.tasuki.sandbox.fake.Barrier;
 import dev.tasuki.sandbox.fake.Moment;
 import dev.tasuki.sandbox.process.Await;
 import io.temporal.api.enums.v1.EventType;
-import io.temporal.api.enums.v1.WorkflowTaskFailedCause;
-import io.temporal.api.history.v1.HistoryEvent;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -61,8 +64,7 @@ final class ChangedInterpreterIT {
               PATIENCE,
               () -> {
                 boolean nobody = rig.person(PARKED).look().isEmpty();
-                return nobody
-                    && rig.chronicle().events(SLEEPING).stream().anyMatch(this::brokenReplay);
+                return nobody && brokenReplay(rig.worker("b").log());
               });
       assertThat(refused).as("the replay breaks: %s", rig.chronicle().events(SLEEPING)).isTrue();
       assertThat(ALL.stream().mapToLong(rig.ledger::asked).sum())
@@ -74,10 +76,17 @@ final class ChangedInterpreterIT {
     }
   }
 
-  private boolean brokenReplay(HistoryEvent event) {
-    return event.getEventType() == EventType.EVENT_TYPE_WORKFLOW_TASK_FAILED
-        && event.getWorkflowTaskFailedEventAttributes().getCause()
-            == WorkflowTaskFailedCause.WORKFLOW_TASK_FAILED_CAUSE_NON_DETERMINISTIC_ERROR;
+  /**
+   * The history keeps only a task's first attempt, which may time out on a worker that is starting.
+   */
+  private static boolean brokenReplay(Path log) {
+    try {
+      return Pattern.compile("WorkflowId=" + SLEEPING + ",.*\\R.*NonDeterministicException")
+          .matcher(Files.readString(log, StandardCharsets.ISO_8859_1))
+          .find();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private static void standStill(Rig rig) {
