@@ -105,7 +105,7 @@ public final class Linker {
                       runbooks.put(use.id(), parsed);
                       open.addAll(new Names(parsed, Optional.empty()).all());
                     });
-        case BLOCK, TEST, TEXTS -> {}
+        case BLOCK, SKELETON, TEST, TEXTS -> {}
       }
     }
     return new Linked(own.parsed(), !directory.holds(file), guards, runbooks, uses);
