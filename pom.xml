@@ -62,6 +62,7 @@
     <cel.version>0.14.0</cel.version>
     <java-diff-utils.version>4.18</java-diff-utils.version>
     <jgit.version>7.8.1.202611041320-r</jgit.version>
+    <sshd.version>2.20.1</sshd.version>
     <re2j.version>1.8</re2j.version>
     <snakeyaml-engine.version>2.10</snakeyaml-engine.version>
     <!-- What dev.cel is generated for; code generated for 3.25, as Temporal's, runs on it too, not the other way round. -->
@@ -303,6 +304,17 @@
         <groupId>org.eclipse.jgit</groupId>
         <artifactId>org.eclipse.jgit</artifactId>
         <version>${jgit.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.sshd</groupId>
+        <artifactId>sshd-core</artifactId>
+        <version>${sshd.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>org.slf4j</groupId>
+            <artifactId>jcl-over-slf4j</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.snakeyaml</groupId>
