@@ -18,5 +18,8 @@ public enum Repeat {
   PROBE,
   /** Nobody but a person can tell. */
   @JsonProperty("ask")
-  ASK
+  ASK,
+  /** The work goes on at its place without a worker: attach to it again, and take its result. */
+  @JsonProperty("attach")
+  ATTACH
 }

@@ -64,7 +64,7 @@ final class LostAttempts {
           probe(node, step);
         }
       }
-      case PROBE -> probe(node, step);
+      case PROBE, ATTACH -> probe(node, step);
       case ASK -> askWhatHappened(node, Text.of("lost-attempt.uncheckable", lost(step)));
     }
   }
@@ -150,7 +150,7 @@ final class LostAttempts {
     }
     switch (run.facts(node).repeat()) {
       case SAFE, TOKEN -> {}
-      case PROBE, ASK -> step.unknown = false;
+      case PROBE, ASK, ATTACH -> step.unknown = false;
     }
     repeat(node);
   }

@@ -36,7 +36,7 @@ final class HeldInputs {
       case STEP -> Optional.empty();
       case UNKNOWN ->
           switch (run.facts(node).repeat()) {
-            case PROBE, ASK -> Optional.empty();
+            case PROBE, ASK, ATTACH -> Optional.empty();
             case SAFE, TOKEN -> Optional.of(Text.of("retry.may-have-happened"));
           };
       case GATE ->

@@ -1,0 +1,31 @@
+package dev.tasuki.activities.script;
+
+import java.util.Collections;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+/**
+ * A script with all that it needs to start.
+ *
+ * @param interpreter the command and its arguments, to which the script's file is appended
+ * @param secrets variables whose values must not appear in a command line, specification or log
+ * @param timeLimit after which the place itself stops the script, in case no worker comes back
+ */
+public record ScriptLaunch(
+    List<String> interpreter,
+    String text,
+    Map<String, String> variables,
+    Map<String, String> secrets,
+    Duration timeLimit) {
+  public ScriptLaunch {
+    interpreter = List.copyOf(interpreter);
+    variables = Collections.unmodifiableSortedMap(new TreeMap<>(variables));
+    secrets = Collections.unmodifiableSortedMap(new TreeMap<>(secrets));
+  }
+
+  @Override
+  public String toString() {
+    return "script for " + interpreter + " with the secrets " + secrets.keySet();
+  }
+}

@@ -1,0 +1,66 @@
+package dev.tasuki.activities.script;
+
+import java.time.Duration;
+import java.util.List;
+/**
+ * Where a script runs, under one identity. A place is opened for one activity, and connects when it
+ * is first used. Each method may be called by another worker than the one before, and may be called
+ * again if its answer was lost.
+ *
+ * <p>The run records a {@link #reserve reservation} before it {@link #start starts} the script, and
+ * the result before it {@link #cleanUp cleans up}. A reservation that is missing in between is
+ * therefore lost, and never proves that the script did not begin.
+ *
+ * <p>A place that cannot be reached throws a transient error. It does not report a lost script.
+ */
+public interface ScriptPlace extends AutoCloseable {
+  /** What an approval is bound to. This runs and creates nothing. */
+  PlaceDescription describe();
+
+  /**
+   * Prepares the place for one execution, and runs nothing of the script. A second call with the
+   * same name finds what the first has prepared.
+   *
+   * @param name at most 52 lower-case letters, digits and hyphens
+   * @param timeLimit how long the script may run
+   */
+  Reservation reserve(String name, Duration timeLimit);
+
+  /**
+   * Starts the script detached, and returns without waiting for it. It starts nothing if the
+   * reservation is used, revoked or missing; {@link #observe} then tells which.
+   *
+   * @param fence to be called directly before the request that starts the script
+   */
+  void start(Reservation reservation, ScriptLaunch script, Runnable fence);
+
+  /**
+   * Returns the script's state, and its output from the given offsets on. An unused reservation is
+   * revoked atomically, so that a delayed start can no longer use it.
+   *
+   * @param wait how long the place may wait for the script to end; it may return earlier
+   */
+  ScriptObservation observe(
+      Reservation reservation, long stdoutOffset, long stderrOffset, Duration wait);
+
+  /**
+   * Ends the script's whole process group, or revokes an unused reservation. The output, and the
+   * result of a script that had already ended, remain for {@link #observe}.
+   *
+   * @return whether it is confirmed that nothing of the script runs any more
+   */
+  boolean stop(Reservation reservation);
+
+  /**
+   * Returns the reservations whose names begin with the prefix and that are not cleaned up, for a
+   * run that was reset and has forgotten them. They need not be usable for {@link #start}.
+   */
+  List<Reservation> find(String prefix);
+
+  /** Removes all that belongs to the reservation. It is no error if that is already gone. */
+  void cleanUp(Reservation reservation);
+
+  /** Closes the connection. The script keeps running. */
+  @Override
+  void close();
+}
