@@ -3,6 +3,7 @@ package dev.tasuki.catalogue;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.type.ValueType;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -74,7 +75,7 @@ public record ActionContract<I extends Record, O>(
    * @param with inputs as they are written or as they ran; all but the constant ones are ignored
    */
   public Choice choose(SortedMap<String, ?> with) {
-    if (variants.isEmpty()) {
+    if (variants.deciding().isEmpty()) {
       return facts(new TreeMap<>(), ContractSchema.of(this));
     }
     return variants.choose(this, with);
@@ -106,7 +107,11 @@ public record ActionContract<I extends Record, O>(
         base.inputs().stream()
             .filter(one -> variant.allowed(one.name()).filter(List::isEmpty).isEmpty())
             .map(one -> varied.narrowed(one, variant))
-            .map(one -> varied.risk.changes() ? one : one.namingNoTarget())
+            .map(
+                one ->
+                    varied.risk.changes() || !varied.approvalFacts.isEmpty()
+                        ? one
+                        : one.namingNoTarget())
             .toList();
     ContractSchema schema =
         new ContractSchema(
@@ -134,7 +139,7 @@ public record ActionContract<I extends Record, O>(
 
   private ContractSchema.Input narrowed(ContractSchema.Input one, Variant variant) {
     String decided = variant.when().get(one.name());
-    if (decided != null) {
+    if (decided != null && !(one.type() instanceof ValueType.Mapping)) {
       return one.withWords(List.of(decided));
     }
     if (variant.fields(one.name()).isPresent()) {

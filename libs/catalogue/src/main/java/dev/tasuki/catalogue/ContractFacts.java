@@ -1,7 +1,9 @@
 package dev.tasuki.catalogue;
 
+import dev.tasuki.values.json.Json;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -35,6 +37,16 @@ public record ContractFacts(
   /** One name for these facts: {@code kubernetes.get} or {@code kubernetes.get kind=Node}. */
   public String key() {
     return key(action, constants);
+  }
+
+  /** The value of a constant input as it stands in a key. The order of a map does not matter. */
+  public static String constant(Object value) {
+    return value instanceof Map<?, ?> map ? Json.write(new TreeMap<>(map)) : value.toString();
+  }
+
+  /** Whether a gate shows and binds the call: a change, or a read that has approval facts. */
+  public boolean boundByApproval() {
+    return risk.changes() || !approvalFacts.isEmpty();
   }
 
   /** The name of the facts of an action with these constant inputs. */

@@ -137,6 +137,10 @@ public record ContractSchema(List<Input> inputs, ValueType output, List<Output> 
       fields = List.copyOf(fields);
     }
 
+    public Output withType(ValueType other) {
+      return new Output(name, other, description, example, max, words, left, fields);
+    }
+
     /**
      * The words that a description lists, if it does nothing else, such as {@code "Pending, Bound
      * or Lost."}.

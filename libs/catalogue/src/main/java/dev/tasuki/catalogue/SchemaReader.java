@@ -86,6 +86,9 @@ final class SchemaReader {
     Optional<Bounds> bounds = Optional.ofNullable(component.getAnnotation(Bounds.class));
     Optional<Describe> describe = Optional.ofNullable(component.getAnnotation(Describe.class));
     ValueType type = type(component.getGenericType());
+    if (component.isAnnotationPresent(Secret.class) && type instanceof ValueType.Mapping) {
+      type = new ValueType.Mapping(new ValueType.Secret());
+    }
     boolean optional = type instanceof ValueType.Maybe;
     return new Input(
         component.getName(),

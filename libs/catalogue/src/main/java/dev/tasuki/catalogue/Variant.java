@@ -34,8 +34,11 @@ public final class Variant {
 
   /** Nothing differs yet where this constant input has this value. */
   public static Variant when(String input, String value) {
-    return new Variant(new TreeMap<>(), _ -> {}, Map.of(), Optional.empty(), Map.of())
-        .and(input, value);
+    return always().and(input, value);
+  }
+
+  static Variant always() {
+    return new Variant(new TreeMap<>(), _ -> {}, Map.of(), Optional.empty(), Map.of());
   }
 
   /** Constant input → value. */

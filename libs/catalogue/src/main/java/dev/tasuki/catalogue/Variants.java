@@ -3,6 +3,7 @@ package dev.tasuki.catalogue;
 import dev.tasuki.values.problem.NearestName;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -62,6 +63,36 @@ public record Variants(List<String> by, VariantSource source, Optional<Open> ope
     return new Variants(by, source, Optional.empty());
   }
 
+  /** A constant map, which may be left out, decides the type of the answer and nothing else. */
+  public static Variants shapedBy(String input, Function<Map<?, ?>, VariantAnswer> answer) {
+    return of(List.of(), new Shaped(input, answer));
+  }
+
+  private record Shaped(String input, Function<Map<?, ?>, VariantAnswer> answer)
+      implements VariantSource {
+    @Override
+    public List<Variant> listed() {
+      return List.of();
+    }
+
+    Variant of(SortedMap<String, ?> with) {
+      return given(with, input)
+          .map(value -> Variant.when(input, value))
+          .orElseGet(Variant::always)
+          .answers(answer.apply(with.get(input) instanceof Map<?, ?> map ? map : Map.of()));
+    }
+  }
+
+  /** The inputs by whose values the facts of a call are found. */
+  public List<String> deciding() {
+    List<String> inputs = new ArrayList<>(by);
+    open.ifPresent(other -> inputs.add(other.input()));
+    if (source instanceof Shaped shaped) {
+      inputs.add(shaped.input());
+    }
+    return inputs;
+  }
+
   /** See {@link VariantSource#listed}. */
   public List<Variant> all() {
     List<Variant> all = source.listed();
@@ -89,6 +120,9 @@ public record Variants(List<String> by, VariantSource source, Optional<Open> ope
   }
 
   Choice choose(ActionContract<?, ?> contract, SortedMap<String, ?> with) {
+    if (source instanceof Shaped shaped) {
+      return contract.facts(shaped.of(with));
+    }
     String action = contract.name();
     SortedMap<String, String> chosen = new TreeMap<>();
     if (open.isPresent() && given(with, open.get().input()).isPresent()) {
@@ -143,7 +177,7 @@ public record Variants(List<String> by, VariantSource source, Optional<Open> ope
 
   private static Optional<String> given(SortedMap<String, ?> with, String input) {
     return Optional.<Object>ofNullable(with.get(input))
-        .map(String::valueOf)
+        .map(ContractFacts::constant)
         .filter(text -> !text.isEmpty());
   }
 

@@ -44,6 +44,11 @@ public record ActionFacts(
     chosenBy = List.copyOf(chosenBy);
   }
 
+  /** See {@link ContractFacts#boundByApproval}. */
+  public boolean boundByApproval() {
+    return risk.changes() || !approvalFacts.isEmpty();
+  }
+
   /** What a run keeps of a contract. */
   public static ActionFacts of(ContractFacts facts) {
     return new ActionFacts(

@@ -5,8 +5,6 @@ import dev.tasuki.catalogue.Catalogue;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.ContractSchema;
 import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Variants;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -56,9 +54,6 @@ public final class PinnedActions {
 
   private static ActionFacts general(ActionContract<?, ?> contract) {
     ContractSchema schema = ContractSchema.of(contract);
-    Variants variants = contract.variants();
-    List<String> chosenBy = new ArrayList<>(variants.by());
-    variants.open().ifPresent(open -> chosenBy.add(open.input()));
     return new ActionFacts(
         contract.name(),
         contract.risk(),
@@ -73,7 +68,7 @@ public final class PinnedActions {
         schema.targetFields(),
         contract.approvalFacts(),
         schema.output(),
-        chosenBy);
+        contract.variants().deciding());
   }
 
   /** What the contracts say of these calls. */

@@ -119,7 +119,7 @@ public record PinnedRunbook(
     for (String input : general.chosenBy()) {
       Object value = with.get(input);
       if (value != null && !value.equals("")) {
-        constants.put(input, String.valueOf(value));
+        constants.put(input, ContractFacts.constant(value));
       }
     }
     return constants.isEmpty() ? general : found(actions, ContractFacts.key(action, constants));

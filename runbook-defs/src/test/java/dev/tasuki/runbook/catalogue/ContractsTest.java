@@ -12,6 +12,8 @@ import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Timing;
 import dev.tasuki.catalogue.aws.state.ComposedRead;
+import dev.tasuki.catalogue.script.ReadScript;
+import dev.tasuki.catalogue.script.RunScript;
 import dev.tasuki.catalogue.value.AnswerCompletion;
 import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.expression.Bindings;
@@ -148,10 +150,13 @@ class ContractsTest {
               assertThat(facts.approvalFacts()).isNotEmpty();
             }
           } else {
-            assertThat(facts.repeat()).isEqualTo(Repeat.SAFE);
+
             assertThat(facts.inverse()).isInstanceOf(Inverse.NotNeeded.class);
-            assertThat(facts.approvalFacts()).isEmpty();
-            assertThat(facts.schema().targetFields()).isEmpty();
+            boolean isScript = facts.action().equals(ReadScript.NAME);
+            assertThat(facts.repeat())
+                .isEqualTo(isScript ? RunScript.CONTRACT.repeat() : Repeat.SAFE);
+            assertThat(facts.boundByApproval()).isEqualTo(isScript);
+            assertThat(facts.schema().targetFields().isEmpty()).isEqualTo(!isScript);
           }
         });
   }

@@ -38,6 +38,7 @@ final class Bundles {
           "parts",
           "rules",
           "settings",
+          "step-scripts",
           "steps",
           "temporal");
 

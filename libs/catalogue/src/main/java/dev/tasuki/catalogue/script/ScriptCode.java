@@ -1,0 +1,51 @@
+package dev.tasuki.catalogue.script;
+
+import dev.tasuki.values.json.Json;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Everything that decides what code a step runs. The values of variables are not part of it.
+ *
+ * @param variables the names under {@code env}
+ * @param secrets the names under {@code secrets}
+ */
+public record ScriptCode(
+    String script,
+    Optional<String> interpreter,
+    Optional<String> probe,
+    List<String> variables,
+    List<String> secrets) {
+  public ScriptCode {
+    variables = variables.stream().sorted().toList();
+    secrets = secrets.stream().sorted().toList();
+  }
+
+  /** Operators list this digest in {@code tasuki.yml}, so its formula must never change. */
+  public String digest() {
+    return Json.digest(
+        List.of(script, interpreter.orElse(""), probe.orElse(""), variables, secrets));
+  }
+
+  /** The program and its arguments, to which the path of the script's file is appended. */
+  public List<String> command() {
+    return words(interpreter.or(() -> shebang(script)).orElse("sh"));
+  }
+
+  /** The same for the probe, which is in the script's language unless it has a {@code #!} line. */
+  public List<String> probeCommand() {
+    return probe.flatMap(ScriptCode::shebang).map(ScriptCode::words).orElseGet(this::command);
+  }
+
+  private static Optional<String> shebang(String text) {
+    return text.lines()
+        .findFirst()
+        .filter(line -> line.startsWith("#!"))
+        .map(line -> line.substring(2))
+        .filter(line -> !line.isBlank());
+  }
+
+  private static List<String> words(String line) {
+    return List.of(line.strip().split("\\s+"));
+  }
+}

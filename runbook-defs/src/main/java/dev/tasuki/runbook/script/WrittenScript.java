@@ -1,0 +1,45 @@
+package dev.tasuki.runbook.script;
+
+import dev.tasuki.catalogue.script.ScriptCode;
+import dev.tasuki.catalogue.script.ScriptRules;
+import dev.tasuki.runbook.expression.TemplateText;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Reads the script of a step from a checked or pinned definition. */
+public final class WrittenScript {
+  private WrittenScript() {}
+
+  /**
+   * The code that the worker will be asked to run; empty if the action runs no script.
+   *
+   * @param with the inputs as the definition holds them, with their templates
+   */
+  public static Optional<ScriptCode> of(String action, Map<String, ?> with) {
+    if (!ScriptRules.applyTo(action)) {
+      return Optional.empty();
+    }
+    return text(with, "script")
+        .map(
+            script ->
+                new ScriptCode(
+                    script,
+                    text(with, "interpreter"),
+                    text(with, "probe"),
+                    names(with, "env"),
+                    names(with, "secrets")));
+  }
+
+  private static Optional<String> text(Map<String, ?> with, String input) {
+    return with.get(input) instanceof String text
+        ? TemplateText.parse(text).literal()
+        : Optional.empty();
+  }
+
+  private static List<String> names(Map<String, ?> with, String input) {
+    return with.get(input) instanceof Map<?, ?> map
+        ? map.keySet().stream().map(Object::toString).toList()
+        : List.of();
+  }
+}
