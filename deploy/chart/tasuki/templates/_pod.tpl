@@ -14,7 +14,7 @@ metadata:
     {{- end }}
   annotations:
     # New settings make new pods, except for the sections that running pods reload.
-    checksum/config: {{ omit (include "tasuki.config" .root | fromYaml) "alerts" "api" "fixes" "people" "policy" "runbook-settings" "severities" "shipped" | toYaml | sha256sum | trunc 16 | quote }}
+    checksum/config: {{ omit (include "tasuki.config" .root | fromYaml) "alerts" "api" "fixes" "people" "policy" "runbook-settings" "runners" "severities" "shipped" | toYaml | sha256sum | trunc 16 | quote }}
     {{- with $all.annotations }}
     {{- toYaml . | nindent 4 }}
     {{- end }}

@@ -24,6 +24,7 @@ import dev.tasuki.configuration.policy.MembersReader;
 import dev.tasuki.configuration.policy.OnCallScheduleReader;
 import dev.tasuki.configuration.policy.People;
 import dev.tasuki.configuration.policy.PolicyReader;
+import dev.tasuki.configuration.runner.RunnersReader;
 import dev.tasuki.configuration.systems.DeclaredDatabase;
 import dev.tasuki.configuration.systems.ProbesReader;
 import dev.tasuki.configuration.systems.SystemsReader;
@@ -250,7 +251,8 @@ public final class ConfigurationReader {
                         .orElse(PolicyReader.SHIPPED),
                     in.section("api", ApiReader::api),
                     IncidentsReader.incidents(in, people, targets.forDrills()),
-                    starts(in, environments)),
+                    starts(in, environments),
+                    new RunnersReader(clusters, accounts).runners(in)),
                 version),
             in.optional("slack", ChannelsReader::slack),
             in.section("pager", pager -> pager.value("api", ValueForms::baseUrl)).orElse(PAGER_API),

@@ -9,6 +9,7 @@ import dev.tasuki.configuration.policy.ApiSettings;
 import dev.tasuki.configuration.policy.BoardShifts;
 import dev.tasuki.configuration.policy.People;
 import dev.tasuki.configuration.policy.Policy;
+import dev.tasuki.configuration.runner.Runner;
 import dev.tasuki.runs.oncall.OnCallBoard;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
@@ -34,6 +35,7 @@ public final class LiveSettings {
           "people",
           "policy",
           RunbookSettings.KEY,
+          Runner.KEY,
           "severities",
           "shipped");
 
@@ -45,7 +47,12 @@ public final class LiveSettings {
 
   /** Of {@code incidents}, only the rules of the severities are replaced. */
   public record Sections(
-      People people, Policy policy, ApiSettings api, IncidentSettings incidents, Starts starts) {}
+      People people,
+      Policy policy,
+      ApiSettings api,
+      IncidentSettings incidents,
+      Starts starts,
+      SortedMap<String, Runner> runners) {}
 
   /** Which runbooks there are, with which values, and whose alerts start them. */
   public record Starts(
@@ -154,7 +161,8 @@ public final class LiveSettings {
             next.policy(),
             next.api(),
             kept.withSeveritiesOf(next.incidents()),
-            starts);
+            starts,
+            next.runners());
     accepted = written;
     revoking = Optional.empty();
     follow(board, outage);
@@ -190,6 +198,7 @@ public final class LiveSettings {
         inForce.policy(),
         inForce.api().keepingOnlyClientsOf(refused.api()),
         inForce.incidents(),
-        inForce.starts());
+        inForce.starts(),
+        inForce.runners());
   }
 }

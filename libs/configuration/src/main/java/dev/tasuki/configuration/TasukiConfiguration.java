@@ -12,6 +12,7 @@ import dev.tasuki.configuration.policy.Freeze;
 import dev.tasuki.configuration.policy.People;
 import dev.tasuki.configuration.policy.Policy;
 import dev.tasuki.configuration.policy.SlackConfiguration;
+import dev.tasuki.configuration.runner.Runner;
 import dev.tasuki.configuration.systems.DeclaredDatabase;
 import dev.tasuki.configuration.systems.NamedSystems;
 import dev.tasuki.configuration.systems.ProbeSettings;
@@ -114,6 +115,10 @@ public record TasukiConfiguration(
 
   public SortedMap<String, Integration> alerts() {
     return live.written().starts().alerts();
+  }
+
+  public SortedMap<String, Runner> runners() {
+    return live.written().runners();
   }
 
   public record Links(String temporalUi, String starter) {}

@@ -190,7 +190,9 @@ public enum RunbookError {
       "The object is protected unless tasuki.yml allows the change; nothing was changed."),
   ROLLOUT_STOPPED("TSK429", REFUSED, "A fresh pod failed, so no more pods were replaced."),
   NOT_LISTED(
-      "TSK427", REFUSED, "The image or command is not allowed by this worker's configuration."),
+      "TSK427",
+      REFUSED,
+      "The image, command or script is not allowed by this worker's configuration."),
   ADDRESS_REFUSED(
       "TSK440", DENIED, "The address is a loopback, link-local or metadata one; nothing was sent."),
   PAUSED("TSK430", REFUSED, "A user has paused this; nothing more was changed."),

@@ -28,8 +28,6 @@ public final class ProtectedObjects {
 
   static final String TASUKI = "tasuki";
 
-  private static final Set<String> SYSTEM = Set.of("kube-system", "kube-public", "kube-node-lease");
-
   private ProtectedObjects() {}
 
   /**
@@ -84,10 +82,8 @@ public final class ProtectedObjects {
       case String _ -> {}
     }
     String namespace = place.kind().equals("Namespace") ? place.name() : place.namespace();
-    if (SYSTEM.contains(namespace)) {
-      guards.add(Guarded.KUBE_SYSTEM);
-    }
-    if (namespace.equals(TASUKI) || ours(found)) {
+    Guarded.ofNamespace(namespace).ifPresent(guards::add);
+    if (ours(found)) {
       guards.add(Guarded.TASUKI);
     }
     return Collections.unmodifiableSet(guards);

@@ -36,6 +36,15 @@ public enum Guarded {
     return Arrays.stream(values()).filter(one -> one.word.equals(word)).findFirst();
   }
 
+  /** What protects everything in a namespace of this name. */
+  public static Optional<Guarded> ofNamespace(String namespace) {
+    return switch (namespace) {
+      case "kube-system", "kube-public", "kube-node-lease" -> Optional.of(KUBE_SYSTEM);
+      case "tasuki" -> Optional.of(TASUKI);
+      default -> Optional.empty();
+    };
+  }
+
   public static List<String> words() {
     return Arrays.stream(values()).map(Guarded::word).toList();
   }

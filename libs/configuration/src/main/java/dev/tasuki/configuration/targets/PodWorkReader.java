@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /** Reads {@code pods}: what may be run within clusters. */
 public final class PodWorkReader {
-  private static final ValueForm<String> PINNED =
+  public static final ValueForm<String> PINNED =
       ValueForms.matching(
           "[a-z0-9][-a-zA-Z0-9_.:/]{0,400}@sha256:[0-9a-f]{64}",
           Text.of("noun.pinned"),
@@ -100,7 +100,7 @@ public final class PodWorkReader {
     }
   }
 
-  private static ValueForm<String> nameOf(Text what) {
+  public static ValueForm<String> nameOf(Text what) {
     return ValueForms.matching(
         "[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?",
         Text.of("noun.name-of", what),

@@ -37,6 +37,7 @@ final class Bundles {
           "journal",
           "parts",
           "rules",
+          "runners",
           "settings",
           "step-scripts",
           "steps",

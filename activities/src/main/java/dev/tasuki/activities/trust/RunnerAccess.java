@@ -1,0 +1,117 @@
+package dev.tasuki.activities.trust;
+
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.catalogue.script.ReadScript;
+import dev.tasuki.catalogue.script.ScriptInput;
+import dev.tasuki.configuration.TargetLookup;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.runner.Runner;
+import dev.tasuki.configuration.runner.RunnerGrant;
+import dev.tasuki.configuration.runner.RunnerIdentity;
+import dev.tasuki.configuration.runner.RunnerRules;
+import dev.tasuki.configuration.runner.RunnerWorkload;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.Target;
+import dev.tasuki.runs.signed.Occasion;
+import dev.tasuki.values.message.Text;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Decides whether a step may use a runner, by this worker's tasuki.yml as it is now. It relies on
+ * {@link Trust} to have verified the call's runbook, root run and approvers.
+ */
+public final class RunnerAccess {
+  private final TasukiConfiguration configuration;
+
+  public RunnerAccess(TasukiConfiguration configuration) {
+    this.configuration = configuration;
+  }
+
+  /**
+   * Returns a runner that the call's runbook may use on the call's target.
+   *
+   * @throws RunbookException {@code NOT_LISTED}, {@code NOT_ALLOWED}
+   */
+  public Runner runner(String name, Attempt attempt) {
+    RunnerRules rules = RunnerRules.of(configuration.runners(), name);
+    rules.checkRunbook(attempt.call().run().runbook());
+    // The policy judged only who may start the outermost runbook.
+    attempt.proven().root().ifPresent(root -> rules.checkRunbook(root.runbook()));
+    Target target = attempt.call().target();
+    rules.checkTarget(target.isPlace() ? Optional.of(target.name()) : Optional.empty());
+    checkAsConfigured(target);
+    if (attempt.proven().occasion().filter(Occasion::drill).isPresent()) {
+      checkForDrills(rules.runner(), target);
+    }
+    return rules.runner();
+  }
+
+  /**
+   * Returns where and as whom a script may run. Call it before anything is sent, also for a
+   * preview.
+   *
+   * @throws RunbookException {@code NOT_LISTED}, {@code NOT_ALLOWED}
+   */
+  public RunnerGrant grant(ScriptInput input, Attempt attempt) {
+    RunnerRules rules = new RunnerRules(runner(input.runner(), attempt));
+    RunnerIdentity identity = rules.identity(input.identity(), input instanceof ReadScript.Input);
+    input.host().ifPresent(_ -> rules.checkApplies("host"));
+    input.namespace().ifPresent(_ -> rules.checkApplies("namespace"));
+    input.workload().ifPresent(_ -> rules.checkApplies("workload"));
+    input.pod().ifPresent(_ -> rules.checkApplies("pod"));
+    input.container().ifPresent(_ -> rules.checkApplies("container"));
+    input
+        .secrets()
+        .forEach((variable, reference) -> rules.checkSecret(identity, variable, reference));
+    Optional<RunnerWorkload> workload = rules.workload(input.namespace(), input.workload());
+    return new RunnerGrant(
+        rules.runner(),
+        identity,
+        rules.host(input.host()),
+        workload,
+        workload.flatMap(one -> rules.container(one, input.container())));
+  }
+
+  /**
+   * Call it before a script or its probe starts. A gate that {@code contain-first} has opened has
+   * no approvers, so it does not count.
+   *
+   * @throws RunbookException {@code NOT_LISTED} if neither an approver nor the operator allows it
+   */
+  public void checkApproved(RunnerGrant grant, ScriptInput input, Attempt attempt) {
+    if (attempt.proven().approvers().isEmpty()) {
+      new RunnerRules(grant.runner()).checkUngated(input.code().digest());
+    }
+  }
+
+  /**
+   * A runner lists targets by name, but the call's account and region choose instances and secrets.
+   */
+  private void checkAsConfigured(Target target) {
+    boolean same =
+        Stream.concat(new TargetLookup(configuration).all().stream(), Stream.of(Target.none()))
+            .anyMatch(
+                own ->
+                    own.name().equals(target.name())
+                        && own.kind().equals(target.kind())
+                        && own.account().equals(target.account())
+                        && own.region().equals(target.region()));
+    if (!same) {
+      throw new RunbookException(
+          RunbookError.NOT_ALLOWED, Text.of("runner.target.differs", target.name()));
+    }
+  }
+
+  /** Listed hosts and the worker's secrets are the same for all of a runner's targets. */
+  private void checkForDrills(Runner runner, Target target) {
+    if (runner.targets().isEmpty()
+        || !runner.targets().stream().allMatch(configuration.incidents()::forDrills)) {
+      throw new RunbookException(RunbookError.NOT_ALLOWED, Text.of("runner.drill", runner.name()));
+    }
+    if (runner.usesInstances()) {
+      configuration.incidents().checkForDrills(target.account());
+    }
+  }
+}
