@@ -29,7 +29,8 @@ public final class KnownSecrets {
             .toList();
   }
 
-  private static Stream<String> spellings(String secret) {
+  /** The forms in which a secret stands in a request. */
+  public static Stream<String> spellings(String secret) {
     String quoted = Json.write(secret);
     return Stream.of(
         secret,

@@ -46,6 +46,13 @@ public final class SecretSpans {
         || (text.startsWith("]", end) && PLACEHOLDER.matcher(text).region(from, end + 1).matches());
   }
 
+  /** Adds each occurrence of a value that is known to be secret. It must not be empty. */
+  public void addExactly(String value) {
+    for (int at = text.indexOf(value); at >= 0; at = text.indexOf(value, at + 1)) {
+      secret.set(at, at + value.length());
+    }
+  }
+
   /** Adds the group {@code secret} of each match. */
   void addAll(Pattern pattern) {
     Matcher found = pattern.matcher(text);

@@ -68,6 +68,12 @@ public final class HistoryKey {
     return name;
   }
 
+  /** An independent key for one purpose. Neither key can read what the other has encrypted. */
+  public HistoryKey subkey(String purpose) {
+    byte[] secret = derive(encrypting.getEncoded(), "subkey/" + purpose, HMAC).getEncoded();
+    return new HistoryKey(name, Base64.getEncoder().encodeToString(secret), retiredFrom);
+  }
+
   public boolean provesAt(Instant time) {
     return retiredFrom.map(time::isBefore).orElse(true);
   }

@@ -1,0 +1,42 @@
+package dev.tasuki.activities.script.output;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.tasuki.activities.script.secret.SecretMask;
+import dev.tasuki.runs.output.OutputLine;
+import java.util.List;
+
+/** Records one channel for the step's result, and passes its lines on for the log. */
+final class ChannelRecording {
+  private final MaskedLines lines = new MaskedLines();
+  private final HeadAndTail result;
+  private long offset;
+
+  ChannelRecording(int resultBytes) {
+    this.result = new HeadAndTail(resultBytes / 2, resultBytes / 2);
+  }
+
+  void accept(long skipped, byte[] bytes) {
+    lines.accept(skipped, bytes);
+  }
+
+  /** As {@link MaskedLines#release}. */
+  List<MaskedLines.Line> release(SecretMask mask, boolean last) {
+    List<MaskedLines.Line> released = lines.release(mask, last);
+    for (MaskedLines.Line line : released) {
+      result.skip(line.start() - offset);
+      result.add((line.terminated() ? line.text() + "\n" : line.text()).getBytes(UTF_8));
+      offset = line.end();
+    }
+    return released;
+  }
+
+  String text() {
+    String text = result.text("\n" + OutputLine.OMITTED + "\n");
+    return offset < lines.offset() ? text + OutputLine.OMITTED : text;
+  }
+
+  boolean truncated() {
+    return result.omitted() > 0 || offset < lines.offset();
+  }
+}

@@ -1,0 +1,105 @@
+package dev.tasuki.activities.script.output;
+
+import dev.tasuki.activities.script.secret.SecretMask;
+import dev.tasuki.catalogue.script.DeclaredOutput;
+import dev.tasuki.runs.output.OutputChannel;
+import dev.tasuki.runs.output.ScriptLog;
+import dev.tasuki.runs.output.ScriptLog.Withheld;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.Function;
+
+/**
+ * Records the output of one execution during one attempt, in constant memory. Every attempt gives
+ * it the output from the beginning. It is not thread-safe.
+ */
+public final class OutputRecording implements AutoCloseable {
+  private final ChannelRecording stdout = new ChannelRecording(16_000);
+  private final ChannelRecording stderr = new ChannelRecording(8_000);
+  private final LogWriter log;
+  private final Map<String, DeclaredOutput> declared;
+  private final Function<ScriptLog, String> seal;
+  private final Function<String, String> handOn;
+  private SecretMask mask;
+  private Optional<Withheld> withheld;
+  private Optional<OutputFile> file = Optional.empty();
+
+  OutputRecording(
+      LogWriter log,
+      SecretMask mask,
+      Optional<Withheld> withheld,
+      Map<String, DeclaredOutput> declared,
+      Function<ScriptLog, String> seal,
+      Function<String, String> handOn) {
+    this.log = log;
+    this.mask = mask;
+    this.withheld = withheld;
+    this.declared = declared;
+    this.seal = seal;
+    this.handOn = handOn;
+  }
+
+  /**
+   * Takes the next raw bytes of a channel.
+   *
+   * @param skipped how many bytes the place has omitted directly before them
+   */
+  public void accept(OutputChannel channel, long skipped, byte[] bytes) {
+    (channel == OutputChannel.STDOUT ? stdout : stderr).accept(skipped, bytes);
+  }
+
+  /** Shows users the lines so far. A store that fails does not disturb the script. */
+  public void publish() {
+    var _ = release(false);
+  }
+
+  /**
+   * Ends the recording of a script that has ended, with any exit code, and stores the evidence.
+   *
+   * @param outputFile the content of {@code $TASUKI_OUTPUT}; if it is too large, more than {@link
+   *     OutputFile#LARGEST_BYTES} of it
+   */
+  public RecordedOutput finish(byte[] outputFile) {
+    OutputFile parsed = new OutputFile(outputFile, declared);
+    file = Optional.of(parsed);
+    mask = mask.and(new SecretMask(parsed.possibleSecrets()));
+    if (outputFile.length <= OutputFile.LARGEST_BYTES) {
+      withheld = withheld.filter(reason -> reason != Withheld.SECRET_OUTPUT);
+    }
+    String evidence = seal.apply(release(true));
+    boolean truncated = withheld.isPresent() || stdout.truncated() || stderr.truncated();
+    return new RecordedOutput(stdout.text(), stderr.text(), truncated, evidence);
+  }
+
+  /**
+   * The named outputs after {@link #finish}, with a reference in the place of each secret.
+   *
+   * @throws RunbookException {@code TARGET_INVALID} if they are not as declared, or {@code
+   *     PAYLOAD_UNREACHABLE} if a secret cannot be stored now
+   */
+  public SortedMap<String, Object> outputs() {
+    return file.orElseThrow().values(mask, handOn);
+  }
+
+  /** Stores the output so far as evidence, for a script that was lost or stopped. */
+  public void abandon() {
+    var _ = seal.apply(release(false));
+  }
+
+  /** Shows the lines so far. The next attempt continues after them. */
+  @Override
+  public void close() {
+    if (file.isEmpty()) {
+      publish();
+    }
+  }
+
+  private ScriptLog release(boolean ended) {
+    if (withheld.isEmpty()) {
+      log.add(OutputChannel.STDOUT, stdout.release(mask, ended));
+      log.add(OutputChannel.STDERR, stderr.release(mask, ended));
+    }
+    return log.write(ended, withheld);
+  }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.tasuki.activities.script.output;
+
+import org.jspecify.annotations.NullMarked;

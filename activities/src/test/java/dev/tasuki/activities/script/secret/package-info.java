@@ -1,0 +1,4 @@
+@NullMarked
+package dev.tasuki.activities.script.secret;
+
+import org.jspecify.annotations.NullMarked;
