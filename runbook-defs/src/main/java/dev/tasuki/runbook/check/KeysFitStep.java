@@ -2,6 +2,7 @@ package dev.tasuki.runbook.check;
 
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.runbook.check.safety.CheckedCommands;
 import dev.tasuki.runbook.definition.OnFailure;
 import dev.tasuki.runbook.definition.Probe;
 import dev.tasuki.runbook.definition.Step;
@@ -83,7 +84,9 @@ final class KeysFitStep implements Rule {
           RunbookError.KEY_MISPLACED,
           subject.sources().keyPlace(action, "until"),
           Text.of("until.changes", action.action()),
-          Text.of("until.changes.hint"));
+          CheckedCommands.runsCommand(action)
+              ? Text.of("script-step.poll.hint")
+              : Text.of("until.changes.hint"));
     }
     if (subject.risks(action, Risk.DISRUPTIVE) && action.head().onFailure() == OnFailure.CONTINUE) {
       subject.error(

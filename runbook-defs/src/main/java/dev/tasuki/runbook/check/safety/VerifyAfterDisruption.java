@@ -1,10 +1,13 @@
 package dev.tasuki.runbook.check.safety;
 
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.catalogue.script.ReadScript;
+import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.check.Rule;
 import dev.tasuki.runbook.check.StepOrder;
 import dev.tasuki.runbook.check.Subject;
+import dev.tasuki.runbook.definition.OnFailure;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.values.message.Text;
@@ -13,7 +16,7 @@ import java.util.Set;
 
 /**
  * Checks that a step of risk {@code disruptive} or higher is followed by a read that waits for
- * recovery.
+ * recovery, or that the exit code or output of a command is checked.
  */
 public final class VerifyAfterDisruption implements Rule {
   /** These end only when AWS shows their effect. */
@@ -33,22 +36,34 @@ public final class VerifyAfterDisruption implements Rule {
   @Override
   public void check(Subject subject) {
     List<PlacedStep> body = subject.body();
-    List<PlacedStep> waiting = body.stream().filter(placed -> waits(subject, placed)).toList();
+    List<PlacedStep> waiting = body.stream().filter(placed -> verifies(subject, placed)).toList();
     for (PlacedStep node : body) {
       boolean disruptive =
           subject.changes(node.step()) && subject.risks(node.step(), Risk.DISRUPTIVE);
-      boolean waitsItself =
-          node.step() instanceof Step.Action action && WAIT_THEMSELVES.contains(action.action());
       if (disruptive
-          && !waitsItself
+          && node.step() instanceof Step.Action action
+          && !WAIT_THEMSELVES.contains(action.action())
+          // A script fails its step unless the author has listed its exit code.
+          && !ScriptRules.applyTo(action.action())
+          && !waiting.contains(node)
           && waiting.stream().noneMatch(placed -> StepOrder.follows(placed, node))) {
         subject.error(
             RunbookError.VERIFY_MISSING,
             subject.sources().place(node.step(), "action"),
             Text.of("verify.missing", node.step().name()),
-            Text.of("verify.missing.hint"));
+            CheckedCommands.runsCommand(action)
+                ? Text.of("script-step.verify.hint", CheckedCommands.example(action))
+                : Text.of("verify.missing.hint"));
       }
     }
+  }
+
+  private static boolean verifies(Subject subject, PlacedStep placed) {
+    boolean failsByExitCode =
+        placed.step() instanceof Step.Action action
+            && action.action().equals(ReadScript.NAME)
+            && action.head().onFailure() != OnFailure.CONTINUE;
+    return failsByExitCode || waits(subject, placed) || CheckedCommands.isChecked(subject, placed);
   }
 
   private static boolean waits(Subject subject, PlacedStep placed) {
