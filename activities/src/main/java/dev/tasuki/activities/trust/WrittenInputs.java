@@ -1,5 +1,9 @@
 package dev.tasuki.activities.trust;
 
+import dev.tasuki.catalogue.ContractSchema;
+import dev.tasuki.catalogue.script.RunScript;
+import dev.tasuki.catalogue.script.ScriptRules;
+import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.expression.TemplateText;
 import dev.tasuki.values.json.Json;
 import java.util.ArrayList;
@@ -33,6 +37,27 @@ final class WrittenInputs {
     return missing(with, input).filter(name -> !changed.names(name));
   }
 
+  /** The same for a whole step. Not even a responder's order changes what code a script runs. */
+  static Optional<String> stranger(
+      Step.Action step, SortedMap<String, Object> input, ChangedBy changed) {
+    if (ScriptRules.applyTo(step.action())) {
+      for (ContractSchema.Input declared : ContractSchema.inputsOf(RunScript.Input.class)) {
+        String name = declared.name();
+        boolean asWritten =
+            declared.constant()
+                ? Optional.ofNullable(step.with().get(name))
+                    .flatMap(WrittenInputs::literal)
+                    .map(Json::write)
+                    .equals(Optional.ofNullable(input.get(name)).map(Json::write))
+                : ScriptRules.sameNames(name, step.with(), input);
+        if (!asWritten) {
+          return Optional.of(name);
+        }
+      }
+    }
+    return stranger(step.with(), input, changed);
+  }
+
   /** As above, of what the catalogue takes a step back by; {@code with}: as the step writes it. */
   static Optional<String> strangerBack(
       SortedMap<String, String> taken,
@@ -62,6 +87,14 @@ final class WrittenInputs {
   }
 
   private static boolean fits(@Nullable Object written, Object given) {
+    if (written instanceof Map<?, ?> entries
+        && literal(entries).isEmpty()
+        && entries.keySet().stream().noneMatch(key -> key.toString().contains("${"))) {
+      // A template in one entry leaves the other entries as they are written.
+      return given instanceof Map<?, ?> values
+          && values.entrySet().stream()
+              .allMatch(value -> fits(entries.get(value.getKey()), value.getValue()));
+    }
     return written != null
         && literal(written).map(value -> Json.write(value).equals(Json.write(given))).orElse(true);
   }

@@ -53,7 +53,7 @@ record WrittenStep(Optional<Risk> risk, boolean aside) {
         written.isEmpty()
             ? origins.stream().map(of -> stranger(runbook, of, call, changed)).toList()
             : written.stream()
-                .map(placed -> WrittenInputs.stranger(action(placed).with(), call.input(), changed))
+                .map(placed -> WrittenInputs.stranger(action(placed), call.input(), changed))
                 .toList();
     int fits = strangers.indexOf(Optional.<String>empty());
     if (fits < 0) {

@@ -124,11 +124,7 @@ public final class BundleCommand extends LibraryCommand {
     if (sources.isEmpty()) {
       throw new CliException(ExitCode.NO, text("cli.bundle.empty"));
     }
-    String of =
-        commit.orElseGet(
-            () ->
-                new Checkout(language())
-                    .commit(folders, sources.stream().map(s -> Path.of(s.file())).toList()));
+    String of = commit.orElseGet(() -> new Checkout(language()).commit(folders, packing.origins()));
     Bundle bundle = Bundle.of(of, terminal().clock().instant(), packing.texts());
     String text = BundleFile.write(bundle, signer(keyFile, id));
     Signed<Bundle> signed = BundleFile.parse(text.getBytes(StandardCharsets.UTF_8));

@@ -15,8 +15,8 @@ import dev.tasuki.runbook.parse.Limits;
 import dev.tasuki.runbook.parse.ParsedFile;
 import dev.tasuki.runbook.parse.ParsedRunbook;
 import dev.tasuki.runbook.parse.ParsedTexts;
-import dev.tasuki.runbook.parse.Skeletons;
 import dev.tasuki.runbook.parse.YamlFile;
+import dev.tasuki.runbook.script.LiteralInputs;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problem;
@@ -112,7 +112,7 @@ public final class FilesChecker {
       Optional<TasukiConfiguration> configuration) {
     List<List<YamlFile>> files =
         layers.stream().map(layer -> EachFile.map(layer, YamlFile::read)).toList();
-    return check(Skeletons.expanded(files), Adjustment.NONE, catalogue, configuration);
+    return check(LiteralInputs.loaded(files), Adjustment.NONE, catalogue, configuration);
   }
 
   private static Checked check(

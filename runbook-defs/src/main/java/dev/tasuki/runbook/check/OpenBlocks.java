@@ -1,6 +1,7 @@
 package dev.tasuki.runbook.check;
 
 import dev.tasuki.catalogue.ContractSchema;
+import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.runbook.check.expression.TypedDefinition;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.expression.TemplateText;
@@ -36,7 +37,7 @@ final class OpenBlocks {
    * the action does.
    */
   private static boolean isOpen(TypedDefinition program, Step.Action action) {
-    return program.facts(action).isEmpty()
+    return (program.facts(action).isEmpty() || ScriptRules.applyTo(action.action()))
         && program.catalogue().find(action.action()).map(ContractSchema::of).stream()
             .flatMap(schema -> schema.inputs().stream())
             .filter(ContractSchema.Input::takesNoTemplate)

@@ -6,6 +6,7 @@ import dev.tasuki.runbook.check.expression.ExpressionsFit;
 import dev.tasuki.runbook.check.input.InputsFit;
 import dev.tasuki.runbook.check.input.NamesConfigured;
 import dev.tasuki.runbook.check.input.RunsFit;
+import dev.tasuki.runbook.check.input.ScriptsFit;
 import dev.tasuki.runbook.check.input.TriggersFill;
 import dev.tasuki.runbook.check.safety.BranchesApart;
 import dev.tasuki.runbook.check.safety.CleanupItemsSeen;
@@ -37,6 +38,7 @@ public final class RunbookChecker {
       List.of(
           everywhere(new ActionsKnown()),
           everywhere(new InputsFit()),
+          everywhere(new ScriptsFit()),
           everywhere(new RunsFit()),
           everywhere(new ChildrenNamed()),
           everywhere(new ExpressionsFit()),

@@ -4,6 +4,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.Trigger;
 import dev.tasuki.runbook.expression.TemplateText;
 import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.runbook.script.LiteralInputs;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.yaml.YamlNode;
@@ -48,9 +49,21 @@ final class TextsMeant implements Rule {
           map.entries().stream()
               .filter(entry -> !EXPRESSIONS.contains(entry.name()))
               .filter(entry -> !PASSED.contains(entry.name()))
-              .forEach(entry -> texts(subject, entry.value()));
+              .forEach(entry -> texts(subject, withoutCode(map, entry)));
       case YamlNode.Nothing nothing -> {}
     }
+  }
+
+  private static YamlNode withoutCode(Mapping step, YamlNode.Entry entry) {
+    if (entry.value() instanceof Mapping with
+        && step.entry("action").map(YamlNode.Entry::value).orElse(null) instanceof Scalar action) {
+      return new Mapping(
+          with.place(),
+          with.entries().stream()
+              .filter(input -> !LiteralInputs.has(action.text(), input.name()))
+              .toList());
+    }
+    return entry.value();
   }
 
   private static void text(Subject subject, Scalar scalar) {

@@ -74,6 +74,11 @@ public record TemplateText(List<Part> parts, Optional<Flaw> flaw) {
     return new TemplateText(parts, Optional.empty());
   }
 
+  /** The template that gives exactly this text, whatever the text contains. */
+  public static String escape(String text) {
+    return text.replace("${", "$${");
+  }
+
   private static TemplateText flawed(List<Part> parts, int at, Text message) {
     return new TemplateText(parts, Optional.of(new Flaw(at, message)));
   }

@@ -5,10 +5,12 @@ import dev.tasuki.catalogue.Catalogue;
 import dev.tasuki.catalogue.Choice;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.ContractSchema;
+import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -63,13 +65,14 @@ public final class ChangedInputs {
       return List.of(Text.of("retry.unknown-action", action));
     }
     return switch (contract.get().choose(input)) {
-      case ContractFacts facts -> complaints(facts, changes);
+      case ContractFacts facts -> complaints(facts, input, changes);
       case Choice.Missing missing -> List.of(missing.text());
       case Choice.Unknown unknown -> List.of(unknown.text());
     };
   }
 
-  private static List<Text> complaints(ContractFacts facts, SortedMap<String, Object> changes) {
+  private static List<Text> complaints(
+      ContractFacts facts, SortedMap<String, Object> before, SortedMap<String, Object> changes) {
     List<Text> complaints = new ArrayList<>();
     List<String> names = facts.schema().inputs().stream().map(ContractSchema.Input::name).toList();
     changes.forEach(
@@ -81,6 +84,10 @@ public final class ChangedInputs {
                     .then(NearestName.hint(name, names, Text.of("known.inputs"))));
           } else if (input.get().constant() || facts.constants().containsKey(name)) {
             complaints.add(Text.of("retry.constant-input", name));
+          } else if (ScriptRules.applyTo(facts.action())
+              && before.get(name) instanceof Map
+              && !ScriptRules.sameNames(name, before, changes)) {
+            complaints.add(Text.of("script-step.retry.names", name));
           } else {
             complaints.addAll(new InputFit(input.get()).complaints(value));
           }

@@ -3,8 +3,10 @@ package dev.tasuki.runbook.input;
 import dev.tasuki.catalogue.Catalogue;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.ContractSchema;
+import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.ValueType;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -22,8 +24,17 @@ public final class GivenInputs {
   public List<Text> complaints(String action, SortedMap<String, Object> input) {
     return catalogue.find(action).map(contract -> contract.choose(input)).orElse(null)
             instanceof ContractFacts facts
-        ? complaints(facts.schema().inputs(), input)
+        ? complaints(action, facts.schema().inputs(), input)
         : List.of();
+  }
+
+  static List<Text> complaints(
+      String action, List<ContractSchema.Input> inputs, SortedMap<String, Object> given) {
+    List<Text> complaints = new ArrayList<>(complaints(inputs, given));
+    if (ScriptRules.applyTo(action)) {
+      ScriptRules.violations(given).forEach(violation -> complaints.add(violation.message()));
+    }
+    return complaints;
   }
 
   /** Everything that is wrong with the values that are given for these inputs, by name. */

@@ -4,7 +4,6 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.ContractSchema;
 import dev.tasuki.catalogue.ContractSchema.Input;
-import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.json.Json;
@@ -16,7 +15,6 @@ import dev.tasuki.values.type.ValueType;
 import dev.tasuki.values.yaml.SourceText;
 import dev.tasuki.values.yaml.YamlNode;
 import dev.tasuki.values.yaml.YamlReader;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -60,10 +58,7 @@ public final class Inputs {
     if (!rest.isEmpty()) {
       throw invalid(action, Text.of("input.unknown", rest.firstKey()));
     }
-    List<Text> complaints = new ArrayList<>(GivenInputs.complaints(inputs, given));
-    if (ScriptRules.applyTo(action)) {
-      ScriptRules.violations(given).forEach(violation -> complaints.add(violation.message()));
-    }
+    List<Text> complaints = GivenInputs.complaints(action, inputs, given);
     if (!complaints.isEmpty()) {
       throw invalid(action, Text.sentences(ShortList.ofTexts(complaints, MOST_COMPLAINTS)));
     }

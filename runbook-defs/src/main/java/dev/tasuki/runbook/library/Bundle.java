@@ -4,6 +4,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.signed.SignedAs;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.yaml.FilesBeside;
 import dev.tasuki.values.yaml.SourceText;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -23,9 +24,8 @@ import java.util.regex.Pattern;
  * @param commit 4 to 64 letters, digits, dots, hyphens and underscores
  * @param madeAt in whole seconds
  * @param digest over {@code files}
- * @param files texts by their path: relative, with slashes, ending in {@code .yaml} or {@code
- *     .yml}, at most 255 characters; at most {@value #MOST_FILES}, each at most 1 MiB, together at
- *     most {@value #LARGEST_BYTES} bytes
+ * @param files texts by their path: relative, with slashes, at most 255 characters; at most {@value
+ *     #MOST_FILES}, each at most 1 MiB, together at most {@value #LARGEST_BYTES} bytes
  */
 @SignedAs("Bundle")
 public record Bundle(
@@ -40,7 +40,7 @@ public record Bundle(
   private static final int LONGEST_PATH = 255;
   private static final Pattern COMMIT = Pattern.compile("[0-9A-Za-z][0-9A-Za-z._-]{3,63}");
   private static final Pattern PATH =
-      Pattern.compile("(?:(?!\\.{1,2}/)[^/\\\\\\p{Cntrl}]+/)*[^/\\\\\\p{Cntrl}]+\\.ya?ml");
+      Pattern.compile("(?:(?!\\.{1,2}/)[^/\\\\\\p{Cntrl}]+/)*[^/\\\\\\p{Cntrl}]+");
 
   public Bundle {
     files = Collections.unmodifiableSortedMap(new TreeMap<>(files));
@@ -81,7 +81,7 @@ public record Bundle(
     long bytes = 0;
     for (Map.Entry<String, String> file : files.entrySet()) {
       String path = file.getKey();
-      if (path.length() > LONGEST_PATH || !PATH.matcher(path).matches()) {
+      if (path.length() > LONGEST_PATH || !PATH.matcher(path).matches() || path.endsWith(".")) {
         throw BundleFile.refused(Text.of("bundle.path", BundleFile.shown(path)));
       }
       int length = file.getValue().getBytes(StandardCharsets.UTF_8).length;
@@ -95,10 +95,16 @@ public record Bundle(
     }
   }
 
-  /** The bundle's files, with names prefixed to show that they come from a bundle. */
+  /** The bundle's YAML files, with names prefixed to show that they come from a bundle. */
   public List<SourceText> sources() {
     return files.entrySet().stream()
-        .map(file -> new SourceText(PLACE + file.getKey(), file.getValue()))
+        .filter(file -> RunbookFolders.isYamlName(file.getKey()))
+        .map(
+            file ->
+                new SourceText(
+                    PLACE + file.getKey(),
+                    file.getValue(),
+                    FilesBeside.among(files, file.getKey())))
         .toList();
   }
 

@@ -3,6 +3,7 @@ package dev.tasuki.runbook.library;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problems;
+import dev.tasuki.values.yaml.FilesBeside;
 import dev.tasuki.values.yaml.SourceText;
 import java.io.File;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The files of folders that a bundle takes: the same that are loaded from folders, without those
@@ -19,9 +21,12 @@ import java.util.TreeMap;
  *
  * @param files by their path in the bundle: relative to the folder, and beginning with its name
  *     where there are several; each under the name that users know it by
+ * @param scripts the script files that these name, likewise
  */
-public record BundledFiles(SortedMap<String, SourceText> files) {
+public record BundledFiles(
+    SortedMap<String, SourceText> files, SortedMap<String, SourceText> scripts) {
   public BundledFiles {
+    scripts = Collections.unmodifiableSortedMap(new TreeMap<>(scripts));
     files = Collections.unmodifiableSortedMap(new TreeMap<>(files));
   }
 
@@ -45,13 +50,39 @@ public record BundledFiles(SortedMap<String, SourceText> files) {
             .ifPresent(source -> add(files, path, source));
       }
     }
-    return new BundledFiles(files);
+    return new BundledFiles(files, scripts(files));
+  }
+
+  private static SortedMap<String, SourceText> scripts(SortedMap<String, SourceText> files) {
+    SortedMap<String, SourceText> scripts = new TreeMap<>();
+    for (NamedScripts.Named script : NamedScripts.in(files.values())) {
+      files.forEach(
+          (path, source) -> {
+            if (source.equals(script.by()) && script.text().isPresent()) {
+              String name = Path.of(source.file()).resolveSibling(script.path()).toString();
+              SourceText text = new SourceText(name, script.text().get());
+              String packed = FilesBeside.sibling(path, script.path());
+              if (!text.equals(scripts.get(packed))) {
+                add(scripts, packed, text);
+              }
+            }
+          });
+    }
+    return scripts;
+  }
+
+  /** Where all of them were read from. */
+  public List<Path> origins() {
+    return Stream.concat(files.values().stream(), scripts.values().stream())
+        .map(source -> Path.of(source.file()))
+        .toList();
   }
 
   /** Their texts, as a bundle has them. */
   public SortedMap<String, String> texts() {
     SortedMap<String, String> texts = new TreeMap<>();
     files.forEach((path, source) -> texts.put(path, source.content()));
+    scripts.forEach((path, source) -> texts.put(path, source.content()));
     return texts;
   }
 

@@ -1,5 +1,7 @@
 package dev.tasuki.runbook.library;
 
+import dev.tasuki.values.problem.Problems;
+import dev.tasuki.values.yaml.SourceText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -8,12 +10,14 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Notices that a YAML file was written, made or removed. */
+/** Notices that a YAML file, or a script that one names, was written, made or removed. */
 public final class FileWatch {
   /** The system property by which {@code tasuki up} has its starter follow the folders. */
   public static final String RELOAD = "tasuki.reload-runbooks";
@@ -23,6 +27,11 @@ public final class FileWatch {
 
   private final List<Path> roots;
   private SortedMap<Path, FileTime> known;
+
+  /** The YAML files as they were when {@link #scripts} was collected from them. */
+  private Map<Path, FileTime> searched = Map.of();
+
+  private List<Path> scripts = List.of();
 
   /**
    * Watches from now on.
@@ -69,6 +78,31 @@ public final class FileWatch {
   }
 
   private SortedMap<Path, FileTime> look() throws IOException {
+    SortedMap<Path, FileTime> files = yamlFiles();
+    if (!files.equals(searched)) {
+      searched = Map.copyOf(files);
+      scripts = scriptsOf(files.keySet());
+    }
+    for (Path script : scripts) {
+      // The time is zero while the file is missing.
+      files.put(script, FileTime.fromMillis(script.toFile().lastModified()));
+    }
+    return files;
+  }
+
+  private static List<Path> scriptsOf(Set<Path> files) {
+    // Whoever loads the files reports their problems.
+    List<SourceText> sources =
+        files.stream()
+            .flatMap(file -> SourceText.read(file, new Problems()).stream())
+            .filter(RunbookFolders::isOfTheLanguage)
+            .toList();
+    return NamedScripts.in(sources).stream()
+        .map(script -> Path.of(script.by().file()).resolveSibling(script.path()))
+        .toList();
+  }
+
+  private SortedMap<Path, FileTime> yamlFiles() throws IOException {
     SortedMap<Path, FileTime> files = new TreeMap<>();
     for (Path root : roots) {
       try (Stream<Path> found = Files.walk(root, DEEPEST)) {

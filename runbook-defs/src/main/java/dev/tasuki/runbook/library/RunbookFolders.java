@@ -60,8 +60,12 @@ public final class RunbookFolders {
 
   /** Whether it is a file that ends in {@code .yaml} or {@code .yml}, in any case of letters. */
   public static boolean isYaml(Path file) {
-    String name = file.getFileName().toString().toLowerCase(Locale.ROOT);
-    return (name.endsWith(".yaml") || name.endsWith(".yml")) && Files.isRegularFile(file);
+    return isYamlName(file.toString()) && Files.isRegularFile(file);
+  }
+
+  static boolean isYamlName(String path) {
+    String name = path.toLowerCase(Locale.ROOT);
+    return name.endsWith(".yaml") || name.endsWith(".yml");
   }
 
   /**

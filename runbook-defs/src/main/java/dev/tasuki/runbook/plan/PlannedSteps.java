@@ -21,7 +21,7 @@ import dev.tasuki.runbook.plan.PlannedStep.Kind;
 import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -222,7 +222,7 @@ public final class PlannedSteps {
     return Optional.of(
             facts.chosenBy().reversed().stream()
                 .map(name -> action.with().get(name))
-                .filter(Objects::nonNull)
+                .filter(value -> value != null && !(value instanceof Map))
                 .map(String::valueOf)
                 .collect(Collectors.joining(" ")))
         .filter(calls -> !calls.isBlank());

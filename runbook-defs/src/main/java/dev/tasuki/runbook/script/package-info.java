@@ -1,4 +1,4 @@
-/** Scripts in runbooks: how their text is loaded, and how it is read from a definition. */
+/** Loads the scripts of a runbook as literal text, and reads them from its definition. */
 @NullMarked
 package dev.tasuki.runbook.script;
 

@@ -123,7 +123,7 @@ class BundleFileTest {
         "nodes//a.yaml",
         "nodes\\a.yaml",
         "a\n.yaml",
-        "a.json",
+        "nodes/..",
         ""
       })
   void aPathThatLeadsOutsideOrIsNoneIsRefused(String path) {

@@ -10,11 +10,15 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Catalogue;
 import dev.tasuki.catalogue.ContractSchema;
 import dev.tasuki.catalogue.ContractSchema.Input;
+import dev.tasuki.catalogue.script.DeclaredOutput;
+import dev.tasuki.catalogue.script.ScriptRules;
+import dev.tasuki.runbook.script.LiteralInputs;
 import dev.tasuki.values.type.ValueType;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** The actions of the catalogue and their inputs. */
 final class InputSchema {
@@ -42,7 +46,8 @@ final class InputSchema {
           contract.variants().open().isPresent() ? contract.variants().by() : List.of();
       Map<String, Object> fields = fields("Inputs of " + contract.name() + ".", inputs, open);
       contract.variants().open().ifPresent(other -> known(fields, other.input(), inputs, open));
-      definitions.put(name, fields);
+      definitions.put(
+          name, ScriptRules.applyTo(contract.name()) ? script(contract.name(), inputs) : fields);
       Map<String, Object> then = schema("properties", schema("with", ref(name)));
       if (inputs.stream().anyMatch(Input::required)) {
         then.put("required", List.of("with"));
@@ -52,6 +57,41 @@ final class InputSchema {
       choices.add(schema("if", chosen, "then", then));
     }
     definitions.put("inputsOfAction", schema("allOf", choices));
+  }
+
+  /** A script may stand in a file, and the names of its variables are never computed. */
+  private static Map<String, Object> script(String action, List<Input> inputs) {
+    Map<String, Object> properties = new LinkedHashMap<>();
+    for (Input input : inputs) {
+      Map<String, Object> property = schema("description", description(input));
+      property.putAll(value(input.type(), input));
+      if (input.name().equals("outputs")) {
+        property.put("additionalProperties", schema("enum", outputTypes()));
+      }
+      properties.put(input.name(), property);
+      LiteralInputs.FILE_KEYS.forEach(
+          (key, gives) -> {
+            if (gives.equals(input.name())) {
+              properties.put(
+                  key,
+                  schema(
+                      "description",
+                      "A file beside the runbook that holds the " + gives + ".",
+                      "type",
+                      "string"));
+            }
+          });
+    }
+    Map<String, Object> fields = object("Inputs of " + action + ".", List.of("runner"), properties);
+    fields.put("oneOf", List.of(required("script"), required("file")));
+    return fields;
+  }
+
+  private static List<String> outputTypes() {
+    return Stream.of(DeclaredOutput.Type.values())
+        .flatMap(type -> Stream.of(type.word(), "optional " + type.word()))
+        .filter(type -> ScriptRules.violations(Map.of("outputs", Map.of("name", type))).isEmpty())
+        .toList();
   }
 
   /** Any value is right where another input, such as an apiVersion, says whose it is. */

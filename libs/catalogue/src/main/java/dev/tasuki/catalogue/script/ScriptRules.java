@@ -57,6 +57,11 @@ public final class ScriptRules {
     return List.copyOf(rules.found);
   }
 
+  /** Whether two values of an input name the same variables. An absent input names none. */
+  public static boolean sameNames(String input, Map<String, ?> one, Map<String, ?> other) {
+    return entries(one, input).keySet().equals(entries(other, input).keySet());
+  }
+
   private void code(String input, String text) {
     if (text.isBlank()) {
       add(Text.of("script-step.empty", input), input);
@@ -85,6 +90,8 @@ public final class ScriptRules {
   private void output(String name, Object type) {
     if (!OUTPUT_NAME.matcher(name).matches()) {
       add(Text.of("script-step.output.name", shown(name)), "outputs", name);
+    } else if (type.equals("optional secret")) {
+      add(Text.of("script-step.output.optional-secret", name), "outputs", name);
     } else if (DeclaredOutput.parse(type.toString()).isEmpty()) {
       String types =
           Arrays.stream(DeclaredOutput.Type.values())

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -22,8 +23,9 @@ import java.util.Optional;
  *
  * @param file as the person named it
  * @param content without a byte order mark
+ * @param beside the files that it may name; they never make two texts differ
  */
-public record SourceText(String file, String content) {
+public record SourceText(String file, String content, FilesBeside beside) {
   /** No source file is larger. */
   public static final int MAXIMUM_BYTES = 1 << 20;
 
@@ -34,6 +36,26 @@ public record SourceText(String file, String content) {
         content.startsWith(BYTE_ORDER_MARK) ? content.substring(BYTE_ORDER_MARK.length()) : content;
   }
 
+  public SourceText(String file, String content) {
+    this(file, content, FilesBeside.NONE);
+  }
+
+  public SourceText with(FilesBeside files) {
+    return new SourceText(file, content, files);
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof SourceText that
+        && file.equals(that.file)
+        && content.equals(that.content);
+  }
+
+  @Override
+  public int hashCode() {
+    return Objects.hash(file, content);
+  }
+
   /** The file's text, or empty with a problem: missing, unreadable, over 1 MiB, or no UTF-8. */
   public static Optional<SourceText> read(Path file, Problems problems) {
     return read(file, file.toString(), problems);
@@ -42,7 +64,8 @@ public record SourceText(String file, String content) {
   /** As {@link #read(Path, Problems)}, under another name. */
   public static Optional<SourceText> read(Path file, String name, Problems problems) {
     try (InputStream in = Files.newInputStream(file)) {
-      return decode(name, in.readNBytes(MAXIMUM_BYTES + 1), problems);
+      return decode(name, in.readNBytes(MAXIMUM_BYTES + 1), problems)
+          .map(source -> source.with(FilesBeside.onDisk(file)));
     } catch (NoSuchFileException e) {
       problems.add(unreadable(name, Text.of("file.not-found", name)));
     } catch (IOException e) {

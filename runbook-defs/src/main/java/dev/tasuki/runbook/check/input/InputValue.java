@@ -1,6 +1,7 @@
 package dev.tasuki.runbook.check.input;
 
 import dev.tasuki.catalogue.ContractSchema;
+import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.catalogue.value.InputLimits;
 import dev.tasuki.catalogue.value.InputLimits.BrokenLimit;
 import dev.tasuki.problem.RunbookError;
@@ -11,6 +12,7 @@ import dev.tasuki.runbook.check.expression.Scope;
 import dev.tasuki.runbook.check.expression.SecretTypes;
 import dev.tasuki.runbook.expression.TemplateText;
 import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.runbook.script.LiteralInputs;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import dev.tasuki.values.problem.Place;
@@ -191,7 +193,7 @@ final class InputValue {
 
   private void typed(Scalar scalar, ValueType given, ValueType type) {
     if (given instanceof ValueType.Maybe maybe) {
-      if (input.required()) {
+      if (input.required() || holdsVariables()) {
         subject.error(
             RunbookError.INPUT_INVALID,
             scalar.place(),
@@ -212,9 +214,17 @@ final class InputValue {
               Text.of("expected.secret.given"),
               TypeText.of(given)),
           Text.of("secret.declare.hint"));
-    } else if (!Assignable.to(given, type) && !isMomentAsText(given, type)) {
+    } else if (!Assignable.to(given, type)
+        && !isMomentAsText(given, type)
+        && !(holdsVariables()
+            && (given instanceof ValueType.Int || given instanceof ValueType.Bool))) {
       wrong(scalar, TypeText.of(given), type, Assignable.conversion(given, type));
     }
+  }
+
+  /** A script's variables are never absent, since their names are part of its digest. */
+  private boolean holdsVariables() {
+    return ScriptRules.applyTo(action) && input.type() instanceof ValueType.Mapping;
   }
 
   /**
@@ -233,7 +243,9 @@ final class InputValue {
           RunbookError.SECRET_EXPOSED,
           scalar.place(),
           Text.of("input.takes-no-secret", input.name(), action),
-          Text.of("input.takes-no-secret.hint", "bearer", "http.probe"));
+          ScriptRules.applyTo(action)
+              ? Text.of("input.takes-no-secret.hint", "secrets", action)
+              : Text.of("input.takes-no-secret.hint", "bearer", "http.probe"));
     }
   }
 
@@ -296,6 +308,9 @@ final class InputValue {
   }
 
   private Optional<Text> hint(BrokenLimit broken, String text) {
+    if (broken.kind() == InputLimits.LimitKind.PATTERN && LiteralInputs.has(action, input.name())) {
+      return Optional.of(Text.of("script-step.interpreter.hint"));
+    }
     return switch (broken.kind()) {
       case WORDS -> NearestName.of(text, input.words()).map(NearestName::proposal);
       case PATTERN ->

@@ -2,6 +2,7 @@ package dev.tasuki.runbook.check.safety;
 
 import dev.tasuki.catalogue.ContractSchema;
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.check.Rule;
 import dev.tasuki.runbook.check.Subject;
@@ -22,12 +23,17 @@ public final class GateTargetsKnown implements Rule {
       Optional<PlacedStep> gate = node.gated();
       if (gate.isPresent()
           && node.step() instanceof Step.Action action
-          && subject.changes(action)) {
+          && (subject.changes(action) || ScriptRules.applyTo(action.action()))) {
         subject
             .facts(action)
             .ifPresent(facts -> check(subject, node, action, facts.schema(), gate.get()));
       }
     }
+  }
+
+  /** Approvers never see the value of a secret, so waiting for it would tell them nothing. */
+  private static boolean isScriptSecret(Step.Action action, ContractSchema.Input input) {
+    return input.secret() && ScriptRules.applyTo(action.action());
   }
 
   private static void check(
@@ -39,7 +45,7 @@ public final class GateTargetsKnown implements Rule {
     boolean all = subject.risks(action, Risk.DANGEROUS);
     for (ContractSchema.Input input : schema.inputs()) {
       Optional<Object> value = Optional.ofNullable(action.with().get(input.name()));
-      if (value.isPresent() && (all || input.target())) {
+      if (value.isPresent() && (input.target() || (all && !isScriptSecret(action, input)))) {
         Dependence.onSteps(subject.program(), value.get(), node, gate)
             .ifPresent(
                 step ->

@@ -33,7 +33,7 @@ public record AskedChange(
     String caveat,
     List<CardRow> details) {
   /** Effects that only name a call, so that its input is what says what it changes. */
-  private static final List<String> CALLS = List.of("aws.calls", "ssm.command");
+  private static final List<String> CALLS = List.of("aws.calls", "ssm.command", "git.diff-partial");
 
   static AskedChange of(
       CoveredStep step,
