@@ -92,6 +92,7 @@ final class Bundles {
           "gitops",
           "kubeconfig",
           "script-output",
+          "script-shell",
           "temporal",
           "effects",
           "incidents",

@@ -1,0 +1,18 @@
+package dev.tasuki.activities.script.shell;
+
+import java.time.Duration;
+
+/**
+ * What a {@link ShellPlace} allows a script.
+ *
+ * @param headBytes how much of the beginning of each stream it returns; at most {@code tailBytes}
+ * @param tailBytes how much of the end of each stream it returns
+ * @param grace the time between SIGTERM and SIGKILL
+ */
+public record ShellLimits(int headBytes, int tailBytes, Duration grace) {
+  public static final ShellLimits DEFAULT =
+      new ShellLimits(64 * 1024, 128 * 1024, Duration.ofSeconds(10));
+
+  /** How much of {@code $TASUKI_OUTPUT} is returned. */
+  static final int OUTPUTS_BYTES = 32 * 1024;
+}

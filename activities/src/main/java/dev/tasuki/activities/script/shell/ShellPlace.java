@@ -1,0 +1,182 @@
+package dev.tasuki.activities.script.shell;
+
+import dev.tasuki.activities.script.PlaceDescription;
+import dev.tasuki.activities.script.Reservation;
+import dev.tasuki.activities.script.ScriptLaunch;
+import dev.tasuki.activities.script.ScriptObservation;
+import dev.tasuki.activities.script.ScriptPlace;
+import dev.tasuki.activities.script.ScriptState;
+import dev.tasuki.catalogue.answer.Masks;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.ShortText;
+import dev.tasuki.values.message.Text;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+
+/**
+ * Runs scripts through a {@link RemoteShell}. Each method is one request, and all state is at the
+ * place: {@code folders.sh} describes it.
+ */
+public final class ShellPlace implements ScriptPlace {
+  private static final Duration REQUEST_TIME = Duration.ofSeconds(30);
+  private static final int LONGEST_DETAIL = 300;
+
+  private final RemoteShell shell;
+  private final Supplier<PlaceDescription> description;
+  private final Optional<String> stateDirectory;
+  private final ShellLimits limits;
+  private final ShellRequests requests;
+
+  public ShellPlace(
+      RemoteShell shell, Supplier<PlaceDescription> description, Optional<String> stateDirectory) {
+    this(shell, description, stateDirectory, ShellLimits.DEFAULT);
+  }
+
+  public ShellPlace(
+      RemoteShell shell,
+      Supplier<PlaceDescription> description,
+      Optional<String> stateDirectory,
+      ShellLimits limits) {
+    this.shell = shell;
+    this.description = description;
+    this.stateDirectory = stateDirectory;
+    this.limits = limits;
+    this.requests = new ShellRequests(stateDirectory, limits);
+  }
+
+  @Override
+  public PlaceDescription describe() {
+    return description.get();
+  }
+
+  @Override
+  public Reservation reserve(String name, Duration timeLimit) {
+    return reservations(ask(requests.reserve(name), Duration.ZERO)).stream()
+        .filter(reservation -> reservation.name().equals(name))
+        .findFirst()
+        .orElseThrow(ShellAnswer::garbled);
+  }
+
+  @Override
+  public void start(Reservation reservation, ScriptLaunch script, Runnable fence) {
+    ShellResult result = shell.run(requests.start(reservation, script), REQUEST_TIME, fence);
+    // A shell's errors may quote this request, with its secrets, so they are not passed on.
+    Optional<ShellAnswer> answer = ShellAnswer.of(result);
+    if (answer.isEmpty()) {
+      throw new RunbookException(
+          RunbookError.OUTCOME_UNKNOWN, Text.of("shell.start-unconfirmed", result.exitStatus()));
+    }
+    checkAccepted(answer.get());
+  }
+
+  @Override
+  public ScriptObservation observe(
+      Reservation reservation, long stdoutOffset, long stderrOffset, Duration wait) {
+    try {
+      return ask(requests.observe(reservation, stdoutOffset, stderrOffset, wait), wait)
+          .observation();
+    } catch (RunbookException e) {
+      rethrowUnlessGone(e);
+      return new ScriptObservation(new ScriptState.Lost(e.text()));
+    }
+  }
+
+  @Override
+  public boolean stop(Reservation reservation) {
+    try {
+      return ask(requests.stop(reservation), limits.grace()).values("stop").contains("confirmed");
+    } catch (RunbookException e) {
+      rethrowUnlessGone(e);
+      // A pod that was deleted by force may still be running.
+      return false;
+    }
+  }
+
+  @Override
+  public List<Reservation> find(String prefix) {
+    return reservations(ask(requests.list(prefix), Duration.ZERO));
+  }
+
+  @Override
+  public void cleanUp(Reservation reservation) {
+    try {
+      ask(requests.cleanUp(reservation), Duration.ZERO);
+    } catch (RunbookException e) {
+      rethrowUnlessGone(e);
+    }
+  }
+
+  @Override
+  public void close() {
+    shell.close();
+  }
+
+  /** Sends a request that can be repeated, so that a lost answer is only a transient error. */
+  private ShellAnswer ask(byte[] request, Duration wait) {
+    ShellResult result;
+    try {
+      result = shell.run(request, REQUEST_TIME.plus(wait), () -> {});
+    } catch (RunbookException e) {
+      throw e.error() == RunbookError.OUTCOME_UNKNOWN
+          ? new RunbookException(RunbookError.TARGET_TRANSIENT, e.text(), e)
+          : e;
+    }
+    ShellAnswer answer = ShellAnswer.of(result).orElseThrow(() -> unanswered(result));
+    checkAccepted(answer);
+    return answer;
+  }
+
+  private static RunbookException unanswered(ShellResult result) {
+    int status = result.exitStatus();
+    // A shell exits with 2 if its input is cut, and with more than 127 if it is killed.
+    if (ShellAnswer.isBegun(result) || status < 0 || status == 2 || status > 127) {
+      return new RunbookException(
+          RunbookError.TARGET_TRANSIENT,
+          Text.of("shell.interrupted", status, detail(result.stderr())));
+    }
+    String said = result.stderr().isBlank() ? result.stdout() : result.stderr();
+    return new RunbookException(
+        RunbookError.TARGET_DENIED, Text.of("shell.not-run", status, detail(said)));
+  }
+
+  private void checkAccepted(ShellAnswer answer) {
+    Optional<String> refusal = answer.value("refused");
+    if (refusal.isEmpty()) {
+      return;
+    }
+    List<String> words = List.of(refusal.get().split(" ", 2));
+    throw new RunbookException(
+        RunbookError.TARGET_INVALID,
+        switch (words.getFirst()) {
+          case "tool" -> Text.of("shell.tool-missing", detail(words.getLast()));
+          case "interpreter" -> Text.of("shell.interpreter-missing", detail(words.getLast()));
+          default ->
+              Text.of("shell.no-directory", stateDirectory.orElse("/var/tmp, /tmp, /dev/shm"));
+        });
+  }
+
+  private static List<Reservation> reservations(ShellAnswer answer) {
+    return answer.values("folder").stream()
+        .map(ShellRequests.FOLDER::matcher)
+        .filter(Matcher::matches)
+        .map(folder -> new Reservation(folder.group(1), folder.group(2)))
+        .toList();
+  }
+
+  private static void rethrowUnlessGone(RunbookException e) {
+    if (e.error() != RunbookError.TARGET_NOT_FOUND) {
+      throw e;
+    }
+  }
+
+  /** Returns the last lines, since a banner may precede the error. */
+  private static String detail(String printed) {
+    List<String> lines = Masks.over(printed).strip().lines().toList();
+    String last = String.join(" ", lines.subList(Math.max(0, lines.size() - 2), lines.size()));
+    return ShortText.of(last.replaceAll("\\p{Cc}", " "), LONGEST_DETAIL);
+  }
+}

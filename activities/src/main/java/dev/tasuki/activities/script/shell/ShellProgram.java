@@ -1,0 +1,56 @@
+package dev.tasuki.activities.script.shell;
+
+import dev.tasuki.values.message.ResourceText;
+import java.time.Duration;
+import java.util.stream.Collectors;
+
+/** Builds a program for {@code sh} from functions, variables and commands. */
+public final class ShellProgram {
+  private final StringBuilder text = new StringBuilder();
+
+  public ShellProgram(String... functions) {
+    for (String part : functions) {
+      add(part);
+    }
+  }
+
+  /** Reads a file of shell functions, without its comments and indentation. */
+  public static String resource(Class<?> beside, String name) {
+    return ResourceText.of(beside, name)
+        .lines()
+        .map(String::strip)
+        .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+        .collect(Collectors.joining("\n"));
+  }
+
+  /** Makes one word of a value, in which the shell expands nothing. */
+  static String quote(String value) {
+    return "'" + value.replace("'", "'\\''") + "'";
+  }
+
+  public ShellProgram set(String variable, String value) {
+    return add(variable + "=" + quote(value));
+  }
+
+  public ShellProgram set(String variable, long value) {
+    return set(variable, Long.toString(value));
+  }
+
+  /** Sets a time in hundredths of a second, the unit of {@code /proc/uptime}. */
+  ShellProgram set(String variable, Duration value) {
+    return set(variable, value.toMillis() / 10);
+  }
+
+  public ShellProgram add(String command) {
+    text.append(command).append('\n');
+    return this;
+  }
+
+  /**
+   * Returns the program as one compound command. A shell parses all of it before it runs any, so a
+   * program that is cut short does nothing. Options that a profile has exported are switched off.
+   */
+  public String text() {
+    return "{ {\nset +aefuvxC\n" + text + "} </dev/null; exit; }\n";
+  }
+}

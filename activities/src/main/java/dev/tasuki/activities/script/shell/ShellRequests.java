@@ -1,0 +1,138 @@
+package dev.tasuki.activities.script.shell;
+
+import static dev.tasuki.activities.script.shell.ShellProgram.quote;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.tasuki.activities.script.Reservation;
+import dev.tasuki.activities.script.ScriptLaunch;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.ShortText;
+import dev.tasuki.values.message.Text;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Writes the programs that {@link ShellPlace} sends, from the shell files beside this class. */
+final class ShellRequests {
+  private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9-]{0,99}");
+
+  /** The name of a reservation's folder: its name and its ticket. */
+  static final Pattern FOLDER = Pattern.compile("(" + NAME + ")\\.([A-Za-z0-9]{6})");
+
+  private static final Pattern VARIABLE = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
+
+  /** Linux starts no program with a longer {@code NAME=value}. */
+  private static final int LONGEST_VARIABLE = 128 * 1024 - 1;
+
+  private static final String PROCESSES = functions("processes.sh");
+  private static final String FOLDERS = functions("folders.sh");
+  private static final String OBSERVE = functions("observe.sh");
+  private static final String SUPERVISOR = functions("supervisor.sh");
+  private static final String LAUNCH = functions("launch.sh");
+
+  private final Optional<String> stateDirectory;
+  private final ShellLimits limits;
+
+  ShellRequests(Optional<String> stateDirectory, ShellLimits limits) {
+    this.stateDirectory = stateDirectory;
+    this.limits = limits;
+  }
+
+  byte[] reserve(String name) {
+    return request("reserve", new ShellProgram().set("_prefix", checked(NAME, name) + "."));
+  }
+
+  byte[] list(String prefix) {
+    return request("list", new ShellProgram().set("_prefix", checked(NAME, prefix)));
+  }
+
+  byte[] start(Reservation reservation, ScriptLaunch script) {
+    ShellProgram supervision =
+        about(reservation, PROCESSES, SUPERVISOR)
+            .set("_limit", script.timeLimit())
+            .set("_text", withoutNul("script", script.text()))
+            .set("_launch", launch(script))
+            .add("supervise \"$1\"");
+    return request(
+        "start",
+        about(reservation)
+            .set("_interpreter", script.interpreter().getFirst())
+            .set("_supervision", supervision.text()));
+  }
+
+  byte[] observe(Reservation reservation, long stdoutOffset, long stderrOffset, Duration wait) {
+    return request(
+        "observe",
+        about(reservation, PROCESSES, OBSERVE)
+            .set("_stdout", stdoutOffset)
+            .set("_stderr", stderrOffset)
+            .set("_outputs", ShellLimits.OUTPUTS_BYTES + 1L)
+            .set("_wait", wait));
+  }
+
+  byte[] stop(Reservation reservation) {
+    return request("stop", about(reservation, PROCESSES, OBSERVE));
+  }
+
+  byte[] cleanUp(Reservation reservation) {
+    return request("clean_up", about(reservation));
+  }
+
+  /** The script's variables are set last, so that they affect nothing but the script. */
+  private static String launch(ScriptLaunch script) {
+    ShellProgram launch = new ShellProgram(PROCESSES, LAUNCH).add("prepare \"$@\"");
+    script.variables().forEach((name, value) -> launch.add(export(name, value)));
+    script.secrets().forEach((name, value) -> launch.add(export(name, value)));
+    String interpreter =
+        script.interpreter().stream().map(ShellProgram::quote).collect(Collectors.joining(" "));
+    return launch.add("exec " + withoutNul("interpreter", interpreter) + " \"$1/script\"").text();
+  }
+
+  private static String export(String name, String value) {
+    String assignment = checked(VARIABLE, name) + "=" + withoutNul(name, value);
+    if (assignment.getBytes(UTF_8).length > LONGEST_VARIABLE) {
+      throw new RunbookException(RunbookError.INPUT_INVALID, Text.of("shell.value-long", name));
+    }
+    return "export " + quote(assignment);
+  }
+
+  private ShellProgram about(Reservation reservation, String... functions) {
+    return new ShellProgram(functions)
+        .set("_folder", checked(FOLDER, reservation.name() + "." + reservation.ticket()))
+        .set("_head", limits.headBytes())
+        .set("_tail", limits.tailBytes())
+        .set("_grace", limits.grace());
+  }
+
+  private byte[] request(String function, ShellProgram program) {
+    return program
+        .add(FOLDERS)
+        .set("_configured", stateDirectory.orElse(""))
+        .add(ShellAnswer.framing(function))
+        .text()
+        .getBytes(UTF_8);
+  }
+
+  private static String checked(Pattern pattern, String name) {
+    if (!pattern.matcher(name).matches()) {
+      throw new RunbookException(
+          RunbookError.INPUT_INVALID,
+          Text.of("shell.name-invalid", ShortText.of(name, 100), pattern.pattern()));
+    }
+    return name;
+  }
+
+  /** A shell would drop the character silently. */
+  private static String withoutNul(String name, String value) {
+    if (value.indexOf('\0') >= 0) {
+      throw new RunbookException(RunbookError.INPUT_INVALID, Text.of("shell.value-nul", name));
+    }
+    return value;
+  }
+
+  private static String functions(String file) {
+    return ShellProgram.resource(ShellRequests.class, file);
+  }
+}

@@ -1,0 +1,110 @@
+#!/bin/sh
+# Each execution has a private folder, PARENT/tasuki-UID/NAME.TICKET. Its state is
+# in the names of two empty files, because a rename is atomic and needs no space:
+#
+#   unused  -> claimed.PID-START.BOOT (by the supervisor) or revoked
+#   pending -> exit.CODE, stopped or abandoned
+#
+# Nothing is concluded from a file that is missing.
+# shellcheck disable=SC2154
+
+# refuse REASON [DETAIL] ends a request that has started nothing.
+refuse() {
+  printf 'refused %s %s\n' "$1" "$2"
+  exit 0
+}
+
+# stat does not follow a symbolic link. A volume with fsGroup passes on its setgid bit.
+is_private() {
+  case $(stat -c '%u %A' "$1" 2>/dev/null) in
+    "$_uid drwx--"[-S]---) return 0 ;;
+    *) return 1 ;;
+  esac
+}
+
+# Calls a function with each possible base directory, until it succeeds.
+try_bases() {
+  _uid=$(id -u) || exit 1
+  if [ -n "$_configured" ]; then
+    "$1" "$_configured/tasuki-$_uid"
+  else
+    "$1" "/var/tmp/tasuki-$_uid" || "$1" "/tmp/tasuki-$_uid" || "$1" "/dev/shm/tasuki-$_uid"
+  fi
+}
+
+holds_folder() {
+  [ -d "$1/$_folder" ] && is_private "$1" && _dir=$1/$_folder
+}
+
+# Sets _dir. If the folder is gone, it is a path below which nothing can exist.
+locate() {
+  _dir=/dev/null
+  try_bases holds_folder
+}
+
+# Succeeds if the script has not begun, and now never will.
+revoke() {
+  if [ -e "$_dir/unused" ] && mv "$_dir/unused" "$_dir/revoked" 2>/dev/null; then
+    sync "$_dir"
+  fi
+  [ -e "$_dir/revoked" ]
+}
+
+list_in() {
+  for _found in "$1/$_prefix"*; do
+    if [ -e "$_found/reserved" ] && is_private "$1"; then
+      printf 'folder %s\n' "${_found##*/}"
+    fi
+  done
+  return 1
+}
+
+list() {
+  try_bases list_in || :
+}
+
+create_in() {
+  mkdir -p "$1" && is_private "$1" && _dir=$(mktemp -d "$1/${_prefix}XXXXXX") || return 1
+  # The zeros show that there is room for the script and its first output.
+  if head -c 524288 /dev/zero >"$_dir/script" && true >"$_dir/script" &&
+    mkfifo "$_dir/stdout-pipe" "$_dir/stderr-pipe" &&
+    (cd "$_dir" && touch outputs stdout.0 stderr.0 stdout-whole stderr-whole pending unused) &&
+    true >"$_dir/reserved"; then
+    printf 'folder %s\n' "${_dir##*/}"
+  else
+    rm -rf "$_dir"
+    return 1
+  fi
+}
+
+reserve() {
+  for _tool in base64 cat dd grep head id mkdir mkfifo mktemp mv rm setsid sleep stat sync tail touch tr; do
+    command -v "$_tool" >/dev/null || refuse tool "$_tool"
+  done
+  [ -r "/proc/$$/stat" ] || refuse tool /proc
+  umask 077
+  list | grep . || try_bases create_in || refuse directory
+}
+
+start() {
+  locate || return 0
+  # sudo keeps the working directory, even if the new user cannot enter it.
+  [ -x . ] || cd "${HOME:-/}" 2>/dev/null || cd / || return 1
+  if ! command -v "$_interpreter" >/dev/null; then
+    if revoke; then refuse interpreter "$_interpreter"; fi
+    return 0
+  fi
+  # "&" would make the script ignore SIGINT and SIGQUIT. Instead, the second setsid
+  # forks, since the first has made it a group leader.
+  set -- setsid setsid sh -s -- "$_dir" "tasuki-supervisor:$_folder"
+  if env --default-signal true 2>/dev/null; then set -- env --default-signal "$@"; fi
+  # The supervisor closes its output once the claim is decided.
+  _failure=$(printf %s "$_supervision" | "$@" 2>/dev/null)
+  if [ -n "$_failure" ] && revoke; then refuse directory; fi
+}
+
+clean_up() {
+  locate || return 0
+  # A process that the script left behind may be adding a file just now.
+  rm -rf "$_dir" 2>/dev/null || rm -rf "$_dir"
+}

@@ -1,0 +1,120 @@
+#!/bin/sh
+# Finds and ends the processes of a script. A process is known by its id and its
+# start time, because ids are reused.
+#
+# In all these files, variables begin with an underscore, so that they do not
+# overwrite what the script inherits. ShellProgram sets those that look unset.
+# shellcheck disable=SC2154
+
+# Sets _parent, _group, _session and _born. Fails for a zombie too, since the
+# first process of a container may never reap it.
+inspect() {
+  { read -r _stat <"/proc/$1/stat"; } 2>/dev/null || return 1
+  case $_stat in *') '*) ;; *) return 1 ;; esac
+  # shellcheck disable=SC2086
+  set -- ${_stat##*') '}
+  _parent=$2 _group=$3 _session=$4 _born=${20}
+  [ "$1" != Z ] && [ "$1" != X ]
+}
+
+# is_alive PID-START
+is_alive() {
+  [ -n "$1" ] && inspect "${1%-*}" && [ "$_born" = "${1#*-}" ]
+}
+
+# mentions FILE TEXT. The grep of BusyBox does not read past a NUL.
+mentions() {
+  tr '\0' '\n' 2>/dev/null <"$1" | grep -qF "$2"
+}
+
+# Sets _now, in hundredths of a second. Setting the clock does not affect it.
+read_uptime() {
+  read -r _now _ </proc/uptime
+  _now=$((${_now%.*} * 100 + 1${_now#*.} - 100))
+}
+
+read_boot() {
+  { read -r _boot </proc/sys/kernel/random/boot_id; } 2>/dev/null || _boot=unknown
+}
+
+nap() {
+  sleep 0.1 2>/dev/null || sleep 1
+}
+
+# wait_while HUNDREDTHS COMMAND: fails if the command still succeeds after that time.
+wait_while() {
+  read_uptime
+  _until=$((_now + $1))
+  while "$2"; do
+    read_uptime
+    [ "$_now" -lt "$_until" ] || return 1
+    nap
+  done
+}
+
+# Sets _value from the name of the marker KIND.VALUE.
+read_marker() {
+  set -- "$1" "$_dir/$1".*
+  [ -e "$2" ] && _value=${2#"$_dir/$1."}
+}
+
+# Sets _leader, the script's first process. Without its marker, that is the child
+# of the supervisor that has a session of its own.
+find_leader() {
+  [ -z "$_leader" ] || return 0
+  if read_marker leader; then
+    _leader=$_value
+  elif is_alive "$_supervisor"; then
+    for _entry in /proc/[0-9]*; do
+      if inspect "${_entry#/proc/}" && [ "$_parent" = "${_supervisor%-*}" ] &&
+        [ "$_session" = "${_entry#/proc/}" ]; then
+        _leader=$_session-$_born
+      fi
+    done
+  fi
+  [ -n "$_leader" ]
+}
+
+# Sets _groups to the process groups in the script's session, and fails if there
+# are none. Sets _ours once it is certain that the session's id was not reused.
+find_groups() {
+  _groups=' '
+  find_leader || return 1
+  if inspect "${_leader%-*}"; then
+    [ "$_born" = "${_leader#*-}" ] || return 1
+    _ours=yes
+  fi
+  for _entry in /proc/[0-9]*; do
+    inspect "${_entry#/proc/}" || continue
+    [ "$_session" = "${_leader%-*}" ] || continue
+    case $_groups in *" $_group "*) ;; *) _groups="$_groups$_group " ;; esac
+    if [ -z "$_ours" ] && mentions "$_entry/environ" "/$_folder/outputs"; then
+      _ours=yes
+    fi
+  done
+  [ "$_groups" != ' ' ]
+}
+
+# Fails if there is nothing left that can safely be signalled.
+signal_script() {
+  find_groups && [ -n "$_ours" ] || return 1
+  for _each in $_groups; do
+    kill "-$1" "-$_each" 2>/dev/null
+  done
+  return 0
+}
+
+kill_script() {
+  signal_script KILL
+}
+
+# Ends the script, unless it has just ended by itself.
+terminate() {
+  mv "$_dir/pending" "$_dir/stopped" 2>/dev/null
+  if ! read_marker exit && signal_script TERM; then
+    signal_script CONT
+    wait_while "$_grace" find_groups || wait_while 500 kill_script
+  fi
+}
+
+_supervisor='' _leader='' _ours=''

@@ -1,0 +1,84 @@
+#!/bin/sh
+# Claims a reservation, runs the script, and records its output and exit code. It
+# is detached before it claims, so a cut connection cannot interrupt it.
+# shellcheck disable=SC2154
+
+# Copies a stream into files that are named after their offsets, and keeps the
+# first and the last two. dd writes what it reads at once, and at most 1 MiB.
+record() {
+  _offset=0 _previous=0 _size=0
+  while is_alive "$_supervisor" || [ -e "$_dir/pending" ] || [ -e "$_dir/stopped" ]; do
+    _before=$_size
+    if ! dd bs=16384 count=64 >>"$_dir/$1.$_offset" || ! _size=$(stat -c %s "$_dir/$1.$_offset"); then
+      rm -f "$_dir/$1-whole"
+      break
+    fi
+    [ "$_size" != "$_before" ] || return 0
+    if [ "$_size" -ge "$_tail" ]; then
+      [ "$_previous" = 0 ] || rm -f "$_dir/$1.$_previous"
+      _previous=$_offset _offset=$((_offset + _size)) _size=0
+    fi
+  done
+  # Neither a script on a full disk nor a daemon that it has left may get SIGPIPE.
+  exec cat >/dev/null
+}
+
+# Waits for the rest of the output, but not for a daemon that holds a stream open.
+# Counting rounds instead of seconds gives a busy host more time.
+drain() {
+  _rounds=20
+  while [ "$_rounds" -gt 0 ] && { inspect "$_out" || inspect "$_err"; }; do
+    nap
+    _rounds=$((_rounds - 1))
+  done
+}
+
+enforce_time_limit() {
+  read_uptime
+  _deadline=$((_now + _limit))
+  while is_alive "$_supervisor" || { ! read_marker exit && find_groups; }; do
+    read_uptime
+    if [ "$_now" -ge "$_deadline" ]; then
+      terminate
+      return
+    fi
+    sleep 1
+  done
+}
+
+claim() {
+  read_boot
+  inspect $$ || return 1
+  _supervisor=$$-$_born
+  _claim=$_dir/claimed.$_supervisor.$_boot
+  mv "$_dir/unused" "$_claim" || return 1
+  # The claim must be on the disk before the script can have any effect.
+  if ! printf %s "$_text" >"$_dir/script" || ! sync "$_claim" "$_dir"; then
+    mv "$_claim" "$_dir/revoked"
+    echo failed
+    return 1
+  fi
+}
+
+supervise() {
+  _dir=$1 _umask=$(umask)
+  umask 077
+  claim || return
+  exec >/dev/null 3>&- 4>&- 5>&- 6>&- 7>&- 8>&- 9>&-
+
+  enforce_time_limit &
+  record stdout <"$_dir/stdout-pipe" &
+  _out=$!
+  record stderr <"$_dir/stderr-pipe" &
+  _err=$!
+
+  # printf is built in, so the variables pass through no file and no command line.
+  printf %s "$_launch" |
+    setsid sh -s -- "$_dir" "$_umask" 3>"$_dir/stdout-pipe" 4>"$_dir/stderr-pipe"
+  _code=$?
+
+  sync "$_dir/outputs"
+  mv "$_dir/pending" "$_dir/exit.$_code"
+  drain
+  sync "$_dir" "$_dir"/std???.*
+}

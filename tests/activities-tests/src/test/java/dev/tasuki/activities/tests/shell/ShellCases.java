@@ -1,0 +1,439 @@
+package dev.tasuki.activities.tests.shell;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.tasuki.activities.script.OutputChunk;
+import dev.tasuki.activities.script.PlaceDescription;
+import dev.tasuki.activities.script.Reservation;
+import dev.tasuki.activities.script.ScriptLaunch;
+import dev.tasuki.activities.script.ScriptObservation;
+import dev.tasuki.activities.script.ScriptState;
+import dev.tasuki.activities.script.shell.RemoteShell;
+import dev.tasuki.activities.script.shell.ShellLimits;
+import dev.tasuki.activities.script.shell.ShellPlace;
+import dev.tasuki.activities.script.shell.ShellResult;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.values.message.Text;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the supervisor promises with every shell. A script waits by reading the pipe "gate". */
+abstract class ShellCases {
+  private static final Duration LONG = Duration.ofMinutes(2);
+  private static final String HOSTILE =
+      "it's \"x\" \\ \\n %s\n$(touch ran) `touch ran` ${HOME} '\\'' 障害対応 \u0001\r\n} }\n\n";
+  private static final String WAITS =
+      "echo $$ >script.pid; echo $PPID >supervisor.pid; echo ready; read x <gate\n";
+  private static final String FOLDER = "state/tasuki-*/step.*";
+
+  @TempDir Path home;
+  private ShellPlace place;
+  private Reservation reservation;
+
+  /**
+   * A command that fills the folder "bin" and prints the PATH, or fails if the shell is missing.
+   */
+  abstract String installation();
+
+  abstract long floodBytes();
+
+  @BeforeEach
+  void reserve() {
+    assumeTrue(
+        succeeds(
+            "[ -d /proc/self ] && mkfifo gate && mkdir bin && { " + installation() + "; } >path"));
+    place = place(shell(""));
+    reservation = place.reserve("step", LONG);
+  }
+
+  @AfterEach
+  void leaveNothingRunning() {
+    if (reservation != null) {
+      place.stop(reservation);
+    }
+  }
+
+  @Test
+  void valuesArriveUnchangedAndRunNothing() {
+    String text =
+        "printf %s \"$A\"; printf %s \"$dir\" >&2; echo 'n=1' >>\"$TASUKI_OUTPUT\"; cat; exit 3";
+    place.start(
+        reservation,
+        new ScriptLaunch(
+            List.of("sh", "-e"), text, Map.of("A", HOSTILE), Map.of("dir", HOSTILE), LONG),
+        () -> {});
+
+    ScriptObservation seen = end();
+    assertThat(seen.state()).isEqualTo(new ScriptState.Ended(3, "n=1\n", false));
+    assertThat(text(seen.stdout())).isEqualTo(HOSTILE);
+    assertThat(text(seen.stderr())).isEqualTo(HOSTILE);
+    assertThat(home.resolve("ran")).doesNotExist();
+  }
+
+  @Test
+  void simultaneousAndLateStartsRunItOnce() {
+    assertThat(place.reserve("step", LONG)).isEqualTo(reservation);
+    IntStream.range(0, 4)
+        .mapToObj(
+            _ ->
+                CompletableFuture.runAsync(
+                    () -> start("echo once >>ran"), Thread.ofPlatform()::start))
+        .toList()
+        .forEach(Await::result);
+    assertThat(end().state()).isEqualTo(ended(0));
+    assertThat(place.find("st")).containsExactly(reservation);
+    assertThat(place.find("other")).isEmpty();
+
+    place.cleanUp(reservation);
+    place.cleanUp(reservation);
+    start("echo again >>ran");
+
+    assertThat(sh("cat ran; ls -A state/tasuki-*")).isEqualTo("once");
+  }
+
+  @Test
+  void aRequestThatIsCutStartsNothingAndCannotBeCompletedAfterAnObservation() {
+    List<byte[]> sent = new ArrayList<>();
+    ShellPlace delayed =
+        place(
+            (program, _, _) -> {
+              sent.add(program);
+              return new ShellResult(-1, "", "");
+            });
+    assertFails(
+        () -> delayed.start(reservation, launch("touch ran", LONG), () -> {}),
+        RunbookError.OUTCOME_UNKNOWN,
+        "confirmed");
+    byte[] whole = sent.getFirst();
+    LocalShell shell = shell("");
+    for (int missing = 2; missing < whole.length; missing += 1 + missing / 8) {
+      assertThat(shell.run(Arrays.copyOf(whole, whole.length - missing)).stdout()).isEmpty();
+    }
+    assertThat(end().state()).isEqualTo(new ScriptState.NeverBegan());
+
+    shell.run(whole);
+
+    assertThat(end().state()).isEqualTo(new ScriptState.NeverBegan());
+    assertThat(home.resolve("ran")).doesNotExist();
+  }
+
+  @Test
+  void outputIsLiveAndSecretsAreInNoFileOrCommandLine() {
+    String secret = "secret-of-" + reservation.ticket();
+    place.start(
+        reservation,
+        new ScriptLaunch(List.of("sh"), WAITS + "echo done", Map.of(), Map.of("S", secret), LONG),
+        () -> {});
+    awaitReady();
+
+    assertThat(sh("cat /proc/$(cat script.pid)/environ")).contains(secret);
+    assertThat(
+            sh("find state -type f -exec cat {} +; cat $(cat *.pid | sed 's|.*|/proc/&/cmdline|')"))
+        .doesNotContain(secret);
+    assertThat(sh("find state -perm /077")).isEmpty();
+    sh("echo >gate");
+    assertThat(text(place.observe(reservation, 6, 0, LONG).stdout())).isEqualTo("done\n");
+  }
+
+  @Test
+  void theScriptGetsTheLoginsSettingsAndBannersDoNoHarm() {
+    place =
+        place(
+            shell(
+                "umask 027; export name=kept; printf 'state ended\\nWelcome'; echo motd >&2; trap 'echo code 9' EXIT;"));
+    start("echo $(umask) $name; ls gate; grep SigIgn /proc/self/status >ignored; exit 0");
+
+    ScriptObservation seen = end();
+    assertThat(seen.state()).isEqualTo(ended(0));
+    assertThat(text(seen.stdout())).isEqualTo("0027 kept\ngate\n");
+    long ignoredByLogin = Long.parseLong(sh("grep SigIgn /proc/self/status | cut -f2"), 16);
+    assertThat(Long.parseLong(sh("cut -f2 ignored"), 16) & ~ignoredByLogin).isZero();
+  }
+
+  @Test
+  void ofAFloodTheBeginningAndTheEndAreKept() {
+    start(
+        "echo first; head -c "
+            + floodBytes()
+            + " /dev/zero; echo last; seq 30000 >&2; seq 30000 >$TASUKI_OUTPUT");
+
+    ScriptObservation seen = end();
+    assertThat(text(seen.stdout())).startsWith("first\n").endsWith("last\n").hasSize(192 * 1024);
+    assertThat(seen.stdout().getLast().end()).isEqualTo(floodBytes() + 11);
+    assertThat(text(seen.stderr())).isEqualTo(sh("seq 30000") + "\n");
+    assertThat(((ScriptState.Ended) seen.state()).outputsCut()).isTrue();
+    assertThat(Long.parseLong(sh("cat " + FOLDER + "/stdout.* | wc -c"))).isLessThan(4 << 20);
+  }
+
+  @Test
+  void aDaemonThatHoldsTheOutputNeitherDelaysTheEndNorIsHarmed() {
+    start("(read x <gate; seq 300000 && touch survived) & echo started");
+
+    ScriptObservation seen = end();
+    assertThat(seen.state()).isEqualTo(ended(0));
+    assertThat(text(seen.stdout())).isEqualTo("started\n");
+    assertThat(place.stop(reservation)).isTrue();
+    place.cleanUp(reservation);
+    sh("echo >gate");
+    await(() -> succeeds("[ -e survived ]"));
+  }
+
+  @Test
+  void stoppingEndsAlsoChildrenThatIgnoreTermInAnotherGroup() {
+    start(
+        "env -i timeout 100 sh -c 'trap \"\" TERM; echo $$ >child.pid; echo ready; read x <gate' & wait");
+    awaitReady();
+
+    assertThat(place.stop(reservation)).isTrue();
+    assertThat(isAlive("child")).isFalse();
+    assertThat(end().state()).isEqualTo(new ScriptState.Stopped());
+  }
+
+  @Test
+  void aStoppedScriptMayCleanUpAndDoesNotCountAsSuccessful() {
+    start("trap 'echo tidy; exit 0' TERM; cat gate & echo ready; wait");
+    awaitReady();
+
+    assertThat(place(shell(""), ShellLimits.DEFAULT).stop(reservation)).isTrue();
+    ScriptObservation seen = end();
+    assertThat(seen.state()).isEqualTo(new ScriptState.Stopped());
+    assertThat(text(seen.stdout())).isEqualTo("ready\ntidy\n");
+  }
+
+  @Test
+  void theTimeLimitHoldsWithoutAWorker() {
+    place.start(reservation, launch(WAITS, Duration.ofMillis(500)), () -> {});
+
+    assertThat(end().state()).isEqualTo(new ScriptState.Stopped());
+  }
+
+  @Test
+  void aScriptThatKillsItsOwnGroupHasAnExitCode() {
+    start("kill -KILL 0");
+
+    assertThat(end().state()).isEqualTo(ended(137));
+  }
+
+  @Test
+  void withoutItsSupervisorAScriptRunsOnAndIsThenLost() {
+    start(WAITS);
+    awaitReady();
+    sh("kill -KILL $(cat supervisor.pid)");
+    await(() -> !isAlive("supervisor"));
+
+    assertThat(now().state()).isEqualTo(new ScriptState.Running());
+    sh("echo >gate");
+    assertThat(end().state()).isEqualTo(new ScriptState.Lost(Text.of("shell.lost.killed")));
+  }
+
+  @Test
+  void whatOutlivesBothTheScriptAndItsSupervisorIsStillStopped() {
+    start(
+        "sh -c 'echo $$ >child.pid; echo ready; read x <gate' & echo $$ >script.pid; kill -KILL $PPID");
+    awaitReady();
+    await(() -> succeeds("[ -s script.pid ]") && !isAlive("script"));
+
+    assertThat(now().state()).isEqualTo(new ScriptState.Running());
+    assertThat(place.stop(reservation)).isTrue();
+    assertThat(isAlive("child")).isFalse();
+  }
+
+  @Test
+  void aProcessWithAReusedIdIsNeitherAwaitedNorSignalled() {
+    start(WAITS);
+    awaitReady();
+    Reservation reused = place.reserve("reused", LONG);
+    Reservation rebooted = place.reserve("rebooted", LONG);
+    sh(
+        """
+        cd state/tasuki-* && rm re*/unused
+        for marker in $(cd step.* && echo claimed.* leader.*); do
+          (cd reused.* && touch "$(echo $marker | sed 's/-[0-9]*/-1/')")
+          (cd rebooted.* && touch "$(echo $marker | sed '/claimed/s/$/0/')")
+        done
+        """);
+
+    assertThat(place.stop(reused)).isTrue();
+    assertThat(place.stop(rebooted)).isTrue();
+    assertThat(place.observe(reused, 0, 0, LONG).state())
+        .isEqualTo(new ScriptState.Lost(Text.of("shell.lost.killed")));
+    assertThat(place.observe(rebooted, 0, 0, LONG).state())
+        .isEqualTo(new ScriptState.Lost(Text.of("shell.lost.rebooted")));
+    assertThat(isAlive("script")).isTrue();
+  }
+
+  @Test
+  void aScriptWhoseFilesAreWipedCanBeStoppedAndIsThenLost() {
+    start(WAITS);
+    awaitReady();
+    sh("find state -type f -delete");
+    assertThat(now().state()).isEqualTo(new ScriptState.Running());
+    sh("rm -r state");
+    assertThat(place.reserve("step", LONG)).isNotEqualTo(reservation);
+
+    assertThat(place.stop(reservation)).isTrue();
+    assertThat(isAlive("script")).isFalse();
+    assertThat(end().state()).isEqualTo(new ScriptState.Lost(Text.of("shell.lost.wiped")));
+    assertThat(place.stop(reservation)).as("without any trace of it").isFalse();
+  }
+
+  @Test
+  void aDiskThatFillsCostsOutputButNotTheExitCode() {
+    sh("ln -sf /dev/full " + FOLDER + "/stdout.0");
+    start("seq 100000 && exit 7");
+
+    ScriptObservation seen = end();
+    assertThat(seen.state()).isEqualTo(ended(7));
+    assertThat(text(seen.stdout())).contains("could not store");
+  }
+
+  @Test
+  void aScriptThatCannotBeStoredNeverBegins() {
+    sh("ln -sf /dev/full " + FOLDER + "/script");
+
+    assertFails(() -> start("true"), RunbookError.TARGET_INVALID, "state-directory");
+    assertThat(end().state()).isEqualTo(new ScriptState.NeverBegan());
+  }
+
+  @Test
+  void aDirectoryThatOthersCouldControlIsNotUsed() {
+    List<String> tricks =
+        new ArrayList<>(List.of("mkdir -m 770 $d", "mkdir -m 700 other; ln -s ../other $d"));
+    if (sh("id -u").equals("0")) {
+      tricks.add("mkdir -m 700 $d; chown 4711 $d");
+    }
+    for (String trick : tricks) {
+      sh("d=state/tasuki-$(id -u); rm -r $d; " + trick);
+      assertFails(() -> place.reserve("step", LONG), RunbookError.TARGET_INVALID, "0700");
+      assertThat(sh("ls -A state/*/")).isEmpty();
+    }
+    sh("rm -r state/*; chmod 2777 state");
+    assertThat(place.reserve("step", LONG).name()).as("in a volume with fsGroup").isEqualTo("step");
+  }
+
+  @Test
+  void whatCannotRunIsRefusedWithItsReason() {
+    assertFails(() -> start("a\0b"), RunbookError.INPUT_INVALID, "NUL");
+    assertFails(
+        () -> place.cleanUp(new Reservation("step", "/../..")),
+        RunbookError.INPUT_INVALID,
+        "step./../..");
+    assertFails(
+        () -> place(shell("echo sudo: a password is required >&2; exit 1;")).reserve("step", LONG),
+        RunbookError.TARGET_DENIED,
+        "a password is required");
+    assertFails(
+        () ->
+            place.start(
+                reservation,
+                new ScriptLaunch(List.of("python9"), "", Map.of(), Map.of(), LONG),
+                () -> {}),
+        RunbookError.TARGET_INVALID,
+        "python9");
+    assertThat(end().state()).isEqualTo(new ScriptState.NeverBegan());
+  }
+
+  @Test
+  void anIncompleteAnswerProvesNothing() {
+    ShellPlace cut = place(shell("sh | head -n 1; exit;"));
+
+    assertFails(
+        () -> cut.start(reservation, launch("exit 5", LONG), () -> {}),
+        RunbookError.OUTCOME_UNKNOWN,
+        "confirmed");
+    assertFails(
+        () -> cut.observe(reservation, 0, 0, LONG), RunbookError.TARGET_TRANSIENT, "complete");
+    assertThat(end().state()).isEqualTo(ended(5));
+  }
+
+  private LocalShell shell(String profile) {
+    return new LocalShell(
+        home, List.of("sh", "-c", "unset HOME; read -r PATH <path; " + profile + " sh"));
+  }
+
+  private ShellPlace place(RemoteShell shell) {
+    return place(shell, new ShellLimits(64 * 1024, 128 * 1024, Duration.ofMillis(200)));
+  }
+
+  private ShellPlace place(RemoteShell shell, ShellLimits limits) {
+    return new ShellPlace(
+        shell, () -> new PlaceDescription("here", "test", Map.of()), state(), limits);
+  }
+
+  private Optional<String> state() {
+    return Optional.of(home.resolve("state").toString());
+  }
+
+  private static ScriptLaunch launch(String text, Duration limit) {
+    return new ScriptLaunch(List.of("sh"), text, Map.of(), Map.of(), limit);
+  }
+
+  private void start(String text) {
+    place.start(reservation, launch(text, LONG), () -> {});
+  }
+
+  private ScriptObservation now() {
+    return place.observe(reservation, 0, 0, Duration.ZERO);
+  }
+
+  private ScriptObservation end() {
+    return place.observe(reservation, 0, 0, LONG);
+  }
+
+  private static ScriptState ended(int code) {
+    return new ScriptState.Ended(code, "", false);
+  }
+
+  private void awaitReady() {
+    await(() -> text(now().stdout()).equals("ready\n"));
+  }
+
+  private static void await(BooleanSupplier condition) {
+    assertThat(Await.until(Duration.ofSeconds(30), condition)).isTrue();
+  }
+
+  private boolean isAlive(String process) {
+    return succeeds("grep -q '^State:.[^ZX]' /proc/" + sh("cat " + process + ".pid") + "/status");
+  }
+
+  private boolean succeeds(String command) {
+    return LocalShell.sh(home, command).exitStatus() == 0;
+  }
+
+  private String sh(String command) {
+    ShellResult result = LocalShell.sh(home, command);
+    assertThat(result.exitStatus()).as(result.stderr()).isZero();
+    return result.stdout().strip();
+  }
+
+  private static String text(List<OutputChunk> chunks) {
+    return chunks.stream()
+        .map(chunk -> new String(chunk.bytes(), UTF_8))
+        .collect(Collectors.joining());
+  }
+
+  private static void assertFails(Runnable call, RunbookError error, String words) {
+    assertThatThrownBy(call::run)
+        .hasMessageContaining(words)
+        .isInstanceOfSatisfying(
+            RunbookException.class, e -> assertThat(e.error()).isEqualTo(error));
+  }
+}
