@@ -4,11 +4,13 @@ import dev.tasuki.activities.outbound.OutsideText;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
 import dev.tasuki.activity.PreparingHandler;
-import dev.tasuki.attempt.RunReference;
+import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.catalogue.git.CommitFix;
+import dev.tasuki.catalogue.git.FileEdit;
 import dev.tasuki.catalogue.git.GitContracts;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.time.InstantSource;
@@ -27,8 +29,7 @@ public record CommitFixHandler(GitRepositories repositories, InstantSource clock
 
   @Override
   public Prepared<CommitFix.Output> prepare(CommitFix.Input input, Attempt attempt) {
-    if (input.revert().isEmpty()
-        && (input.file().isEmpty() || input.field().isEmpty() || input.to().isEmpty())) {
+    if (!hasOneChange(input)) {
       throw new RunbookException(RunbookError.INPUT_INVALID, Text.of("git.nothing-given"));
     }
     RemoteRepository repository = repositories.named(input.repository(), attempt.call().target());
@@ -42,6 +43,10 @@ public record CommitFixHandler(GitRepositories repositories, InstantSource clock
     Optional<RevCommit> present = copy.find(input.branch());
     if (present.isPresent()) {
       RevCommit own = own(copy, present.get(), input, attempt);
+      if (FixCommits.isOtherChange(own, change(input))) {
+        throw new RunbookException(
+            RunbookError.TARGET_INVALID, Text.of("git.branch-used", input.branch()));
+      }
       TreeDifference made =
           TreeDifference.between(copy, copy.parent(own).orElseThrow().getTree(), own.getTree());
       return Prepared.nothing(
@@ -62,6 +67,9 @@ public record CommitFixHandler(GitRepositories repositories, InstantSource clock
         new CommitFix.Output(
             commit.name(), FixCommits.subject(copy.commit(commit.name()).orElseThrow()));
     List<Text> effects = new ArrayList<>(difference.shown());
+    if (difference.partial() && !input.edits().isEmpty()) {
+      effects.addFirst(Text.of("git.diff-partial", "edits"));
+    }
     effects.addFirst(Text.of("git.creates", input.branch(), repository.declared().project()));
     // The repository may have begun another copy by now, which lacks the commit.
     return Prepared.change(
@@ -70,6 +78,7 @@ public record CommitFixHandler(GitRepositories repositories, InstantSource clock
         () ->
             repository.work(
                 _ -> {
+                  checkApproved(input, repository, attempt);
                   copy.push(input.branch(), ObjectId.zeroId(), commit, attempt);
                   return output;
                 }));
@@ -78,6 +87,9 @@ public record CommitFixHandler(GitRepositories repositories, InstantSource clock
   private static NewTree tree(RepositoryCopy copy, RevCommit head, CommitFix.Input input)
       throws IOException {
     TreeEdits edits = new TreeEdits(copy);
+    if (!input.edits().isEmpty()) {
+      return edits.apply(head, input.edits());
+    }
     if (input.revert().isEmpty()) {
       return edits.set(head, input.file(), input.field(), input.from(), input.to());
     }
@@ -90,20 +102,62 @@ public record CommitFixHandler(GitRepositories repositories, InstantSource clock
 
   private static String message(RepositoryCopy copy, CommitFix.Input input, Attempt attempt)
       throws IOException {
-    RunReference run = attempt.call().run();
-    if (input.revert().isEmpty()) {
+    String subject;
+    String body;
+    if (!input.edits().isEmpty()) {
+      List<String> files = input.edits().stream().map(FileEdit::file).distinct().toList();
+      subject = "Edit " + (files.size() == 1 ? files.getFirst() : files.size() + " files");
+      body = "Proposed by the runbook %s.".formatted(attempt.call().run().runbook());
+    } else if (input.revert().isEmpty()) {
       String field =
           OutsideText.line(input.field(), 800).replace("spec.template.spec.containers.", "");
-      return FixCommits.message(
-          "Set %s to %s".formatted(field, input.to()),
-          "It was %s.".formatted(OutsideText.line(input.from(), 200)),
-          run);
+      subject = "Set %s to %s".formatted(field, input.to());
+      body = "It was %s.".formatted(OutsideText.line(input.from(), 200));
+    } else {
+      subject =
+          "Revert \"%s\"".formatted(FixCommits.subject(copy.commit(input.revert()).orElseThrow()));
+      body = "This reverts commit %s.".formatted(input.revert());
     }
-    String subject = FixCommits.subject(copy.commit(input.revert()).orElseThrow());
+    String given = OutsideText.line(Masks.over(input.subject()), 100);
     return FixCommits.message(
-        "Revert \"%s\"".formatted(subject),
-        "This reverts commit %s.".formatted(input.revert()),
-        run);
+        given.isEmpty() ? subject : given, body, change(input), attempt.call().run());
+  }
+
+  /** Tells a lost attempt of this step from another step of the run that names the same branch. */
+  private static String change(CommitFix.Input input) {
+    return Json.digest(
+        List.of(
+            input.base(), input.revert(), input.file(), input.field(), input.to(), input.edits()));
+  }
+
+  private static boolean hasOneChange(CommitFix.Input input) {
+    List<String> value = List.of(input.file(), input.field(), input.to());
+    return input.edits().isEmpty()
+        ? !input.revert().isEmpty() || !value.contains("")
+        : input.revert().isEmpty()
+            && input.from().isEmpty()
+            && value.stream().allMatch(String::isEmpty);
+  }
+
+  /**
+   * CI may run whatever is pushed, so approvers must have seen the edits, unless they are exempt.
+   */
+  private static void checkApproved(
+      CommitFix.Input input, RemoteRepository repository, Attempt attempt) {
+    if (attempt
+        .call()
+        .approval()
+        .filter(proof -> !proof.deferred().containsKey("edits"))
+        .isPresent()) {
+      return;
+    }
+    for (FileEdit edit : input.edits()) {
+      if (!repository.declared().allowsWithoutGate(edit.file())) {
+        throw new RunbookException(
+            RunbookError.APPROVAL_UNPROVEN,
+            Text.of("git.edit-ungated", edit.file(), input.repository()));
+      }
+    }
   }
 
   private static RevCommit own(

@@ -10,11 +10,17 @@ import org.eclipse.jgit.revwalk.RevCommit;
 /** The messages of Tasuki's commits, by which it knows them again. */
 public final class FixCommits {
   private static final String RUN = "Tasuki-Run";
+  private static final String CHANGE = "Tasuki-Change";
 
   private FixCommits() {}
 
-  static String message(String subject, String body, RunReference run) {
-    return "%s\n\n%s\n\n%s: %s\n".formatted(subject, body, RUN, mark(run));
+  static String message(String subject, String body, String change, RunReference run) {
+    return "%s\n\n%s\n\n%s: %s\n%s: %s\n".formatted(subject, body, CHANGE, change, RUN, mark(run));
+  }
+
+  /** Whether it was made from other inputs. The commits of release 0.4.0 do not say. */
+  static boolean isOtherChange(RevCommit commit, String change) {
+    return commit.getFooterLines(CHANGE).stream().anyMatch(made -> !made.equals(change));
   }
 
   static boolean isOf(RevCommit commit, RunReference run) {

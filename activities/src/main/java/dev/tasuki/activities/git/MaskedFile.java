@@ -1,14 +1,20 @@
 package dev.tasuki.activities.git;
 
+import dev.tasuki.activities.git.edit.SourceNode;
 import dev.tasuki.activities.outbound.OutsideText;
 import dev.tasuki.catalogue.answer.FieldPlace;
 import dev.tasuki.catalogue.answer.Masks;
+import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.eclipse.jgit.lib.ObjectId;
+import org.jspecify.annotations.Nullable;
 
 /** A file of a repository as messages may quote it. {@link FieldPlace} decides what is hidden. */
 public final class MaskedFile {
@@ -87,6 +93,57 @@ public final class MaskedFile {
   String line(int index) {
     String line = hidden.masked(lineStarts[index], lineStarts[index + 1]).strip();
     return COMMENT.matcher(Masks.over(line)).replaceFirst("$1" + Masks.MARK);
+  }
+
+  /** The whole file, with its indentation and with line feeds as line ends. */
+  String text() {
+    String lines =
+        IntStream.range(0, lineStarts.length - 1)
+            .mapToObj(this::indentedLine)
+            .collect(Collectors.joining("\n", "", hidden.text().endsWith("\n") ? "\n" : ""));
+    // Some patterns span lines.
+    return OutsideText.lines(Masks.over(lines), Integer.MAX_VALUE).replaceFirst("^\uFEFF", "");
+  }
+
+  private String indentedLine(int index) {
+    String line = hidden.masked(lineStarts[index], lineStarts[index + 1]).stripTrailing();
+    return COMMENT.matcher(line).replaceFirst("$1" + Masks.MARK);
+  }
+
+  /** A value as a runbook may read it, with the mark in place of each hidden scalar. */
+  @Nullable Object value(SourceNode node) {
+    if (node.data().isArray()) {
+      return node.children().stream().map(item -> value(item.node())).toList();
+    }
+    if (node.data().isObject()) {
+      Map<String, @Nullable Object> map = new TreeMap<>();
+      for (SourceNode.Child entry : node.mergedChildren()) {
+        String key =
+            isHidden(entry.start(), entry.valueStart()) ? Masks.MARK : Masks.over(entry.key());
+        map.put(OutsideText.line(key, 400), value(entry.node()));
+      }
+      return map;
+    }
+    // A switch or a count gives nothing away, unless its name suggests a credential.
+    boolean harmless =
+        node.scalar().matches("true|false|[0-9]{1,3}")
+            && !hidden.isHiddenInFindings(node.start(), node.end());
+    if (isHidden(node.start(), node.end()) && !harmless) {
+      return Masks.MARK;
+    }
+    // A pattern may need the key, both to find a credential and to tell an image from one.
+    String source = hidden.text().substring(node.start(), node.end());
+    String before = hidden.text().substring(Math.max(0, node.start() - 80), node.start());
+    if (!Masks.over(before.substring(before.lastIndexOf('\n') + 1) + source).endsWith(source)) {
+      return Masks.MARK;
+    }
+    String unescaped = source.contains(node.scalar()) ? node.scalar() : Masks.over(node.scalar());
+    String shown = OutsideText.lines(unescaped, Integer.MAX_VALUE);
+    return shown.equals(node.scalar()) ? Json.convert(node.data(), Object.class) : shown;
+  }
+
+  private boolean isHidden(int start, int end) {
+    return !hidden.masked(start, end).equals(hidden.text().substring(start, end));
   }
 
   /** One of the file's values, fit for a message. */

@@ -15,6 +15,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.eclipse.jgit.diff.DiffEntry;
 import org.eclipse.jgit.diff.RawText;
 import org.eclipse.jgit.internal.storage.dfs.DfsRepositoryDescription;
@@ -47,7 +48,10 @@ public final class RepositoryCopy {
   /** How far back a faulty commit is looked for, and a branch of a fix may have forked. */
   public static final int DEPTH = 200;
 
-  private static final int LARGEST_FILE = 1 << 20;
+  static final int LARGEST_FILE = 1 << 20;
+
+  private static final Pattern BAD_PATH =
+      Pattern.compile("(?i)(?:^|/)(?:\\.git|git~1)?[. ]*(?:/|$)|[\\\\\\p{C}]");
 
   static {
     NoMachineSettings.install();
@@ -178,6 +182,36 @@ public final class RepositoryCopy {
 
   public List<String> files(RevCommit commit) throws IOException {
     return changes(null, commit.getTree()).stream().map(RepositoryCopy::path).toList();
+  }
+
+  /** Refuses a path that could lead out of its folder, or that Git would not check out. */
+  static void checkPath(String path) {
+    if (BAD_PATH.matcher(path).find()) {
+      throw new RunbookException(
+          RunbookError.INPUT_INVALID, Text.of("git.bad-path", OutsideText.line(path, 400)));
+    }
+  }
+
+  FileMode mode(AnyObjectId tree, String path) throws IOException {
+    try (TreeWalk found = TreeWalk.forPath(git, path, tree)) {
+      return found == null ? FileMode.MISSING : found.getFileMode(0);
+    }
+  }
+
+  /** Absent only if nothing is there. Throws {@code TARGET_INVALID} for what cannot be read. */
+  Optional<String> textIfPresent(AnyObjectId tree, String path) throws IOException {
+    for (int slash = path.indexOf('/'); slash > 0; slash = path.indexOf('/', slash + 1)) {
+      FileMode above = mode(tree, path.substring(0, slash));
+      if (!above.equals(FileMode.TREE) && !above.equals(FileMode.MISSING)) {
+        throw new RunbookException(
+            RunbookError.TARGET_INVALID, Text.of("git.no-folder", path.substring(0, slash)));
+      }
+    }
+    Optional<String> text = text(tree, path);
+    if (text.isEmpty() && !mode(tree, path).equals(FileMode.MISSING)) {
+      throw new RunbookException(RunbookError.TARGET_INVALID, Text.of("git.no-text", path));
+    }
+    return text;
   }
 
   /** Absent unless it is a file of UTF-8 text of at most a mebibyte. */

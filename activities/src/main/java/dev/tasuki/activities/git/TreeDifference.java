@@ -27,8 +27,9 @@ import org.eclipse.jgit.lib.ObjectId;
  * @param digest of all removed and added lines; it stays the same when other lines of their files
  *     change
  * @param lines one for each changed place, without secrets
+ * @param partial whether {@link #shown} leaves out lines or parts of them
  */
-public record TreeDifference(String digest, List<Text> lines) {
+public record TreeDifference(String digest, List<Text> lines, boolean partial) {
   /** An approval request has room for 20 lines, and says more than the difference. */
   private static final int SHOWN = 15;
 
@@ -42,6 +43,7 @@ public record TreeDifference(String digest, List<Text> lines) {
       throws IOException {
     List<String> whole = new ArrayList<>();
     List<Text> lines = new ArrayList<>();
+    boolean cut = false;
     for (DiffEntry change : copy.changes(from, to)) {
       String path = RepositoryCopy.path(change);
       String file = OutsideText.line(path, WIDEST);
@@ -75,8 +77,9 @@ public record TreeDifference(String digest, List<Text> lines) {
                 " → ",
                 now.shown(edit.getBeginB(), edit.getEndB())));
       }
+      cut |= old.cut || now.cut;
     }
-    return new TreeDifference(Json.digest(whole), lines);
+    return new TreeDifference(Json.digest(whole), lines, cut || lines.size() > SHOWN);
   }
 
   public boolean isEmpty() {
@@ -98,6 +101,7 @@ public record TreeDifference(String digest, List<Text> lines) {
     private final RawText text;
     private final List<YamlValue> values;
     private final MaskedFile masked;
+    private boolean cut;
 
     Side(String content, MaskedFile masked) {
       this.masked = masked;
@@ -122,6 +126,7 @@ public record TreeDifference(String digest, List<Text> lines) {
               .mapToObj(masked::line)
               .collect(Collectors.joining(" ↵ "));
       String line = OutsideText.line(joined, WIDEST);
+      cut |= joined.length() > WIDEST;
       return joined.length() > WIDEST
           ? Text.of("git.diff-cut", line, end - begin)
           : Text.literal(line);

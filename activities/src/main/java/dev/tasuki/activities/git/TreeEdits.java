@@ -2,7 +2,9 @@ package dev.tasuki.activities.git;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.tasuki.activities.git.edit.FileEditor;
 import dev.tasuki.activities.outbound.OutsideText;
+import dev.tasuki.catalogue.git.FileEdit;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.time.Instant;
@@ -26,7 +28,6 @@ import org.eclipse.jgit.merge.MergeResult;
 import org.eclipse.jgit.merge.MergeStrategy;
 import org.eclipse.jgit.merge.ResolveMerger;
 import org.eclipse.jgit.revwalk.RevCommit;
-import org.eclipse.jgit.treewalk.TreeWalk;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,7 +62,7 @@ public record TreeEdits(RepositoryCopy copy) {
     }
     ResolveMerger merger = (ResolveMerger) MergeStrategy.RESOLVE.newMerger(copy.git(), true);
     merger.setBase(faulty);
-    return merged(merger, head, edited(faulty, back));
+    return merged(merger, head, edited(faulty.getTree(), back));
   }
 
   /** Sets one value. If the new one stands there already, the files stay as they are. */
@@ -71,8 +72,11 @@ public record TreeEdits(RepositoryCopy copy) {
       return new NewTree.Stuck(Text.of("git.undeclared-path", file, copy.declared().name()));
     }
     String text = copy.text(head.getTree(), file).orElse("");
-    List<YamlValue> found =
-        YamlValues.of(text).stream().filter(one -> one.address().equals(address)).toList();
+    List<YamlValue> values = YamlValues.of(text);
+    List<YamlValue> found = values.stream().filter(one -> one.address().equals(address)).toList();
+    if (found.isEmpty()) {
+      found = values.stream().filter(one -> one.hasShortAddress(address)).toList();
+    }
     if (found.size() != 1) {
       return new NewTree.Stuck(Text.of("git.not-once", file, address, found.size()));
     }
@@ -88,11 +92,41 @@ public record TreeEdits(RepositoryCopy copy) {
     if (edited.isEmpty()) {
       return new NewTree.Stuck(Text.of("git.not-writable", file, old.line(), to));
     }
-    try (ObjectInserter inserter = copy.git().newObjectInserter();
-        TreeWalk present = TreeWalk.forPath(copy.git(), file, head.getTree())) {
-      ObjectId blob = inserter.insert(Constants.OBJ_BLOB, edited.get().getBytes(UTF_8));
+    return new NewTree.Made(written(head.getTree(), file, edited));
+  }
+
+  /** Applies the edits in order, each to the result of those before it. */
+  NewTree apply(RevCommit head, List<FileEdit> edits) throws IOException {
+    ObjectId tree = head.getTree();
+    for (FileEdit edit : edits) {
+      String file = edit.file();
+      RepositoryCopy.checkPath(file);
+      if (!copy.declared().allows(file)) {
+        return new NewTree.Stuck(Text.of("git.undeclared-path", file, copy.declared().name()));
+      }
+      Optional<String> content = FileEditor.apply(edit, copy.textIfPresent(tree, file));
+      tree = written(tree, file, content);
+      // Approvers would see no lines of a file that has become binary or too large.
+      if (!copy.text(tree, file).equals(content)) {
+        return new NewTree.Stuck(Text.of("git.no-text", file));
+      }
+    }
+    return new NewTree.Made(tree);
+  }
+
+  /** The tree with another content of one file, which keeps its mode, or without that file. */
+  private ObjectId written(ObjectId tree, String file, Optional<String> content)
+      throws IOException {
+    if (content.isEmpty()) {
+      return edited(tree, List.of(new DirCacheEditor.DeletePath(file)));
+    }
+    FileMode mode = copy.mode(tree, file);
+    try (ObjectInserter inserter = copy.git().newObjectInserter()) {
+      ObjectId blob = inserter.insert(Constants.OBJ_BLOB, content.get().getBytes(UTF_8));
       inserter.flush();
-      return new NewTree.Made(edited(head, List.of(put(file, blob, present.getFileMode(0)))));
+      return edited(
+          tree,
+          List.of(put(file, blob, mode.equals(FileMode.MISSING) ? FileMode.REGULAR_FILE : mode)));
     }
   }
 
@@ -155,11 +189,10 @@ public record TreeEdits(RepositoryCopy copy) {
     return 1;
   }
 
-  private ObjectId edited(RevCommit commit, List<DirCacheEditor.PathEdit> edits)
-      throws IOException {
+  private ObjectId edited(ObjectId before, List<DirCacheEditor.PathEdit> edits) throws IOException {
     try (ObjectReader reader = copy.git().newObjectReader();
         ObjectInserter inserter = copy.git().newObjectInserter()) {
-      DirCache files = DirCache.read(reader, commit.getTree());
+      DirCache files = DirCache.read(reader, before);
       DirCacheEditor editor = files.editor();
       edits.forEach(editor::add);
       editor.finish();

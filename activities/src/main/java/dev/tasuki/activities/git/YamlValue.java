@@ -29,6 +29,11 @@ public record YamlValue(
     return String.join(".", path);
   }
 
+  /** Whether this is its address without the namespace, or without the object. */
+  boolean hasShortAddress(String address) {
+    return address.equals(dotted()) || address.equals(object + " " + dotted());
+  }
+
   /** Tells it from the other values of its file, also after lines were added. */
   public String address() {
     return ((namespace.isEmpty() ? "" : namespace + "/") + object + " " + dotted()).strip();

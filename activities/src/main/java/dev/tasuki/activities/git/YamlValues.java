@@ -1,12 +1,12 @@
 package dev.tasuki.activities.git;
 
+import dev.tasuki.activities.git.edit.SourceParser;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
@@ -20,8 +20,8 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
  * Reads the scalars of a file with their places, and replaces one without touching anything else.
  */
 public final class YamlValues {
-  private static final int MOST = 50_000;
-  private static final int DEEPEST = 40;
+  private static final int MOST = SourceParser.MOST_VALUES;
+  private static final int DEEPEST = SourceParser.DEEPEST;
   private static final Pattern WRITABLE =
       Pattern.compile("\\w([-\\w./:@+= ]{0,198}[-\\w./@+=])?|/[-\\w./]*");
 
@@ -48,13 +48,10 @@ public final class YamlValues {
 
   /** The result has no documents if the text is not YAML, or has too many values. */
   static YamlValues parse(String text) {
-    // The parser would not count a byte order mark, and a line break in its place moves nothing
-    // else.
-    YamlValues reading = new YamlValues(text.replaceFirst("^\uFEFF", "\n"));
+    YamlValues reading = new YamlValues(SourceParser.parsable(text));
     try {
       for (Node document :
-          new Compose(LoadSettings.builder().setAllowDuplicateKeys(true).build())
-              .composeAllFromString(reading.text)) {
+          new Compose(SourceParser.settings(text)).composeAllFromString(reading.text)) {
         reading.document(document, text.startsWith("\uFEFF") ? 0 : 1);
       }
     } catch (YamlEngineException | StackOverflowError e) {

@@ -3,6 +3,7 @@ package dev.tasuki.activities.shipped;
 import dev.tasuki.activities.git.CommitFixHandler;
 import dev.tasuki.activities.git.DeleteBranchHandler;
 import dev.tasuki.activities.git.GitRepositories;
+import dev.tasuki.activities.git.ReadGitFileHandler;
 import dev.tasuki.activities.git.pull.ClosePullRequestHandler;
 import dev.tasuki.activities.git.pull.MergePullRequestHandler;
 import dev.tasuki.activities.git.pull.OpenPullRequestHandler;
@@ -26,6 +27,7 @@ public final class GitHandlers {
       KubernetesClients clusters, GitRepositories repositories, InstantSource clock) {
     return List.of(
         new CommitFixHandler(repositories, clock),
+        new ReadGitFileHandler(repositories),
         new DeleteBranchHandler(repositories),
         new OpenPullRequestHandler(repositories),
         new ClosePullRequestHandler(repositories),

@@ -2,6 +2,7 @@ package dev.tasuki.activities.git;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.activities.git.edit.SourceParser;
 import dev.tasuki.catalogue.answer.FieldPlace;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,6 +43,10 @@ final class MaskedFileTest {
                 .map(line -> line.replace("✓", "").strip())
                 .toList());
     assertThat(YamlValues.of(text)).map(file::shown).noneMatch(value -> value.contains("hunter"));
+    assertThat(file.text()).doesNotContain("hunter");
+    assertThat(SourceParser.documents(text).orElse(List.of()))
+        .allSatisfy(
+            document -> assertThat(file.value(document)).asString().doesNotContain("hunter"));
   }
 
   @ParameterizedTest

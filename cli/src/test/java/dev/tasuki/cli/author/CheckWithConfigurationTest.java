@@ -30,6 +30,7 @@ final class CheckWithConfigurationTest {
         main: { id: "123456789012", environment: staging, regions: [ap-northeast-1], owner: "@sre", ssm-documents: ["Team-*"] }
       systems:
         metrics: { kind: prometheus, url: "https://metrics.example.com" }
+        git: { kind: github, token: "env:GIT", repositories: { deploy: { project: a/b, paths: [apps], ungated-paths: [apps/flags] } } }
       pods:
         images:
           tools: { image: "registry.example.com/tools@sha256:%s", namespaces: [jobs] }
@@ -64,6 +65,10 @@ final class CheckWithConfigurationTest {
               undo: { none: The images are pulled again. }
         - { assert: steps.look.succeeded && steps.job.succeeded && steps.host.ok, message: It failed. }
         - { action: prometheus.query, with: { system: metrics, query: up }, until: result.found, within: 1m }
+        - { action: git.read, with: { repository: deploy, branch: main, file: apps/a }, until: result.found, within: 1m }
+        - id: flag
+          action: git.commit
+          with: { repository: deploy, base: main, branch: tasuki/a, edits: [{ file: apps/flags/a, op: delete-file }] }
       """;
 
   @TempDir private Path folder;
@@ -71,6 +76,13 @@ final class CheckWithConfigurationTest {
   private String write(String settings, String runbook) throws IOException {
     Files.writeString(Files.createDirectories(folder.resolve("own")).resolve("tidy.yaml"), runbook);
     return Files.writeString(folder.resolve("tasuki.yml"), settings).toString();
+  }
+
+  @Test
+  void anEditNeedsTheKeysOfItsOperation() throws IOException {
+    String file = write(SETTINGS, RUNBOOK.replace("delete-file", "append"));
+    assertThat(CommandRun.of(Map.of(), "check", "--config", file).out)
+        .contains("needs \"text\"", "1 error");
   }
 
   @Test
@@ -117,6 +129,9 @@ final class CheckWithConfigurationTest {
           image: tools | image: other | "other" under pods.images
           Team-Prune | Other-Prune | "Other-Prune" under accounts.*.ssm-documents
           system: metrics | system: metric | "metric" under systems
+          apps/a | infra/a | outside the paths and read-paths
+          apps/flags/a | infra/a | outside the paths
+          apps/flags/a | apps/build.sh | ungated-paths
           [/data] | [--all] | the arguments [--all] do not fit
           [/data] | [] | the arguments [] do not fit
           again: never | again: safe | does not allow "again: safe"

@@ -3,6 +3,7 @@ package dev.tasuki.runbook.check;
 import dev.tasuki.catalogue.Catalogue;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.runbook.check.expression.ExpressionsFit;
+import dev.tasuki.runbook.check.input.GitEditsFit;
 import dev.tasuki.runbook.check.input.InputsFit;
 import dev.tasuki.runbook.check.input.NamesConfigured;
 import dev.tasuki.runbook.check.input.RunsFit;
@@ -116,6 +117,7 @@ public final class RunbookChecker {
       }
     }
     configuration.ifPresent(known -> new NamesConfigured(known).check(subject));
+    new GitEditsFit(configuration, linked.kind() == FileKind.RUNBOOK).check(subject);
   }
 
   /** Adds the gates and forms of a runbook that nobody can answer under this configuration. */

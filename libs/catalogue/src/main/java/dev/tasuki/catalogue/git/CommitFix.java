@@ -8,16 +8,17 @@ import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.Targets;
 import dev.tasuki.catalogue.TypeName;
+import java.util.List;
 
 /**
- * {@code git.commit}: a new branch with one commit, which reverts one commit or sets one value. Of
- * a revert, only the declared paths are reverted. {@code TARGET_INVALID} names the file and line of
- * a conflict.
+ * {@code git.commit}: a new branch with one commit, which reverts one commit or edits files. Of a
+ * revert, only the declared paths are reverted. {@code TARGET_INVALID} names the file and line of a
+ * conflict.
  */
 public final class CommitFix {
   public static final ActionContract<Input, Output> CONTRACT =
       ActionContract.change("git.commit", Input.class, Output.class)
-          .summary("Creates a branch with one commit, which reverts a commit or sets one value.")
+          .summary("Creates a branch with one commit, which reverts a commit or edits files.")
           .risk(Risk.REVERSIBLE)
           .repeat(Repeat.SAFE)
           .timing(GitContracts.CHANGING)
@@ -54,9 +55,7 @@ public final class CommitFix {
           @Preset("")
           @Bounds(max = "400")
           String file,
-      @Describe(
-              value = "Where the value stands in that file, as `git.trace` names it.",
-              example = "Deployment/api spec.replicas")
+      @Describe(value = GitContracts.FIELD, example = "Deployment/api spec.replicas")
           @Preset("")
           @Bounds(max = "800")
           String field,
@@ -65,7 +64,24 @@ public final class CommitFix {
           @Bounds(max = "200")
           String from,
       @Describe(value = "The value to write.", example = "2") @Preset("") @Bounds(max = "200")
-          String to) {}
+          String to,
+      @Describe(
+              value =
+                  "Edits of values, text and files, applied in order. They need a gate, except within the repository's `ungated-paths`.",
+              example = "[{ file: apps/shop/values.yaml, op: set, field: image.tag, value: v2 }]")
+          @Preset("[]")
+          @Bounds(max = "50")
+          List<FileEdit> edits,
+      @Describe(
+              value = "The first line of the commit's message; empty to derive it from the change.",
+              example = "Release v2")
+          @Preset("")
+          @Bounds(max = "100")
+          String subject) {
+    public Input {
+      edits = List.copyOf(edits);
+    }
+  }
 
   @TypeName("git.CommitFix.Output")
   public record Output(

@@ -13,6 +13,9 @@ public final class GitContracts {
   public static final String HASH = "[0-9a-f]{40}";
   public static final String BRANCH = "[A-Za-z0-9_][-A-Za-z0-9_./+]{0,199}";
 
+  static final String FIELD =
+      "The keys that lead to the value, joined by dots. A list item goes by its `name`, or else by its position from 0. `Kind/name` and a space in front select one of several objects.";
+
   /** Tasuki pushes to no other branch. */
   static final String OWN_BRANCH = "tasuki/[A-Za-z0-9][-A-Za-z0-9]{0,99}";
 

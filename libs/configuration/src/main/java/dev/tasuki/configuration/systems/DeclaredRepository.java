@@ -21,12 +21,16 @@ public record DeclaredRepository(NamedSystem system, String name) {
   private static final Pattern ADDRESS =
       Pattern.compile("(?:[a-z+]+://)?(?:[^/@]*@)?([^/:]+)(?::[0-9]+(?=/))?[:/](.+?)(?:\\.git)?/*");
 
+  /** Hidden files and folders, such as {@code .github}, and the other usual definitions of CI. */
+  private static final Pattern CI_FILE =
+      Pattern.compile(
+          "(?i)(?:^|/)(?:\\.|Jenkinsfile|(?:azure-pipelines|bitbucket-pipelines|buildspec|cloudbuild|atlantis)[^/]*\\.(?:ya?ml|json)/)");
+
   /** Reads one, as the settings of its system hold it. */
   static Map<String, String> settings(String name, Binder in, ValueForm<String> project) {
-    List<String> paths =
-        in.requiredValues(
-            "paths",
-            ValueForms.like("\\.|(?!.*(^|/)\\.{1,2}(/|$))[^/\\s*][^\\s*]{0,200}", "apps/shop"));
+    ValueForm<String> path =
+        ValueForms.like("\\.|(?!.*(^|/)\\.{1,2}(/|$))[^/\\s*][^\\s*]{0,200}", "apps/shop");
+    List<String> paths = in.requiredValues("paths", path);
     in.refuseEmpty("paths", Text.of("value.empty", "paths"), Text.of("repository.paths.hint"));
     List<String> addresses =
         in.values(
@@ -35,6 +39,8 @@ public record DeclaredRepository(NamedSystem system, String name) {
     return Map.of(
         "repositories." + name, in.required("project", project).orElse(""),
         "paths." + name, String.join(BETWEEN, paths),
+        "read-paths." + name, String.join(BETWEEN, in.values("read-paths", path)),
+        "ungated-paths." + name, String.join(BETWEEN, in.values("ungated-paths", path)),
         "addresses." + name, String.join(BETWEEN, addresses));
   }
 
@@ -62,11 +68,31 @@ public record DeclaredRepository(NamedSystem system, String name) {
 
   /** Whether Tasuki may change this file. */
   public boolean allows(String file) {
+    return below("paths", file).findAny().isPresent();
+  }
+
+  /** Whether a runbook may read this file or folder. */
+  public boolean allowsReading(String file) {
+    return allows(file) || below("read-paths", file).findAny().isPresent();
+  }
+
+  /**
+   * Whether any content may be pushed to this file without an approval. A push runs the CI of its
+   * own branch, so a folder does not include the definitions of CI below it.
+   */
+  public boolean allowsWithoutGate(String file) {
+    return below("ungated-paths", file).anyMatch(rest -> !CI_FILE.matcher(rest).find());
+  }
+
+  /** For each listed path that contains the file, the rest of the file's path and a slash. */
+  private Stream<String> below(String list, String file) {
     return system
-        .required("paths." + name)
+        .setting(list + "." + name)
+        .orElse("")
         .lines()
-        .anyMatch(
-            path -> path.equals(".") || (file + "/").startsWith(path.replaceFirst("/*$", "/")));
+        .map(path -> path.equals(".") ? "" : path.replaceFirst("/*$", "/"))
+        .filter((file + "/")::startsWith)
+        .map(folder -> (file + "/").substring(folder.length()));
   }
 
   /** Whether Argo CD or Flux mean it by this address, whatever its scheme and port. */

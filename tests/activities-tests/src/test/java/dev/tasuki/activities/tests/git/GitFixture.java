@@ -6,6 +6,7 @@ import dev.tasuki.activities.dispatch.HandlerList;
 import dev.tasuki.activities.git.CommitFixHandler;
 import dev.tasuki.activities.git.DeleteBranchHandler;
 import dev.tasuki.activities.git.GitRepositories;
+import dev.tasuki.activities.git.ReadGitFileHandler;
 import dev.tasuki.activities.git.pull.ClosePullRequestHandler;
 import dev.tasuki.activities.git.pull.MergePullRequestHandler;
 import dev.tasuki.activities.git.pull.OpenPullRequestHandler;
@@ -15,9 +16,11 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.git.ClosePullRequest;
 import dev.tasuki.catalogue.git.CommitFix;
 import dev.tasuki.catalogue.git.DeleteBranch;
+import dev.tasuki.catalogue.git.FileEdit;
 import dev.tasuki.catalogue.git.GitContracts;
 import dev.tasuki.catalogue.git.MergePullRequest;
 import dev.tasuki.catalogue.git.OpenPullRequest;
+import dev.tasuki.catalogue.git.ReadGitFile;
 import dev.tasuki.catalogue.git.ReadPullRequest;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
@@ -25,6 +28,7 @@ import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.sandbox.git.FakeGitServer;
 import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -37,6 +41,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * A repository in which a bad commit is followed by a harmless one, and a worker's handlers on it.
@@ -115,7 +120,7 @@ final class GitFixture implements AutoCloseable {
     return new GitStep<>(
         this,
         CommitFix.CONTRACT,
-        new CommitFix.Input("deploy", base, BRANCH, commit, "", "", "", ""),
+        new CommitFix.Input("deploy", base, BRANCH, commit, "", "", "", "", List.of(), ""),
         run);
   }
 
@@ -123,7 +128,22 @@ final class GitFixture implements AutoCloseable {
     return step(
         CommitFix.CONTRACT,
         new CommitFix.Input(
-            "deploy", base, BRANCH, "", file, "Deployment/api spec.replicas", from, to));
+            "deploy", base, BRANCH, "", file, "spec.replicas", from, to, List.of(), ""));
+  }
+
+  GitStep<CommitFix.Input, CommitFix.Output> edit(Map<?, ?>... written) {
+    List<FileEdit> edits =
+        Stream.of(written).map(one -> Json.convert(one, FileEdit.class)).toList();
+    return step(
+        CommitFix.CONTRACT,
+        new CommitFix.Input("deploy", base, BRANCH, "", "", "", "", "", edits, ""));
+  }
+
+  GitStep<ReadGitFile.Input, ReadGitFile.Output> readFile(
+      String file, String field, String containing, boolean allowNotFound) {
+    return step(
+        ReadGitFile.CONTRACT,
+        new ReadGitFile.Input("deploy", base, file, field, containing, allowNotFound));
   }
 
   GitStep<OpenPullRequest.Input, OpenPullRequest.Output> open() {
@@ -196,7 +216,7 @@ final class GitFixture implements AutoCloseable {
         """
       outbound: { allow-loopback: true }
       systems:
-        git: { kind: %s, url: "%s", token: "env:TOKEN", repositories: { deploy: { project: %s, paths: [apps/shop] } } }
+        git: { kind: %s, url: "%s", token: "env:TOKEN", repositories: { deploy: { project: %s, paths: [apps/shop], read-paths: [infra], ungated-paths: [apps/shop/flags] } } }
       """
             .formatted(team.kind(), url, project);
     Systems systems =
@@ -205,6 +225,7 @@ final class GitFixture implements AutoCloseable {
     return new HandlerList(
         List.of(
             new CommitFixHandler(repositories, InstantSource.fixed(now)),
+            new ReadGitFileHandler(repositories),
             new DeleteBranchHandler(repositories),
             new OpenPullRequestHandler(repositories),
             new ClosePullRequestHandler(repositories),

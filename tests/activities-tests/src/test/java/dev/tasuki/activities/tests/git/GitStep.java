@@ -12,6 +12,8 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.Lineage;
+import dev.tasuki.protocol.approval.ApprovalRequest;
+import dev.tasuki.protocol.approval.GateProof;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
 import dev.tasuki.sandbox.process.Await;
@@ -97,9 +99,12 @@ final class GitStep<I extends Record, O> implements Attempt {
 
   @Override
   public ActionCall call() {
+    Target target = new Target("prod-a", "cluster", "", "", "test", "");
+    // The dispatcher verifies the proof before a handler gets the call.
+    ApprovalRequest request = new ApprovalRequest("", run, "gate", target, List.of(), "");
     return new ActionCall(
         Json.tree(input),
-        new Target("prod-a", "cluster", "", "", "test", ""),
+        target,
         new RunReference("gitops-fix:prod-a:" + run, run, "gitops-fix"),
         Mode.EXECUTE,
         contract.name(),
@@ -107,7 +112,7 @@ final class GitStep<I extends Record, O> implements Attempt {
         attempt,
         approved,
         Optional.of(hint),
-        Optional.empty(),
+        approved.map(_ -> new GateProof(request, false, List.of(), new TreeMap<>(), List.of())),
         Optional.empty(),
         new Lineage(Optional.of(run), Instant.EPOCH),
         List.of());

@@ -1,0 +1,180 @@
+package dev.tasuki.activities.git.edit;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.BooleanNode;
+import com.fasterxml.jackson.databind.node.DoubleNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.LongNode;
+import com.fasterxml.jackson.databind.node.NullNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import com.google.common.base.CharMatcher;
+import dev.tasuki.activities.git.edit.SourceNode.Child;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.api.lowlevel.Parse;
+import org.snakeyaml.engine.v2.events.AliasEvent;
+import org.snakeyaml.engine.v2.events.CollectionEndEvent;
+import org.snakeyaml.engine.v2.events.CollectionStartEvent;
+import org.snakeyaml.engine.v2.events.Event;
+import org.snakeyaml.engine.v2.events.MappingStartEvent;
+import org.snakeyaml.engine.v2.events.NodeEvent;
+import org.snakeyaml.engine.v2.events.ScalarEvent;
+import org.snakeyaml.engine.v2.exceptions.Mark;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+
+/** Reads YAML or JSON from the parser's events, because its nodes do not say where an alias is. */
+public final class SourceParser {
+  public static final int MOST_VALUES = 50_000;
+  public static final int DEEPEST = 40;
+
+  private static final Pattern BEFORE_DASH = Pattern.compile("(?:\\s++|#.*+|[&!]\\S*+)*+(?=-)");
+  private static final Pattern INTEGER = Pattern.compile("-?(0|[1-9][0-9]{0,17})");
+  private static final Pattern DECIMAL =
+      Pattern.compile("-?[0-9]{1,18}\\.[0-9]+([eE][-+]?[0-9]{1,2})?");
+
+  private final String text;
+  private final Iterator<Event> events;
+  private final Map<String, SourceNode> anchors = new HashMap<>();
+
+  /** The index of each code point, which is what the parser counts. */
+  private final int[] indexes;
+
+  private SourceParser(String text) {
+    this.text = text;
+    events = new Parse(settings(text)).parseString(text).iterator();
+    indexes =
+        IntStream.rangeClosed(0, text.length())
+            .filter(at -> at == text.length() || !Character.isLowSurrogate(text.charAt(at)))
+            .toArray();
+  }
+
+  /**
+   * The text with every value at the same index, but without a byte order mark, which the parser
+   * would not count, and without the tabs of JSON, which it refuses.
+   */
+  public static String parsable(String text) {
+    String unmarked = text.replaceFirst("^\uFEFF", "\n");
+    return unmarked.matches("(?s)\\s*+[\\[{].*") ? unmarked.replace('\t', ' ') : unmarked;
+  }
+
+  /**
+   * The parser fails if its buffer ends within a surrogate pair, so the buffer takes the whole
+   * text.
+   */
+  public static LoadSettings settings(String text) {
+    return LoadSettings.builder()
+        .setAllowDuplicateKeys(true)
+        .setBufferSize(text.length() + 1)
+        .build();
+  }
+
+  /** The documents that are maps or lists; absent if the text is not YAML or exceeds the limits. */
+  public static Optional<List<SourceNode>> documents(String text) {
+    List<SourceNode> documents = new ArrayList<>();
+    try {
+      SourceParser parser = new SourceParser(parsable(text));
+      while (parser.events.hasNext()) {
+        if (parser.events.next() instanceof CollectionStartEvent root) {
+          documents.add(parser.value(root, 0).node());
+        }
+      }
+    } catch (YamlEngineException _) {
+      // Its message quotes the file without masking.
+      return Optional.empty();
+    }
+    long size = documents.stream().mapToLong(SourceNode::size).sum();
+    return size == 0 || size > MOST_VALUES ? Optional.empty() : Optional.of(documents);
+  }
+
+  private Child value(Event event, int depth) {
+    int start = index(event.getStartMark());
+    if (event instanceof AliasEvent alias) {
+      SourceNode node = anchors.get(alias.getAlias().getValue());
+      if (node == null) {
+        throw new YamlEngineException("an alias has no complete value");
+      }
+      return new Child("", node, start, start, index(event.getEndMark()));
+    }
+    SourceNode node =
+        event instanceof ScalarEvent scalar
+            ? scalar(scalar, start)
+            : collection((CollectionStartEvent) event, start, depth);
+    ((NodeEvent) event).getAnchor().ifPresent(anchor -> anchors.put(anchor.getValue(), node));
+    return new Child("", node, start, start, node.end());
+  }
+
+  private SourceNode scalar(ScalarEvent event, int start) {
+    String source = text.substring(start, index(event.getEndMark()));
+    String value = event.getValue();
+    JsonNode data =
+        event.isPlain() && event.getTag().isEmpty() ? typed(value) : TextNode.valueOf(value);
+    int length = CharMatcher.anyOf(" \r\n").trimTrailingFrom(source).length();
+    return new SourceNode(data, value, List.of(), start, start + length, false, 1);
+  }
+
+  private static JsonNode typed(String plain) {
+    if (INTEGER.matcher(plain).matches()) {
+      return LongNode.valueOf(Long.parseLong(plain));
+    }
+    if (DECIMAL.matcher(plain).matches()) {
+      return DoubleNode.valueOf(Double.parseDouble(plain));
+    }
+    return switch (plain) {
+      case "true", "True", "TRUE" -> BooleanNode.TRUE;
+      case "false", "False", "FALSE" -> BooleanNode.FALSE;
+      case "", "~", "null", "Null", "NULL" -> NullNode.getInstance();
+      default -> TextNode.valueOf(plain);
+    };
+  }
+
+  private SourceNode collection(CollectionStartEvent opening, int start, int depth) {
+    boolean isMap = opening instanceof MappingStartEvent;
+    ObjectNode map = JsonNodeFactory.instance.objectNode();
+    ArrayNode list = JsonNodeFactory.instance.arrayNode();
+    List<Child> children = new ArrayList<>();
+    long size = 1;
+    int end = start;
+    Event event = events.next();
+    for (; !(event instanceof CollectionEndEvent); event = events.next()) {
+      if (depth >= DEEPEST || size > MOST_VALUES || (isMap && !(event instanceof ScalarEvent))) {
+        throw new YamlEngineException("too many values, or the braces of a template");
+      }
+      Child first = value(event, depth + 1);
+      Child value = isMap ? value(events.next(), depth + 1) : first;
+      String key = isMap ? first.node().scalar() : "";
+      int begins = isMap || opening.isFlow() ? first.start() : dashAfter(end);
+      children.add(new Child(key, value.node(), begins, value.start(), value.end()));
+      if (isMap) {
+        map.set(key, value.node().data());
+      } else {
+        list.add(value.node().data());
+      }
+      size += value.node().size();
+      end = value.end();
+    }
+    end = opening.isFlow() ? index(event.getEndMark()) : end;
+    return new SourceNode(isMap ? map : list, "", children, start, end, opening.isFlow(), size);
+  }
+
+  private int dashAfter(int at) {
+    Matcher skipped = BEFORE_DASH.matcher(text).region(at, text.length());
+    if (!skipped.lookingAt()) {
+      throw new YamlEngineException("an item has no dash");
+    }
+    return skipped.end();
+  }
+
+  private int index(Optional<Mark> mark) {
+    return indexes[mark.orElseThrow().getIndex()];
+  }
+}
