@@ -101,6 +101,11 @@ public final class TestTools {
     return tools.fetchedByScript("tinyproxy", "tinyproxy").resolve("tinyproxy");
   }
 
+  /** A folder with OpenSSH and sudo, for {@code tools/openssh/host}. */
+  public static Path fetchOpenssh(ToolsCache tools) {
+    return tools.fetchedByScript("openssh", "OpenSSH");
+  }
+
   /** A folder with {@code mariadbd} and {@code lib}. */
   public static Path fetchMariadb(ToolsCache tools) {
     return tools.fetchedByScript("mariadb", "MariaDB");
