@@ -1,15 +1,21 @@
 package dev.tasuki.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.protocol.api.ApiProblem;
+import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.protocol.api.RunSummary;
 import dev.tasuki.protocol.api.RunSummary.WaitsFor;
 import dev.tasuki.protocol.api.StartAnswer;
+import dev.tasuki.runs.output.OutputChannel;
+import dev.tasuki.runs.output.OutputLine;
+import dev.tasuki.runs.output.ScriptLog;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
+import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -34,6 +40,40 @@ class ServerCommandsTest {
     starter.answer("GET " + ShownRun.RUN, 200, ShownRun.in(RunState.FAILED));
     assertThat(starter.run("show", "7f3a", "--watch").code).isEqualTo(1);
     assertThat(starter.run("show", "7f3a").code).isZero();
+  }
+
+  @Test
+  void watchingPrintsEachLineOfAScriptOnceAndMarksWhatWasOmitted() {
+    starter.answerOnce(200, withOutput(RunState.RUNNING));
+    starter.answer("GET " + ShownRun.RUN, 200, withOutput(RunState.DONE));
+    String logs = "GET /api/v1/runs/" + URLEncoder.encode(ShownRun.ID, UTF_8) + "/output";
+    starter.answer(logs, 200, List.of("a"));
+    starter.answer(logs + "/a?after=0", 200, log(new OutputLine(1, OutputChannel.STDOUT, "one")));
+    starter.answer(logs + "/a?after=1", 200, log(new OutputLine(9, OutputChannel.STDERR, "end")));
+
+    assertThat(starter.run("show", "7f3a", "--watch").out.lines())
+        .filteredOn(line -> line.startsWith("free "))
+        .containsExactly("free web-1 | one", "free web-1 | [...]", "free web-1 ! end");
+    assertThat(starter.run("show", "7f3a", "--details").out).endsWith("free web-1 | one\n");
+    assertThat(starter.runTyping("", "show", "7f3a", "--watch").out)
+        .containsSubsequence("free web-1 | one", "--details");
+  }
+
+  @Test
+  void outputThatCannotBeReadIsReportedAndDoesNotChangeTheExitCode() {
+    starter.answer("GET " + ShownRun.RUN, 200, withOutput(RunState.DONE));
+    CommandRun run = starter.run("show", "7f3a", "--watch");
+    assertThat(run.code).isZero();
+    assertThat(run.err).startsWith("Output of scripts may be missing");
+  }
+
+  private static RunPage withOutput(RunState state) {
+    return new RunPage(ShownRun.in(state).view(), ShownRun.LINKS, List.of(), true);
+  }
+
+  private static ScriptLog log(OutputLine line) {
+    return new ScriptLog(
+        "a", "free", "web-1", Instant.EPOCH, false, Optional.empty(), 0, 0, List.of(line));
   }
 
   @Test

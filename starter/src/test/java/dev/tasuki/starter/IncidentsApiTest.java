@@ -196,6 +196,12 @@ final class IncidentsApiTest {
     assertThat(List.of(id, run)).allMatch(RestrictedIds::areIn);
     assertThat(starter.get(INCIDENTS + "/" + id.replaceFirst(".*-R", "r"), ERIN).body())
         .contains(id);
+    assertThat(starter.get("/api/v1/runs/" + run + "/output", ERIN).body()).isEqualTo("[]");
+    refused(starter.get("/api/v1/runs/" + run + "/output", DAVE), 404, "TSK304");
+    refused(starter.get("/api/v1/runs/" + run + "/output/a", ERIN), 404, "no script log");
+    assertThat(starter.get("/api/v1/runs/" + run + "/output/a", DAVE).body())
+        .contains("TSK304")
+        .doesNotContain("no script log");
     refused(click("/api/v1/runs/" + run + "/review", DAVE, "'note':'fine'"), 404, "TSK304");
     refused(
         starter.post(

@@ -7,14 +7,19 @@ import dev.tasuki.cli.Output;
 import dev.tasuki.cli.Terminal;
 import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.runs.view.RunText;
+import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 
 /** Shows a run: once, or until it is over. */
 final class RunWatch {
   private static final Duration EVERY = Duration.ofSeconds(1);
   private static final int MOST_TRIES = 120;
+  private static final int LINES_ON_SCREEN = 12;
+  private static final int LONGEST_ON_SCREEN = 300;
   private static final String FROM_THE_TOP = "\u001b[H\u001b[J";
 
   private final Api api;
@@ -22,9 +27,11 @@ final class RunWatch {
   private final Output output;
   private final Locale language;
   private final boolean details;
+  private final OutputWatch scripts;
 
   RunWatch(Api api, Terminal terminal, Output output, Locale language, boolean details) {
     this.details = details;
+    this.scripts = new OutputWatch(api, terminal, language);
     this.api = api;
     this.terminal = terminal;
     this.output = output;
@@ -34,6 +41,23 @@ final class RunWatch {
   void once(String run) {
     Api.Reply<RunPage> reply = page(run);
     terminal.print(output == Output.json ? reply.json() + "\n" : text(reply.value()));
+    if (output == Output.text) {
+      printAllOutputOrHint(reply.value());
+    }
+  }
+
+  private void printAllOutputOrHint(RunPage page) {
+    if (details) {
+      printVerbatim(new OutputWatch(api, terminal, language).newLines(page));
+    } else if (page.scriptOutput()) {
+      terminal.print(
+          terminal.fitted(Text.of("cli.watch.all-output", page.view().id()).in(language) + "\n"));
+    }
+  }
+
+  private void printVerbatim(List<String> lines) {
+    lines.forEach(terminal.out()::println);
+    terminal.out().flush();
   }
 
   /** Done if the run came to a good end. Fails at once if it cannot be read at first. */
@@ -48,16 +72,30 @@ final class RunWatch {
 
   private ExitCode follow(String run, Api.Reply<RunPage> first) {
     String last = "";
+    boolean redraws = terminal.interactive() && output == Output.text;
+    List<String> onScreen = new ArrayList<>();
     for (Api.Reply<RunPage> reply = first; ; reply = pageOnceItIsBack(run)) {
       RunPage page = reply.value();
       String text = output == Output.json ? reply.json() + "\n" : text(page);
-      if (terminal.interactive() && output == Output.text) {
+      // Read after the page, so that a run that has ended has all its lines.
+      List<String> printed = output == Output.text ? scripts.newLines(page) : List.of();
+      if (redraws) {
+        printed.forEach(line -> onScreen.add(ShortText.of(line, LONGEST_ON_SCREEN)));
+        onScreen.subList(0, Math.max(0, onScreen.size() - LINES_ON_SCREEN)).clear();
+        boolean allFollows = details && page.view().state().ended();
         terminal.print(FROM_THE_TOP + text);
-      } else if (!text.equals(last)) {
-        terminal.print(text + (output == Output.text ? "\n" : ""));
+        printVerbatim(allFollows ? List.of() : onScreen);
+      } else {
+        printVerbatim(printed);
+        if (!text.equals(last)) {
+          terminal.print(text + (output == Output.text ? "\n" : ""));
+        }
       }
       last = text;
       if (page.view().state().ended()) {
+        if (redraws) {
+          printAllOutputOrHint(page);
+        }
         return page.view().state().good() ? ExitCode.DONE : ExitCode.NO;
       }
       pause();

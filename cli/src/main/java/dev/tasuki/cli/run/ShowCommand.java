@@ -12,7 +12,7 @@ public final class ShowCommand extends OneRunCommand {
 
   @Option(
       names = "--details",
-      description = "Shows every step, with the conditions that decided it.")
+      description = "Shows every step, the conditions that decided it, and script output.")
   boolean details;
 
   @Override

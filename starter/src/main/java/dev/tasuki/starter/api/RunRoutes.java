@@ -3,10 +3,12 @@ package dev.tasuki.starter.api;
 import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.protocol.api.RunSummary;
 import dev.tasuki.protocol.api.StartAnswer;
+import dev.tasuki.runs.output.ScriptLog;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.view.ReviewView;
 import dev.tasuki.starter.client.ClientStarts;
 import dev.tasuki.starter.decision.Decisions;
+import dev.tasuki.starter.output.RunOutputs;
 import dev.tasuki.starter.run.RunViewers;
 import dev.tasuki.starter.run.Runs;
 import dev.tasuki.starter.run.listing.RunFilter;
@@ -37,8 +39,16 @@ final class RunRoutes {
   private final Clock clock;
   private final RunViewers viewers;
   private final ClientStarts starts;
+  private final RunOutputs outputs;
 
-  RunRoutes(Runs runs, Decisions decisions, ClientStarts starts, RunViewers viewers, Clock clock) {
+  RunRoutes(
+      Runs runs,
+      Decisions decisions,
+      ClientStarts starts,
+      RunViewers viewers,
+      RunOutputs outputs,
+      Clock clock) {
+    this.outputs = outputs;
     this.starts = starts;
     this.viewers = viewers;
     this.runs = runs;
@@ -87,7 +97,21 @@ final class RunRoutes {
   /** One run; the id whole, or the beginning of its last part. */
   @Get("/{id}")
   RunPage show(HttpRequest<?> request, String id) {
-    return runs.page(ApiAuthentication.personOf(request), find(request, id));
+    RunPage page = runs.page(ApiAuthentication.personOf(request), find(request, id));
+    return new RunPage(page.view(), page.links(), page.yours(), outputs.of(page).mayExist());
+  }
+
+  /** The ids of the logs of a run's scripts. */
+  @Get("/{id}/output")
+  List<String> scriptLogs(HttpRequest<?> request, String id) {
+    return outputs.of(ApiAuthentication.personOf(request), find(request, id)).ids();
+  }
+
+  /** One of those logs, from the line after a number. */
+  @Get("/{id}/output/{log}")
+  ScriptLog scriptLog(
+      HttpRequest<?> request, String id, String log, @QueryValue(defaultValue = "0") long after) {
+    return outputs.of(ApiAuthentication.personOf(request), find(request, id)).log(log).after(after);
   }
 
   /** Answers an open gate. */

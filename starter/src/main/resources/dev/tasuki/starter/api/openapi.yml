@@ -134,6 +134,35 @@ paths:
             application/json:
               schema: { $ref: "#/components/schemas/Answer" }
         default: { $ref: "#/components/responses/Problem" }
+  /api/v1/runs/{id}/output:
+    parameters:
+      - $ref: "#/components/parameters/Run"
+    get:
+      operationId: listScriptLogs
+      summary: The ids of the logs of a run's scripts
+      responses:
+        "200":
+          description: One for each execution that has output, beginning with the one written last
+          content:
+            application/json:
+              schema: { type: array, items: { type: string } }
+        default: { $ref: "#/components/responses/Problem" }
+  /api/v1/runs/{id}/output/{log}:
+    parameters:
+      - $ref: "#/components/parameters/Run"
+      - { name: log, in: path, required: true, schema: { type: string } }
+    get:
+      operationId: getScriptLog
+      summary: What a script has printed so far, masked
+      parameters:
+        - { name: after, in: query, description: The number of the last line that you have, schema: { type: integer } }
+      responses:
+        "200":
+          description: The log. A skipped line number means that output was omitted
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/ScriptLog" }
+        default: { $ref: "#/components/responses/Problem" }
   /api/v1/runs/{id}/review:
     parameters:
       - $ref: "#/components/parameters/Run"
@@ -1382,6 +1411,7 @@ components:
         view: { $ref: "#/components/schemas/RunView" }
         links: { $ref: "#/components/schemas/Links" }
         yours: { type: array, description: "Gates that the caller may decide now.", items: { type: string } }
+        scriptOutput: { type: boolean }
     DecisionRequest:
       type: object
       additionalProperties: false
@@ -1684,3 +1714,22 @@ components:
             summary: { $ref: "#/components/schemas/FindingText" }
             series: { $ref: "#/components/schemas/FindingSeries" }
         remark: { $ref: "#/components/schemas/Text" }
+    ScriptLog:
+      type: object
+      properties:
+        id: { type: string }
+        step: { type: string }
+        place: { type: string }
+        started: { type: string, format: date-time }
+        ended: { type: boolean }
+        withheld: { type: string, enum: [secret-output, secret-changed] }
+        stdoutBytes: { type: integer, format: int64 }
+        stderrBytes: { type: integer, format: int64 }
+        lines:
+          type: array
+          items:
+            type: object
+            properties:
+              number: { type: integer, format: int64 }
+              channel: { type: string, enum: [stdout, stderr] }
+              text: { type: string }

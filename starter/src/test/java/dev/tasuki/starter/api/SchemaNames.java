@@ -49,6 +49,7 @@ import dev.tasuki.protocol.oncall.ShiftRequest;
 import dev.tasuki.record.Target;
 import dev.tasuki.runs.breaker.Breaker;
 import dev.tasuki.runs.finding.RunFinding;
+import dev.tasuki.runs.output.ScriptLog;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.FixOrigin;
 import dev.tasuki.runs.signed.Person;
@@ -117,6 +118,7 @@ final class SchemaNames {
           entry(LoginIssuer.class, "LoginIssuer"),
           entry(SessionAnswer.class, "SessionAnswer"),
           entry(SignInLink.class, "SignInLink"),
+          entry(ScriptLog.class, "ScriptLog"),
           entry(RunPage.class, "RunPage"),
           entry(DecisionRequest.class, "DecisionRequest"),
           entry(AnswerRequest.class, "AnswerRequest"),

@@ -1,5 +1,6 @@
 package dev.tasuki.protocol.api;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.tasuki.runs.view.RunView;
 import java.util.List;
 
@@ -7,5 +8,14 @@ import java.util.List;
  * {@code GET /api/v1/runs/ID}.
  *
  * @param yours paths of the gates that the caller may decide now
+ * @param scriptOutput whether {@code GET /api/v1/runs/ID/output} may list logs
  */
-public record RunPage(RunView view, Links links, List<String> yours) {}
+public record RunPage(
+    RunView view,
+    Links links,
+    List<String> yours,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean scriptOutput) {
+  public RunPage(RunView view, Links links, List<String> yours) {
+    this(view, links, yours, false);
+  }
+}

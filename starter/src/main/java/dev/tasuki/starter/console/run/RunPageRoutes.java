@@ -25,6 +25,7 @@ import dev.tasuki.starter.console.inbox.FixClicks;
 import dev.tasuki.starter.console.inbox.WaitingRuns;
 import dev.tasuki.starter.decision.Decisions;
 import dev.tasuki.starter.library.RunbookTitles;
+import dev.tasuki.starter.output.RunOutputs;
 import dev.tasuki.starter.pause.Switching;
 import dev.tasuki.starter.run.Runs;
 import dev.tasuki.starter.run.TemporalRuns;
@@ -49,6 +50,10 @@ import java.util.Optional;
 @ConsoleOn
 @ExecuteOn(TaskExecutors.BLOCKING)
 final class RunPageRoutes {
+  private static final int LOGS_BESIDE_RUN = 3;
+  private static final int LOGS_PER_PAGE = 20;
+
+  private final RunOutputs outputs;
   private final TasukiConfiguration configuration;
   private final Visits visits;
   private final Runs runs;
@@ -72,7 +77,9 @@ final class RunPageRoutes {
       WaitingRuns inbox,
       RunbookTitles titles,
       FixClicks fixes,
-      Switching switching) {
+      Switching switching,
+      RunOutputs outputs) {
+    this.outputs = outputs;
     this.fixes = fixes;
     this.switching = switching;
     this.configuration = configuration;
@@ -90,6 +97,11 @@ final class RunPageRoutes {
   @Offers(UserCommand.SHOW_RUN)
   HttpResponse<?> show(HttpRequest<?> request, String id) {
     return visits.show(request, visit -> page(visit, id));
+  }
+
+  @Get("/output")
+  HttpResponse<?> output(HttpRequest<?> request, String id) {
+    return visits.show(request, visit -> new PageReply.Screen("output", outputScreen(visit, id)));
   }
 
   @Post
@@ -134,7 +146,18 @@ final class RunPageRoutes {
             configuration.journal().isPresent(),
             FindingCard.of(run, visit.words().language()),
             charts(run, visit.words().language()),
-            pauses(visit, run)));
+            pauses(visit, run),
+            Reading.of(
+                visit.words(),
+                () -> OutputScreen.page(run, outputs.of(page), 1, LOGS_BESIDE_RUN))));
+  }
+
+  private OutputScreen outputScreen(Visit visit, String id) {
+    RunPage page = runs.page(visit.person(), runs.find(visit.person(), id));
+    String log = visit.query().get("log");
+    return log.isEmpty()
+        ? OutputScreen.page(page.view(), outputs.of(page), visit.page(), LOGS_PER_PAGE)
+        : new OutputScreen(page.view(), List.of(outputs.of(page).log(log)), false, true);
   }
 
   private static List<SeriesChart> charts(RunView run, Locale language) {

@@ -42,7 +42,8 @@ public record RunScreen(
     boolean evidence,
     Optional<FindingCard> card,
     List<SeriesChart> charts,
-    List<Pause> pauses) {
+    List<Pause> pauses,
+    Reading<OutputScreen> output) {
 
   /** Something that the run waits for, and what the reader may do about it. */
   public record Asked<T>(T what, List<ActionForm> actions) {}

@@ -50,6 +50,10 @@ final class HandlersOnCluster implements AutoCloseable {
     this.all = ShippedHandlers.on(clusters, works, HandlersOnCluster::signed);
   }
 
+  ConfiguredClusters clusters() {
+    return clusters;
+  }
+
   private static Path written(Logins logins) {
     try {
       return Files.writeString(Files.createTempFile("kubeconfig-", ""), logins.kubeconfig("real"));

@@ -6,10 +6,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.tasuki.activities.aws.sdk.SdkCalls;
+import dev.tasuki.activities.script.secret.HandedSecrets;
+import dev.tasuki.activities.script.secret.ScriptSecrets;
+import dev.tasuki.activities.script.secret.StepSecrets;
 import dev.tasuki.attempt.Look;
 import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.kubernetes.secret.InspectSecret;
 import dev.tasuki.catalogue.kubernetes.secret.RotateSecret;
+import dev.tasuki.configuration.runner.PodRunner;
+import dev.tasuki.configuration.runner.Runner;
+import dev.tasuki.configuration.runner.RunnerSecret;
+import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.configuration.targets.Guarded;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.values.json.Json;
@@ -19,6 +27,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -62,6 +72,31 @@ class SecretHandlersIT {
   private String fingerprint(HandlersOnCluster by, String name) {
     return by.output(InspectSecret.CONTRACT, new InspectSecret.Input(shop.namespace(), name))
         .fingerprint();
+  }
+
+  private StepSecrets forScript(String name, String key) {
+    Map<String, RunnerSecret> listed =
+        Map.of("one", new RunnerSecret.InKubernetes(shop.namespace(), name, key));
+    Runner runner =
+        new Runner(
+            "web",
+            new PodRunner(List.of(), Optional.empty()),
+            new TreeMap<>(),
+            new TreeMap<>(listed),
+            List.of(),
+            List.of(),
+            List.of(),
+            false);
+    return new ScriptSecrets(
+            Secrets.of(Map.of()), SdkCalls.NONE, handlers.clusters(), HandedSecrets.NONE)
+        .resolve(Map.of("ONE", "secret:runner/one"), runner, RealAttempt.ungated());
+  }
+
+  @Test
+  void aScriptGetsTheKeyThatItsRunnerLists() {
+    assertThat(forScript("session", "KEY").values()).isEqualTo(Map.of("ONE", "old-value"));
+    assertThatThrownBy(forScript("session", "KYE")::values).hasMessageEndingWith("KEY, USER");
+    assertThatThrownBy(forScript("gone", "KEY")::values).hasMessageContaining("does not exist");
   }
 
   @Test

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.tasuki.activities.script.output;
-
-import org.jspecify.annotations.NullMarked;
