@@ -16,7 +16,7 @@ import dev.tasuki.values.message.Text;
  * @param <O> the contract's output
  */
 public sealed interface ActionHandler<I extends Record, O> extends Hand<I, O>
-    permits ReadingHandler, PreparingHandler {
+    permits ReadingHandler, PreparingHandler, DetachedHandler {
   /** The contract of the catalogue that has the input and the output of this handler. */
   @SuppressWarnings("unchecked") // It is found by these two types.
   @Override

@@ -37,6 +37,13 @@ public final class ApprovedFacts {
     }
   }
 
+  /** Refuses to go on if a preview now shows other facts than the approved ones. */
+  public static <I extends Record> void checkPreview(
+      DetachedHandler<I, ?> handler, I input, Attempt attempt) {
+    ActionCall call = attempt.call();
+    check(handler.contract().facts(call.input()), call, handler.look(input, attempt).facts());
+  }
+
   private static boolean overridesAct(ActionHandler<?, ?> handler) {
     return Arrays.stream(handler.getClass().getMethods())
         .anyMatch(

@@ -26,6 +26,7 @@ import dev.tasuki.activities.outbound.Systems;
 import dev.tasuki.activities.recipient.Addressees;
 import dev.tasuki.activities.shipped.IncidentHandlers;
 import dev.tasuki.activities.shipped.InstallationHandlers;
+import dev.tasuki.activities.shipped.ScriptHandlers;
 import dev.tasuki.activities.shipped.ShippedHandlers;
 import dev.tasuki.activities.slack.Announcer;
 import dev.tasuki.activities.slack.IncidentChannel;
@@ -293,6 +294,9 @@ final class HandlerFactory {
                 new MonitoringApis(
                     systems, system -> new PrometheusSigning(accounts, system)::headers))
             .with(IncidentHandlers.on(incidents, configuration))
+            .with(
+                ScriptHandlers.on(
+                    configuration, secrets, clusters, aws, systems, payloads.store(), journal))
             .with(more.handlers());
     Addressees people = installation.people();
     engine.add(

@@ -5,6 +5,7 @@ import dev.tasuki.activities.trust.Credentials;
 import dev.tasuki.activity.ActionHandler;
 import dev.tasuki.activity.ApprovedFacts;
 import dev.tasuki.activity.Attempt;
+import dev.tasuki.activity.DetachedHandler;
 import dev.tasuki.activity.Hand.Outcome;
 import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.attempt.ActionCall;
@@ -12,6 +13,9 @@ import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.http.HttpRequest;
+import dev.tasuki.catalogue.script.ListHosts;
+import dev.tasuki.catalogue.script.ReadScript;
+import dev.tasuki.catalogue.script.RunScript;
 import dev.tasuki.incidents.text.Bookkeeping;
 import dev.tasuki.problem.ErrorCategory;
 import dev.tasuki.problem.RunbookError;
@@ -41,6 +45,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.slf4j.Logger;
@@ -52,6 +57,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class ActionActivity implements DynamicActivity {
   private static final Logger LOG = LoggerFactory.getLogger(ActionActivity.class);
+  private static final Set<String> OF_THE_TARGET =
+      Set.of(HttpRequest.NAME, RunScript.NAME, ReadScript.NAME, ListHosts.NAME);
 
   private final HandlerList handlers;
   private final SortedMap<String, EngineActivity<?, ?>> engine;
@@ -141,7 +148,7 @@ public final class ActionActivity implements DynamicActivity {
       String action, ActionCall call, ActivityExecutionContext context) {
     return handlers
         .find(action)
-        .filter(handler -> !changes(handler, call))
+        .filter(handler -> !changes(handler, call) && !(handler instanceof DetachedHandler))
         .map(handler -> (ActionAnswer) run(handler, action, context, call));
   }
 
@@ -166,13 +173,12 @@ public final class ActionActivity implements DynamicActivity {
   private <I extends Record, O> Object checkAndRun(
       ActionHandler<I, O> handler, String name, ActivityExecutionContext context, ActionCall call) {
     AnswerOffload offload = offload(context);
-    boolean changes =
-        changes(handler, call) && !ActivityNames.isLook(name) && !ActivityNames.isProbe(name);
+    boolean changes = changes(handler, call) && acts(handler, name);
     Proven proven = check(handler, call, name, changes, context.getInfo());
     Switches.Change change =
         new Switches.Change(
             call, proven.aside(), place(handler, call) != TargetKind.NONE, proven.requester());
-    if (changes) {
+    if (changes && !ActivityNames.isProbe(name)) {
       String runId = Objects.requireNonNullElse(context.getInfo().getWorkflowRunId(), "");
       Optional<String> open = resetCheck.openFor(call, runId);
       if (open.isPresent()) {
@@ -198,6 +204,10 @@ public final class ActionActivity implements DynamicActivity {
         if (ActivityNames.isLook(name)) {
           return offload.ready(handler.look(input, attempt));
         }
+        if (handler instanceof DetachedHandler<I, O> detached) {
+          return offload.ready(
+              new DetachedCalls(answers).run(detached, name, input, attempt, record));
+        }
         if (ActivityNames.isProbe(name)) {
           return offload.ready(
               answers.reduced(record.probed(handler.probe(input, attempt)), handler, call));
@@ -222,13 +232,21 @@ public final class ActionActivity implements DynamicActivity {
                 e,
                 new FailureMapper.Progress(
                     name,
-                    changes,
+                    changes && !ActivityNames.isProbe(name),
                     attempt.sent(),
                     attempt.auditIds(),
                     attempt.noted(),
                     attempt.untouched())));
       }
     }
+  }
+
+  /** A script's probe runs under the same identity as the script, so it is checked like it. */
+  private static boolean acts(ActionHandler<?, ?> handler, String activity) {
+    return !ActivityNames.isLook(activity)
+        && !(handler instanceof DetachedHandler
+            ? DetachedCalls.attends(activity)
+            : ActivityNames.isProbe(activity));
   }
 
   /** Decodes the argument first, because a failure carries a proof only if its call was decoded. */
@@ -284,10 +302,13 @@ public final class ActionActivity implements DynamicActivity {
       if (place != TargetKind.NONE) {
         credentials.checkTarget(call, place, changes, caller);
       }
-      if (changes) {
+      boolean detached = handler instanceof DetachedHandler && !ActivityNames.isLook(name);
+      if (changes || (detached && acts(handler, name) && call.approval().isPresent())) {
         return credentials.checkChange(call, facts, caller);
       }
-      return credentials.checkRun(call, caller);
+      return detached
+          ? credentials.checkStep(call, facts, caller)
+          : credentials.checkRun(call, caller);
     } catch (RuntimeException e) {
       if (e instanceof RunbookException refused
           && (refused.error().category() == ErrorCategory.DENIED
@@ -317,9 +338,12 @@ public final class ActionActivity implements DynamicActivity {
         : place;
   }
 
-  /** A team's own API is part of the step's target, for freezes and for who may work there. */
+  /**
+   * A team's own APIs and runners are part of the step's target, for freezes and for who may work
+   * there.
+   */
   private static TargetKind place(ActionHandler<?, ?> handler, ActionCall call) {
-    if (!handler.contract().name().equals(HttpRequest.NAME)) {
+    if (!OF_THE_TARGET.contains(handler.contract().name())) {
       return handler.contract().place();
     }
     return kindOfTarget(call);

@@ -9,6 +9,7 @@ import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.EvidenceRequest;
+import dev.tasuki.protocol.activity.ExecutionReport;
 import dev.tasuki.protocol.activity.Keeping;
 import dev.tasuki.runs.payload.PayloadStore;
 import dev.tasuki.values.json.Json;
@@ -49,6 +50,18 @@ final class Answers {
       case ProbeAnswer.DidNotHappen did -> did;
       case ProbeAnswer.CannotTell cannot -> cannot;
     };
+  }
+
+  /** The work is over, so a result that cannot be passed on fails the step. */
+  ExecutionReport reduced(ExecutionReport report, ContractFacts facts, ActionCall call) {
+    if (!(report instanceof ExecutionReport.Succeeded succeeded)) {
+      return report;
+    }
+    try {
+      return new ExecutionReport.Succeeded(reduced(succeeded.answer(), facts, call));
+    } catch (RunbookException e) {
+      return new ExecutionReport.Failed(e.text());
+    }
   }
 
   /**

@@ -5,6 +5,7 @@ import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.activity.ExecutionReport;
 import dev.tasuki.protocol.activity.FailureDetails;
 import dev.tasuki.protocol.journal.AttemptEntries;
 import dev.tasuki.protocol.journal.Journal;
@@ -12,6 +13,7 @@ import dev.tasuki.protocol.journal.JournalEntry;
 import dev.tasuki.values.message.Text;
 import io.temporal.activity.ActivityInfo;
 import io.temporal.failure.ApplicationFailure;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -50,6 +52,14 @@ final class AttemptJournal {
 
   void answered(ActionAnswer answer) {
     if (outcomeDue && !stored(entries.outcome(answer))) {
+      throw new RunbookException(RunbookError.OUTCOME_UNKNOWN, Text.of("journal.outcome-late"));
+    }
+  }
+
+  /** Writes the outcome of a change that an earlier activity has started. */
+  void followed(ExecutionReport report) {
+    Optional<JournalEntry> outcome = entries.outcome(report);
+    if (outcome.isPresent() && !stored(outcome.get())) {
       throw new RunbookException(RunbookError.OUTCOME_UNKNOWN, Text.of("journal.outcome-late"));
     }
   }

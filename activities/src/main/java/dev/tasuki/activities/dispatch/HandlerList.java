@@ -1,6 +1,7 @@
 package dev.tasuki.activities.dispatch;
 
 import dev.tasuki.activity.ActionHandler;
+import dev.tasuki.activity.DetachedHandler;
 import dev.tasuki.activity.PreparingHandler;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.StandardCatalogue;
@@ -31,7 +32,8 @@ public final class HandlerList {
     this.unconfigured = Set.copyOf(unconfigured);
     for (ActionHandler<?, ?> handler : handlers) {
       String action = handler.contract().name();
-      if (handler.contract().risk().changes() && !(handler instanceof PreparingHandler)) {
+      if (handler.contract().risk().changes()
+          && !(handler instanceof PreparingHandler || handler instanceof DetachedHandler)) {
         throw new IllegalArgumentException(
             action + " changes something; make its handler a PreparingHandler");
       }

@@ -4,6 +4,7 @@ import com.google.common.cache.CacheBuilder;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.kubernetes.traffic.TestConnection;
+import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.incidents.rule.IncidentSeverity;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -35,6 +36,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Whether signed decisions of the right approvers cover exactly what a handler is about to do, by
@@ -143,7 +145,10 @@ final class ApprovalCheck {
       ActionCall call, String action, GateRequest request, StartRecord start, ChangedBy changed) {
     GateProof proof = call.approval().orElseThrow();
     GatePolicy needed = policy.apply(request);
+    // A runner needs the names of a script's approvers, even where containment would need none.
+    boolean approvedScript = ScriptRules.applyTo(action) && !proof.decisions().isEmpty();
     if (start.agent().isEmpty()
+        && !approvedScript
         && needed.contain().filter(rule -> rule.covers(action, proof.aside())).isPresent()) {
       return List.of();
     }
@@ -181,7 +186,7 @@ final class ApprovalCheck {
     }
     if (proof.aside()) {
       checkAside(call, action, proof);
-    } else if (!covers(proof, step(call, action, proof))) {
+    } else if (!coversStep(call, action, proof)) {
       throw unproven(call, Text.of("approval.other-change", approvalRequest.gate()));
     }
   }
@@ -213,12 +218,24 @@ final class ApprovalCheck {
     }
   }
 
-  /** The step as the handler really got it. */
-  private static GateStep step(ActionCall call, String action, GateProof proof) {
-    SortedMap<String, Object> facts =
-        proof.deferred().isEmpty() ? call.approvedFacts().orElseGet(TreeMap::new) : new TreeMap<>();
-    return new GateStep(
-        call.step(), action, call.target(), known(call, proof), proof.deferred(), facts);
+  /**
+   * Whether the step is covered as the handler really got it. If some inputs were not known yet,
+   * approvers may have seen no facts.
+   */
+  private static boolean coversStep(ActionCall call, String action, GateProof proof) {
+    Predicate<SortedMap<String, Object>> coveredWith =
+        facts ->
+            covers(
+                proof,
+                new GateStep(
+                    call.step(),
+                    action,
+                    call.target(),
+                    known(call, proof),
+                    proof.deferred(),
+                    facts));
+    return coveredWith.test(call.approvedFacts().orElseGet(TreeMap::new))
+        || (!proof.deferred().isEmpty() && coveredWith.test(new TreeMap<>()));
   }
 
   private static SortedMap<String, Object> known(ActionCall call, GateProof proof) {

@@ -24,6 +24,11 @@ public interface Credentials {
    */
   Proven checkChange(ActionCall call, ContractFacts facts, Caller caller);
 
+  /** As {@link #checkRun}, for a call that must also be a step of the run's definition. */
+  default Proven checkStep(ActionCall call, ContractFacts facts, Caller caller) {
+    return checkRun(call, caller);
+  }
+
   /**
    * Besides: whether the run may go to the cluster or the account of the call's target.
    *

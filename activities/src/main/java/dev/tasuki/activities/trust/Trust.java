@@ -95,6 +95,13 @@ public final class Trust implements Credentials {
   }
 
   @Override
+  public Proven checkStep(ActionCall call, ContractFacts facts, Caller caller) {
+    WrittenStep.check(
+        lineage.of(call, caller).runbook(), call, facts.action(), ChangedBy.of(call, verifier));
+    return checkRun(call, caller);
+  }
+
+  @Override
   public Proven checkChange(ActionCall call, ContractFacts facts, Caller caller) {
     SignedStarts.Origin origin = lineage.of(call, caller);
     if (call.mode() != Mode.EXECUTE) {
@@ -109,7 +116,9 @@ public final class Trust implements Credentials {
           origin.runbook().facts(facts.action(), call.input()), facts, written.aside());
     }
     Risk risk = stricter(facts.risk(), stricter(written.risk(), call.risk()));
-    List<String> approvers = approvals.check(call, facts.action(), risk, origin.start(), changed);
+    // A gate that covers only reading scripts asks by the rule for reversible changes.
+    Risk asked = risk.changes() ? risk : Risk.REVERSIBLE;
+    List<String> approvers = approvals.check(call, facts.action(), asked, origin.start(), changed);
     if (approvers.isEmpty() && !written.aside()) {
       reachable.checkRequester(lineage.signed(caller));
     }

@@ -65,6 +65,21 @@ record WrittenStep(Optional<Risk> risk, boolean aside) {
         : new WrittenStep(action(written.get(fits)).risk(), written.get(fits).unwinding());
   }
 
+  /** Like {@link #of}, for a call that may also be a read of one of the runbook's guards. */
+  static void check(PinnedRunbook runbook, ActionCall call, String action, ChangedBy changed) {
+    boolean inGuard =
+        runbook.guards().values().stream()
+            .flatMap(guard -> Outline.of(guard).placedSteps().stream())
+            .anyMatch(
+                placed ->
+                    placed.step() instanceof Step.Action own
+                        && own.action().equals(action)
+                        && WrittenInputs.stranger(own, call.input(), changed).isEmpty());
+    if (!inGuard) {
+      var _ = of(runbook, call, action, changed);
+    }
+  }
+
   private static Step.Action action(PlacedStep placed) {
     return (Step.Action) placed.step();
   }

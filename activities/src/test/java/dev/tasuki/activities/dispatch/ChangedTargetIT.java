@@ -23,6 +23,7 @@ import dev.tasuki.attempt.Look;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.catalogue.script.RunScript;
 import dev.tasuki.catalogue.systems.DoTask;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -157,6 +158,8 @@ class ChangedTargetIT {
         .filter(contract -> contract.risk().changes())
         // Its facts differ by operation: CallAwsHandlerTest.
         .filter(contract -> !contract.name().equals("aws.call"))
+        // ScriptHandlerTest changes its place, its identity and their details.
+        .filter(contract -> !contract.name().equals(RunScript.NAME))
         // The incident checks each command itself, as it stands then.
         .filter(contract -> !contract.name().startsWith("incident."))
         // What a person does rests on no facts that a handler reads.

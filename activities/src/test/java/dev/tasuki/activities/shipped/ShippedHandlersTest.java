@@ -7,23 +7,32 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import dev.tasuki.activities.aws.sdk.SdkCalls;
 import dev.tasuki.activities.dispatch.HandlerList;
 import dev.tasuki.activities.dispatch.HandlersOfYaml;
 import dev.tasuki.activities.incident.RecordedIncidents;
+import dev.tasuki.activities.kubernetes.access.ConfiguredClusters;
 import dev.tasuki.activities.slack.PostMessageHandler;
 import dev.tasuki.activities.slack.SlackApi;
 import dev.tasuki.activities.systems.http.HttpRequestHandler;
+import dev.tasuki.activities.systems.monitoring.MonitoringApis;
 import dev.tasuki.activity.ActionHandler;
 import dev.tasuki.activity.Attempt;
+import dev.tasuki.activity.DetachedHandler;
 import dev.tasuki.activity.PreparingHandler;
 import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.catalogue.ActionContract;
+import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.catalogue.kubernetes.node.CordonNode;
+import dev.tasuki.configuration.secret.Secrets;
+import dev.tasuki.protocol.journal.Journal;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class ShippedHandlersTest {
@@ -40,7 +49,16 @@ class ShippedHandlersTest {
 
   private final HandlerList shipped =
       ShippedHandlers.unconnected()
-          .with(IncidentHandlers.on(new RecordedIncidents(), HandlersOfYaml.configuration("")));
+          .with(IncidentHandlers.on(new RecordedIncidents(), HandlersOfYaml.configuration("")))
+          .with(
+              ScriptHandlers.on(
+                  HandlersOfYaml.configuration(""),
+                  Secrets.of(Map.of()),
+                  new ConfiguredClusters(new TreeMap<>()),
+                  SdkCalls.NONE,
+                  MonitoringApis.NONE.systems(),
+                  Optional.empty(),
+                  Journal.NONE));
 
   private record Unprepared(ActionContract<CordonNode.Input, CordonNode.Output> contract)
       implements ReadingHandler<CordonNode.Input, CordonNode.Output> {
@@ -70,6 +88,11 @@ class ShippedHandlersTest {
   @Test
   void everyChangingHandlerPreparesAndLeavesLookingAndActingToOnePlace() {
     assertThat(shipped.all())
+        .allMatch(
+            handler ->
+                (handler.contract().repeat() == Repeat.ATTACH)
+                    == (handler instanceof DetachedHandler))
+        .filteredOn(handler -> !(handler instanceof DetachedHandler))
         .allMatch(
             handler ->
                 handler.contract().risk().changes() == (handler instanceof PreparingHandler));

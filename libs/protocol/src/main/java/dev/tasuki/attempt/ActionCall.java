@@ -1,6 +1,7 @@
 package dev.tasuki.attempt;
 
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.protocol.activity.Execution;
 import dev.tasuki.protocol.activity.FailureDetails;
 import dev.tasuki.protocol.activity.Keeping;
 import dev.tasuki.protocol.activity.Lineage;
@@ -41,6 +42,7 @@ import java.util.TreeMap;
  *     none
  * @param next reads that the worker may do after this one, in order
  * @param alertResolved when the source reported the run's alert as resolved
+ * @param execution present for an action of the repeat class {@code attach}
  */
 @LeavesOutEmpty
 public record ActionCall(
@@ -62,7 +64,8 @@ public record ActionCall(
     Optional<Signed<CommandRecord>> pass,
     Optional<Integer> turnedAway,
     List<NextRead> next,
-    Optional<Instant> alertResolved) {
+    Optional<Instant> alertResolved,
+    Optional<Execution> execution) {
   /** Matches every attempt group. After a reset, the run no longer knows how many there were. */
   public static final int ANY_GROUP = 0;
 
@@ -109,6 +112,7 @@ public record ActionCall(
         Optional.empty(),
         Optional.empty(),
         List.of(),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -156,6 +160,15 @@ public record ActionCall(
 
   /** The same in a run that has heard when its alert was resolved. */
   public ActionCall alertResolvedAt(Optional<Instant> at) {
+    return with(at, execution);
+  }
+
+  /** The same call, about one execution at the step's place. */
+  public ActionCall about(Execution one) {
+    return with(alertResolved, Optional.of(one));
+  }
+
+  private ActionCall with(Optional<Instant> at, Optional<Execution> one) {
     return new ActionCall(
         input,
         target,
@@ -175,7 +188,8 @@ public record ActionCall(
         pass,
         turnedAway,
         next,
-        at);
+        at,
+        one);
   }
 
   /** The call of one of the next reads: its first attempt, under no approval. */
@@ -223,6 +237,7 @@ public record ActionCall(
         by,
         refusals,
         reads,
-        alertResolved);
+        alertResolved,
+        execution);
   }
 }

@@ -62,6 +62,7 @@ final class SimulatedHandlers implements DynamicActivity {
   private final CaseLog ledger;
   private final RunPaths runs;
   private final Runnable stop;
+  private final SimulatedExecutions executions = new SimulatedExecutions();
 
   /** Attempts whose worker died, by path. */
   private final SortedMap<String, Reply.Crashes> crashed = new TreeMap<>();
@@ -142,6 +143,10 @@ final class SimulatedHandlers implements DynamicActivity {
     String path = path(call);
     if (ActivityNames.isProbe(name)) {
       return probe(path, call, facts);
+    }
+    if (call.execution().isPresent()) {
+      return executions.answer(
+          name, path, () -> act(path, call, facts), () -> probe(path, call, facts));
     }
     boolean ownProbe =
         !facts.risk().changes() && paths.find(path).map(StepPath::changes).orElse(false);

@@ -91,7 +91,7 @@ public final class Interpreter {
     this.views = new RunViews(run, gates, forms, heldSteps);
     this.pause = new RunPause(run);
     this.cancellation = new Cancellation(run);
-    this.end = new RunEnd(run, gates, guards, locks, walker, walker.unwinder());
+    this.end = new RunEnd(run, gates, guards, locks, attempts, walker, walker.unwinder());
     run.receivers.checkComplete();
   }
 

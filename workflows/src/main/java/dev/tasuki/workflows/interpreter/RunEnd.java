@@ -2,6 +2,7 @@ package dev.tasuki.workflows.interpreter;
 
 import dev.tasuki.runs.view.UndoState;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.attempts.Attempts;
 import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.context.StepBindings;
 import dev.tasuki.workflows.interpreter.context.Walk;
@@ -9,6 +10,7 @@ import dev.tasuki.workflows.interpreter.gates.Gatekeeper;
 import dev.tasuki.workflows.interpreter.guards.Guards;
 import dev.tasuki.workflows.interpreter.locks.Locks;
 import dev.tasuki.workflows.interpreter.protocol.RunOrder;
+import dev.tasuki.workflows.interpreter.state.Purpose;
 import dev.tasuki.workflows.interpreter.state.RunMemory;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import dev.tasuki.workflows.interpreter.undo.Unwinder;
@@ -23,14 +25,23 @@ final class RunEnd {
   private final Gatekeeper gates;
   private final Guards guards;
   private final Locks locks;
+  private final Attempts attempts;
   private final Walk walk;
   private final Unwinder unwinder;
 
-  RunEnd(Run run, Gatekeeper gates, Guards guards, Locks locks, Walk walk, Unwinder unwinder) {
+  RunEnd(
+      Run run,
+      Gatekeeper gates,
+      Guards guards,
+      Locks locks,
+      Attempts attempts,
+      Walk walk,
+      Unwinder unwinder) {
     this.run = run;
     this.gates = gates;
     this.guards = guards;
     this.locks = locks;
+    this.attempts = attempts;
     this.walk = walk;
     this.unwinder = unwinder;
   }
@@ -42,12 +53,21 @@ final class RunEnd {
         return;
       }
       run.memory.unwinding = true;
+      attempts.releaseAbandoned();
       run.tree.body().stream()
           .filter(n -> n.gate().isPresent() && run.gate(n).asking())
           .forEach(gates::close);
     }
+    // No undo begins beside a script that is still being stopped.
+    if (run.memory.pending.values().stream()
+        .anyMatch(p -> p.purpose() == Purpose.STOP_AND_RELEASE)) {
+      return;
+    }
     RunMemory.Ending ending = run.memory.ending.orElseThrow();
     boolean over = ending.leave() ? unwinder.cancel() : unwinder.advance(ending.undo());
+    if (over) {
+      attempts.releaseAbandoned();
+    }
     // A call that is under way dies with the run, and a review must be asked for.
     if (over && run.memory.pending.values().stream().noneMatch(p -> p.purpose().outlives())) {
       finish(ending);

@@ -49,7 +49,7 @@ final class ActivityPolicies {
 
   static ActivityOptions of(RunOrder.Call call) {
     return switch (call.kind()) {
-      case CHANGE ->
+      case CHANGE, RESERVE, START_READ, FOLLOW ->
           ActivityOptions.newBuilder()
               .setTaskQueue(queue(call))
               .setScheduleToStartTimeout(SCHEDULE_TO_START)
@@ -59,7 +59,12 @@ final class ActivityPolicies {
               .setRetryOptions(ONCE)
               .setSummary(call.summary())
               .build();
-      case READ, LOOK, PROBE, POLICY, PLACE, LOCK, EVIDENCE, PAGE, REVIEW, CANCELLER, SWITCHES ->
+      case PROBE, RELEASE ->
+          passing(call.attempt(), call.total(), call.summary()).toBuilder()
+              .setTaskQueue(queue(call))
+              .setHeartbeatTimeout(call.heartbeat())
+              .build();
+      case READ, LOOK, POLICY, PLACE, LOCK, EVIDENCE, PAGE, REVIEW, CANCELLER, SWITCHES ->
           passing(call.attempt(), call.total(), summary(call)).toBuilder()
               .setTaskQueue(queue(call))
               .build();

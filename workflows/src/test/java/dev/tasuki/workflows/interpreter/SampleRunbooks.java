@@ -71,6 +71,15 @@ public final class SampleRunbooks {
     return new PinnedRunbook(of(steps).definition(), all);
   }
 
+  /** A runbook whose catalogue has a script that changes, and one that reads. */
+  static PinnedRunbook withScripts(Step... steps) {
+    SortedMap<String, ActionFacts> all = catalogue();
+    Inverse none = new Inverse.NotNeeded("its author writes the undo");
+    put(all, facts("script", Risk.DISRUPTIVE, Repeat.ATTACH, none));
+    put(all, facts("look", Risk.READ, Repeat.ATTACH, none));
+    return new PinnedRunbook(of(steps).definition(), all);
+  }
+
   /** A runbook whose catalogue has a diagnosis too. */
   static PinnedRunbook withDiagnosis(Step... steps) {
     SortedMap<String, ActionFacts> all = catalogue();

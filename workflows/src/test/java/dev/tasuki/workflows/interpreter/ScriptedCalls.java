@@ -8,6 +8,8 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.activity.ActivityNames;
 import dev.tasuki.protocol.activity.Canceller;
 import dev.tasuki.protocol.activity.EvidenceReference;
+import dev.tasuki.protocol.activity.Execution;
+import dev.tasuki.protocol.activity.ExecutionReport;
 import dev.tasuki.protocol.activity.TargetRequest;
 import dev.tasuki.protocol.approval.GatePolicy;
 import dev.tasuki.protocol.approval.ReviewAsked;
@@ -163,6 +165,10 @@ abstract class ScriptedCalls<W> {
     return reply(action + "/probe", new Reply.Says(answer));
   }
 
+  W reports(String action, ExecutionReport report) {
+    return reply(ActivityNames.followOf(action), new Reply.Says(report));
+  }
+
   W pages(Paged paged) {
     return reply(ActivityNames.PAGE, new Reply.Says(paged));
   }
@@ -180,7 +186,10 @@ abstract class ScriptedCalls<W> {
     uid.put("uid", "u1");
     return new Reply.Says(
         switch (call.kind()) {
-          case READ, CHANGE -> new ActionAnswer(new TreeMap<>(), true);
+          case READ, CHANGE, START_READ -> new ActionAnswer(new TreeMap<>(), true);
+          case RESERVE -> new Execution.Reserved(call.id());
+          case FOLLOW -> new ExecutionReport.Succeeded(new ActionAnswer(new TreeMap<>(), true));
+          case RELEASE -> true;
           case LOOK -> new Look(uid, List.of(), Fidelity.FULL);
           case PROBE -> new ProbeAnswer.CannotTell("nobody scripted it");
           case POLICY -> policy;

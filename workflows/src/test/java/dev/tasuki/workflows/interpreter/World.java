@@ -255,6 +255,10 @@ final class World extends Seen<World> {
     return after(new Event.Answered(call.id(), new ActionAnswer(new TreeMap<>(output), true)));
   }
 
+  World endsWith(String activity, Object answer) {
+    return after(new Event.Answered(takeSilent(activity).id(), answer));
+  }
+
   private RunOrder.Call takeSilent(String activity) {
     RunOrder.Call call =
         silent.stream().filter(c -> c.activity().equals(activity)).findFirst().orElseThrow();

@@ -34,9 +34,6 @@ public final class RunScript {
   /** Approval fact: what else the runner decides, such as the image. */
   public static final String DETAILS = "details";
 
-  /** Approval fact: {@link ScriptCode#digest}. */
-  public static final String DIGEST = "digest";
-
   public static final ActionContract<Input, ScriptResult> CONTRACT =
       ActionContract.change(NAME, Input.class, ScriptResult.class)
           .summary("Runs a script that changes something, in a Job, in a pod or on a host.")
@@ -46,7 +43,7 @@ public final class RunScript {
               Timing.ofChange(Duration.ofSeconds(10), Duration.ZERO)
                   .lasting(Duration.ofMinutes(2), Duration.ofMinutes(30)))
           .integration("a runner that lists the runbook")
-          .approvalRestsOn(PLACE, IDENTITY, DETAILS, DIGEST)
+          .approvalRestsOn(PLACE, IDENTITY, DETAILS)
           .manual("Run the script on the runner ${input.runner}.")
           .variants(ScriptResult.typedByOutputs())
           .build();

@@ -79,6 +79,9 @@ public final class ActivityNames {
 
   private static final String LOOK = "/look";
   private static final String PROBE = "/probe";
+  private static final String RESERVE = "/reserve";
+  private static final String FOLLOW = "/follow";
+  private static final String RELEASE = "/release";
 
   private ActivityNames() {}
 
@@ -94,6 +97,21 @@ public final class ActivityNames {
     return action + PROBE;
   }
 
+  /** Prepares the place of an {@link Execution}, and answers {@link Execution.Reserved}. */
+  public static String reserveOf(String action) {
+    return action + RESERVE;
+  }
+
+  /** Attaches to an {@link Execution} or stops it, and answers an {@link ExecutionReport}. */
+  public static String followOf(String action) {
+    return action + FOLLOW;
+  }
+
+  /** Removes what an {@link Execution} has left at its place, and answers whether it did. */
+  public static String releaseOf(String action) {
+    return action + RELEASE;
+  }
+
   /** The action of an activity's name, whatever its suffix. */
   public static String actionOf(String activity) {
     int slash = activity.indexOf('/');
@@ -106,5 +124,17 @@ public final class ActivityNames {
 
   public static boolean isProbe(String activity) {
     return activity.endsWith(PROBE);
+  }
+
+  public static boolean isReserve(String activity) {
+    return activity.endsWith(RESERVE);
+  }
+
+  public static boolean isFollow(String activity) {
+    return activity.endsWith(FOLLOW);
+  }
+
+  public static boolean isRelease(String activity) {
+    return activity.endsWith(RELEASE);
   }
 }

@@ -4,11 +4,14 @@ import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.protocol.activity.ExecutionReport;
 import dev.tasuki.protocol.activity.FailureDetails;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -51,6 +54,22 @@ public record AttemptEntries(String action, ActionCall call) {
         failure.code() + " " + failure.message(),
         failure.auditIds(),
         new TreeMap<>());
+  }
+
+  /** The outcome of a change that went on without its attempt; empty while it is running. */
+  public Optional<JournalEntry> outcome(ExecutionReport report) {
+    return switch (report) {
+      case ExecutionReport.Running _ -> Optional.empty();
+      case ExecutionReport.Succeeded it -> Optional.of(outcome(it.answer()));
+      case ExecutionReport.Failed it -> Optional.of(outcome("failed", it.why()));
+      case ExecutionReport.Stopped it -> Optional.of(outcome("failed", it.why()));
+      case ExecutionReport.NeverBegan _ -> Optional.of(outcome("not-done", Text.EMPTY));
+      case ExecutionReport.Lost it -> Optional.of(outcome("unknown", it.why()));
+    };
+  }
+
+  private JournalEntry outcome(String result, Text why) {
+    return outcome(result, why.english(), List.of(), new TreeMap<>());
   }
 
   private JournalEntry outcome(

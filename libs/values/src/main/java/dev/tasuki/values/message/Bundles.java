@@ -95,6 +95,7 @@ final class Bundles {
           "script-shell",
           "temporal",
           "effects",
+          "executions",
           "incidents",
           "steps");
 

@@ -19,6 +19,8 @@ import dev.tasuki.protocol.activity.Canceller;
 import dev.tasuki.protocol.activity.ChoicesRequest;
 import dev.tasuki.protocol.activity.EvidenceReference;
 import dev.tasuki.protocol.activity.EvidenceRequest;
+import dev.tasuki.protocol.activity.Execution;
+import dev.tasuki.protocol.activity.ExecutionReport;
 import dev.tasuki.protocol.activity.FailureDetails;
 import dev.tasuki.protocol.activity.TargetRequest;
 import dev.tasuki.protocol.approval.GatePolicy;
@@ -179,6 +181,8 @@ final class StoredRoots {
     activity("of an action", ActionCall.class, ActionAnswer.class);
     activity(ActivityNames.lookOf("action"), ActionCall.class, Look.class);
     activity(ActivityNames.probeOf("action"), ActionCall.class, ProbeAnswer.class);
+    add("activity " + ActivityNames.reserveOf("action") + " result", Execution.Reserved.class);
+    add("activity " + ActivityNames.followOf("action") + " result", ExecutionReport.class);
     activity(ActivityNames.GATE_POLICY, GateRequest.class, GatePolicy.class);
     activity(ActivityNames.ANNOUNCE, Announcement.class, Announced.class);
     activity(ActivityNames.TARGET, TargetRequest.class, Target.class);

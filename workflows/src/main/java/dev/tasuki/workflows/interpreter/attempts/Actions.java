@@ -36,6 +36,7 @@ final class Actions {
   private final Forms forms;
   private final Standstills standstills;
   private final ReadsTogether together;
+  private final ExecutionCalls executions;
 
   Actions(
       Run run, Gatekeeper gates, Guards guards, Locks locks, Forms forms, Standstills standstills) {
@@ -46,6 +47,7 @@ final class Actions {
     this.forms = forms;
     this.standstills = standstills;
     this.together = new ReadsTogether(run);
+    this.executions = new ExecutionCalls(run);
   }
 
   /** Inputs, and for a change under a gate its approval; then the first attempt. */
@@ -55,8 +57,8 @@ final class Actions {
     step.showRunning();
     try {
       step.input = run.templates.inputs(node, node.action().with());
-      if (run.tree.changes(node) && !node.aside() && !run.dryRun.on()) {
-        if (outOfTime(node)) {
+      if (run.tree.approvable(node) && !node.aside() && !run.dryRun.on()) {
+        if (run.tree.changes(node) && outOfTime(node)) {
           return;
         }
         if (node.gatekeeper().isPresent() && !approved(node, step)) {
@@ -142,17 +144,23 @@ final class Actions {
     }
     ActionFacts facts = run.facts(node);
     boolean changes = run.tree.changes(node);
-    if (changes && run.dryRun.on()) {
+    boolean gated = run.tree.approvable(node) && node.gatekeeper().isPresent();
+    if ((changes || gated) && run.dryRun.on()) {
       step.look(run.calls.look(Purpose.LOOK, node.path, node, step.input));
       return;
     }
     Duration left;
+    Optional<Duration> whole = Optional.empty();
     try {
       run.scope.keeping(node);
       if (step.deadline.isEmpty()) {
         step.deadline = Optional.of(run.now.plus(timeout(node)));
       }
       left = Duration.between(run.now, step.deadline.get());
+      if (run.tree.detached(node) && node.action().until().isEmpty()) {
+        // A script that starts late gets all its time, since stopping it midway can do harm.
+        whole = Optional.of(timeout(node));
+      }
     } catch (RunbookException e) {
       run.ends.fail(node, e);
       return;
@@ -184,6 +192,10 @@ final class Actions {
       return;
     }
     left = left.compareTo(Duration.ofSeconds(1)) < 0 ? Duration.ofSeconds(1) : left;
+    if (run.tree.detached(node)) {
+      executions.reserve(node, whole.orElse(left));
+      return;
+    }
     Duration longest = facts.attempt().compareTo(left) < 0 ? facts.attempt() : left;
     step.act(
         run.call(
@@ -212,6 +224,7 @@ final class Actions {
     boolean spared =
         run.memory.follows(RuleChange.OPTIONAL_READS_GIVE_UP_EARLY)
             && !run.tree.changes(node)
+            && !run.tree.detached(node)
             && node.step.head().onFailure() == OnFailure.CONTINUE;
     return spared && facts.attempt().compareTo(facts.total()) < 0 ? facts.attempt() : facts.total();
   }

@@ -5,6 +5,9 @@ import dev.tasuki.attempt.Look;
 import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.activity.EvidenceReference;
+import dev.tasuki.protocol.activity.Execution;
+import dev.tasuki.protocol.activity.ExecutionReport;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Receivers;
 import dev.tasuki.workflows.interpreter.context.Run;
@@ -12,6 +15,7 @@ import dev.tasuki.workflows.interpreter.forms.Forms;
 import dev.tasuki.workflows.interpreter.gates.Gatekeeper;
 import dev.tasuki.workflows.interpreter.guards.Guards;
 import dev.tasuki.workflows.interpreter.locks.Locks;
+import dev.tasuki.workflows.interpreter.protocol.RunOrder;
 import dev.tasuki.workflows.interpreter.state.Purpose;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import java.util.Optional;
@@ -24,6 +28,7 @@ public final class Attempts {
   private final ActionResults results;
   private final Resets resets;
   private final LostAttempts lost;
+  private final Executions executions;
 
   public Attempts(Run run, Gatekeeper gates, Guards guards, Locks locks, Forms forms) {
     this.run = run;
@@ -34,7 +39,25 @@ public final class Attempts {
     this.lost = new LostAttempts(run, actions, results, resets);
     FailedAttempts failedAttempts =
         new FailedAttempts(run, gates, actions, lost, resets, standstills);
+    this.executions = new Executions(run, results, failedAttempts, standstills);
     Receivers on = run.receivers;
+    on.call(
+        Purpose.RESERVE, Execution.Reserved.class, executions::reserved, executions::notReserved);
+    on.call(
+        Purpose.START, Object.class, (node, _) -> executions.follow(node), executions::startFailed);
+    on.call(Purpose.FOLLOW, ExecutionReport.class, executions::followed, executions::notFollowed);
+    on.timer(Purpose.FOLLOW_AGAIN, executions::follow);
+    on.callAbout(
+        Purpose.RELEASE,
+        Object.class,
+        (_, _) -> {},
+        (call, failure) ->
+            run.note(Text.of("execution.not-released", call.subject(), failure.message())));
+    on.callAbout(
+        Purpose.STOP_AND_RELEASE,
+        Object.class,
+        (_, _) -> {},
+        (call, failure) -> executions.notStopped(call.subject(), failure));
     on.call(Purpose.LOOK, Look.class, actions::looked, run.ends::fail);
     on.call(Purpose.ATTEMPT, ActionAnswer.class, results::answered, failedAttempts::failed);
     on.call(Purpose.EVIDENCE, EvidenceReference.class, results::sealed, results::notSealed);
@@ -70,7 +93,33 @@ public final class Attempts {
   }
 
   public void repeatLost(Node node) {
-    lost.ordered(node);
+    if (run.step(node).execution.isPresent()) {
+      executions.attachAgain(node);
+    } else {
+      lost.ordered(node);
+    }
+  }
+
+  /** Asks a change or a child run in flight to stop. Its outcome is still awaited. */
+  public void interrupt(Node node, String call) {
+    if (run.tree.detached(node)) {
+      executions.interrupt(node, call);
+    } else {
+      run.orders.add(new RunOrder.CancelCall(call));
+    }
+  }
+
+  /** Stops a read in flight, and forgets it. */
+  public void drop(Node node, String call) {
+    if (run.tree.detached(node)) {
+      executions.drop(node, call);
+    } else {
+      run.dropCall(call);
+    }
+  }
+
+  public void releaseAbandoned() {
+    executions.releaseAbandoned();
   }
 
   public void acknowledgeReset(Node node) {

@@ -63,7 +63,7 @@ final class FailedAttempts {
       neverStarted(node);
       return;
     }
-    if (!run.tree.changes(node)) {
+    if (!run.tree.changes(node) && !run.tree.detached(node)) {
       readFailed(node, failure);
       return;
     }

@@ -100,7 +100,7 @@ final class LostAttempts {
             ActivityNames.probeOf(node.action().action()),
             CallKind.PROBE,
             run.calls.of(node, step),
-            Outbox.Timeouts.LOOK,
+            run.tree.detached(node) ? ExecutionCalls.PROBE : Outbox.Timeouts.LOOK,
             run.templates.label(node) + " · did it happen?"));
   }
 

@@ -98,6 +98,7 @@ final class ReadsTogether {
   private boolean quick(Node node) {
     return node.step instanceof Step.Action action
         && !run.tree.changes(node)
+        && !run.tree.detached(node)
         && !node.task()
         && action.until().isEmpty()
         && action.timeout().isEmpty()

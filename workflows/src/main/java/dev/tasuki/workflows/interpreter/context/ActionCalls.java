@@ -65,9 +65,7 @@ public final class ActionCalls {
             Math.max(1, step.attempt),
             facts,
             step.hint,
-            node.step instanceof Step.Action && run.tree.changes(node)
-                ? approval(node)
-                : Optional.empty(),
+            run.tree.approvable(node) ? approval(node) : Optional.empty(),
             node.action().risk(),
             run.lineage,
             cleared(node, step))

@@ -1,6 +1,7 @@
 package dev.tasuki.workflows.interpreter.context;
 
 import dev.tasuki.catalogue.Inverse;
+import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.record.Mode;
 import dev.tasuki.runbook.definition.ActionBuilder;
@@ -164,6 +165,16 @@ public final class StepTree {
 
   public boolean changes(Node node) {
     return node.step instanceof Step.Action && risk(node).changes();
+  }
+
+  /** Whether the step's work goes on at its place without a worker, as a script does. */
+  public boolean detached(Node node) {
+    return node.step instanceof Step.Action && facts(node).repeat() == Repeat.ATTACH;
+  }
+
+  /** Whether a gate around the step covers it: it changes something, or runs a team's code. */
+  public boolean approvable(Node node) {
+    return changes(node) || (detached(node) && node.role != Node.Role.GUARD);
   }
 
   /** Whether anything of what the step does stays. */

@@ -27,6 +27,7 @@ import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import dev.tasuki.workflows.interpreter.state.StepPhase;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -154,7 +155,7 @@ final class ApprovalRequests {
     }
     gate.risk = risk.word();
     for (GateMemory.Part part : gate.parts) {
-      if (part.deferred().isEmpty() && !part.looked()) {
+      if (canPreview(part) && !part.looked()) {
         gate.awaited.add(part.path());
         run.calls.look(Purpose.GATE_LOOK, node.path, run.tree.node(part.path()), part.input());
       }
@@ -171,6 +172,14 @@ final class ApprovalRequests {
             node.gate().orElseThrow().approvers(),
             run.start.body().occasion().flatMap(Occasion::severity)),
         "who may pass the gate of " + run.templates.label(node));
+  }
+
+  /** The facts of a script are its place and identity, which do not depend on its variables. */
+  private boolean canPreview(GateMemory.Part part) {
+    Node node = run.tree.node(part.path());
+    return run.tree.detached(node)
+        ? Collections.disjoint(part.deferred().keySet(), run.facts(node).targetFields())
+        : part.deferred().isEmpty();
   }
 
   private void join(GateMemory gate, Node waiter) {

@@ -37,7 +37,7 @@ final class Approvals {
   /** The changes that a gate covers and that are still to come, in order. */
   List<Node> covered(Node gate) {
     return ahead.inside(gate).stream()
-        .filter(run.tree::changes)
+        .filter(run.tree::approvable)
         .filter(node -> node.gatekeeper().filter(g -> g == gate).isPresent())
         .toList();
   }

@@ -1,6 +1,7 @@
 package dev.tasuki.workflows.interpreter.gates;
 
 import dev.tasuki.catalogue.Inverse;
+import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.approval.GateStep;
 import dev.tasuki.runbook.definition.Step;
@@ -9,6 +10,7 @@ import dev.tasuki.runbook.expression.Expressions;
 import dev.tasuki.runbook.expression.Reference;
 import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.runbook.outline.Slot;
+import dev.tasuki.runbook.pinned.ActionFacts;
 import dev.tasuki.runs.view.parts.CleanupStep;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.workflows.interpreter.context.Frame;
@@ -67,7 +69,7 @@ final class CoveredCleanup {
     if (node.step instanceof Step.Loop) {
       written(node, role, asides);
     }
-    if (run.tree.changes(node)) {
+    if (run.tree.approvable(node)) {
       asides.add(
           node.role == Node.Role.INVERSE && of.isPresent()
               ? inverse(node, of.get())
@@ -105,13 +107,17 @@ final class CoveredCleanup {
 
   private void add(Node loop, PlacedStep placed, String role, List<GateMemory.Aside> asides) {
     if (placed.step() instanceof Step.Action action
-        && run.runbook.facts(action.action(), action.with()).risk().changes()) {
+        && approvable(run.runbook.facts(action.action(), action.with()))) {
       SortedMap<String, String> deferred = new TreeMap<>();
       action.with().forEach((name, tree) -> deferred.put(name, Json.write(tree)));
       asides.add(
           new GateMemory.Aside(
               path(loop, placed), role, action.action(), loop.path, new TreeMap<>(), deferred));
     }
+  }
+
+  private static boolean approvable(ActionFacts facts) {
+    return facts.risk().changes() || facts.repeat() == Repeat.ATTACH;
   }
 
   private static String path(Node loop, PlacedStep placed) {

@@ -36,7 +36,8 @@ final class HeldInputs {
       case STEP -> Optional.empty();
       case UNKNOWN ->
           switch (run.facts(node).repeat()) {
-            case PROBE, ASK, ATTACH -> Optional.empty();
+            case PROBE, ASK -> Optional.empty();
+            case ATTACH -> run.step(node).execution.map(_ -> Text.of("execution.inputs-fixed"));
             case SAFE, TOKEN -> Optional.of(Text.of("retry.may-have-happened"));
           };
       case GATE ->

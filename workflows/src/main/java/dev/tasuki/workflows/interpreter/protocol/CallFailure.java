@@ -58,6 +58,20 @@ public record CallFailure(
         true);
   }
 
+  /** The same failure, once it is known that the attempt changed nothing. */
+  public CallFailure withoutEffect() {
+    return new CallFailure(
+        code,
+        message,
+        neverStarted,
+        lost,
+        delay,
+        hint,
+        reset,
+        standstill.map(by -> new Standstill(by.kind(), by.revision(), false, by.frozen())),
+        true);
+  }
+
   public Text withCode() {
     return Text.join(" ", code.id(), message);
   }

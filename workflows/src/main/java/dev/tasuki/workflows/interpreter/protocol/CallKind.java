@@ -5,6 +5,8 @@ import dev.tasuki.attempt.Look;
 import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.protocol.activity.Canceller;
 import dev.tasuki.protocol.activity.EvidenceReference;
+import dev.tasuki.protocol.activity.Execution;
+import dev.tasuki.protocol.activity.ExecutionReport;
 import dev.tasuki.protocol.approval.GatePolicy;
 import dev.tasuki.protocol.approval.ReviewAsked;
 import dev.tasuki.protocol.lock.LockAnswer;
@@ -18,6 +20,11 @@ public enum CallKind {
   CHANGE(ActionAnswer.class),
   LOOK(Look.class),
   PROBE(ProbeAnswer.class),
+  RESERVE(Execution.Reserved.class),
+  /** Starts a read that goes on without a worker. A change starts by {@link #CHANGE}. */
+  START_READ(ActionAnswer.class),
+  FOLLOW(ExecutionReport.class),
+  RELEASE(Boolean.class),
   POLICY(GatePolicy.class),
   PLACE(Target.class),
   LOCK(LockAnswer.class),

@@ -10,6 +10,18 @@ public enum Purpose {
   LOOK(Meanwhile.WORKS),
   @JsonProperty("probe")
   PROBE(Meanwhile.WORKS),
+  @JsonProperty("reserve")
+  RESERVE(Meanwhile.WORKS),
+  @JsonProperty("start")
+  START(Meanwhile.WORKS),
+  @JsonProperty("follow")
+  FOLLOW(Meanwhile.WORKS),
+  @JsonProperty("follow-again")
+  FOLLOW_AGAIN(Meanwhile.WORKS),
+  @JsonProperty("release")
+  RELEASE(Meanwhile.WORKS),
+  @JsonProperty("stop-and-release")
+  STOP_AND_RELEASE(Meanwhile.WORKS),
   @JsonProperty("gate-look")
   GATE_LOOK(Meanwhile.WORKS),
   @JsonProperty("gate-policy")
@@ -70,7 +82,11 @@ public enum Purpose {
 
   /** Whether the run does not end before it. */
   public boolean outlives() {
-    return this == PAGE || this == REVIEW || this == CANCELLER;
+    return this == PAGE
+        || this == REVIEW
+        || this == CANCELLER
+        || this == RELEASE
+        || this == STOP_AND_RELEASE;
   }
 
   /** Whether the run works meanwhile; otherwise it waits for a time, or for users. */

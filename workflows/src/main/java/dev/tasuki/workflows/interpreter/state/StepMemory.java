@@ -115,6 +115,12 @@ public final class StepMemory {
   /** Names one passage of one gate. */
   public record Approval(String gate, int revision) {}
 
+  /** The number of an execution whose reservation was asked for and is not recorded yet. */
+  public Optional<Integer> reserving = Optional.empty();
+
+  /** Present while something of the step may be running without a worker. */
+  public Optional<ExecutionMemory> execution = Optional.empty();
+
   /** When the first request with the token of this group may have been sent. */
   public Optional<Instant> tokenSince = Optional.empty();
 

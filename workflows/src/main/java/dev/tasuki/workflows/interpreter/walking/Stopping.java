@@ -99,7 +99,7 @@ final class Stopping {
 
   private boolean acting(Node node, StepMemory step, String call) {
     if (!run.tree.changes(node) && !(node.step instanceof Step.Run)) {
-      run.dropCall(call);
+      attempts.drop(node, call);
       return rested(step);
     }
     boolean leave = run.memory.leaves();
@@ -111,7 +111,7 @@ final class Stopping {
     if (stop && !step.cancelling) {
       step.cancelling = true;
       step.say(Text.of("stopping.awaits-outcome"));
-      run.orders.add(new RunOrder.CancelCall(call));
+      attempts.interrupt(node, call);
     }
     return false;
   }

@@ -1,0 +1,46 @@
+package dev.tasuki.activities.script.run;
+
+import dev.tasuki.activities.aws.call.AwsCalls;
+import dev.tasuki.activities.kubernetes.access.KubernetesClients;
+import dev.tasuki.activities.outbound.Systems;
+import dev.tasuki.activities.script.ScriptPlace;
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.catalogue.script.ScriptInput;
+import dev.tasuki.configuration.runner.JobRunner;
+import dev.tasuki.configuration.runner.PodRunner;
+import dev.tasuki.configuration.runner.RunnerGrant;
+import dev.tasuki.configuration.runner.SshRunner;
+import dev.tasuki.configuration.runner.SsmRunner;
+import dev.tasuki.configuration.secret.Secrets;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
+
+/** Opens the place that a runner declares. */
+public final class RunnerPlaces implements ScriptPlaces {
+  private final KubernetesClients clusters;
+  private final AwsCalls aws;
+
+  public RunnerPlaces(KubernetesClients clusters, AwsCalls aws, Systems systems, Secrets secrets) {
+    this.clusters = clusters;
+    this.aws = aws;
+  }
+
+  @Override
+  public ScriptPlace open(RunnerGrant grant, ScriptInput input, Attempt attempt) {
+    switch (grant.runner().place()) {
+      case JobRunner _ -> throw unwritten(grant);
+      case PodRunner _ -> throw unwritten(grant);
+
+      case SsmRunner _ -> throw unwritten(grant);
+
+      case SshRunner _ -> throw unwritten(grant);
+    }
+  }
+
+  private static RunbookException unwritten(RunnerGrant grant) {
+    return new RunbookException(
+        RunbookError.ACTION_WITHOUT_HAND,
+        Text.of("handler.unwritten", grant.runner().place().key()));
+  }
+}

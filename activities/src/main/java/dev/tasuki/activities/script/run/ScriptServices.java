@@ -1,0 +1,21 @@
+package dev.tasuki.activities.script.run;
+
+import dev.tasuki.activities.script.output.ScriptRecorder;
+import dev.tasuki.activities.script.secret.ScriptSecrets;
+import dev.tasuki.activities.trust.RunnerAccess;
+import dev.tasuki.activity.ActionHandler;
+import dev.tasuki.catalogue.script.ReadScript;
+import dev.tasuki.catalogue.script.RunScript;
+import java.util.List;
+
+/** What a worker needs to run scripts. */
+public record ScriptServices(
+    RunnerAccess access, ScriptPlaces places, ScriptSecrets secrets, ScriptRecorder recorder) {
+  /** The handlers of {@code script.read} and {@code script.run}. */
+  public List<ActionHandler<?, ?>> handlers() {
+    ScriptSlots slots = new ScriptSlots();
+    return List.of(
+        new ScriptHandler<>(ReadScript.CONTRACT, this, slots),
+        new ScriptHandler<>(RunScript.CONTRACT, this, slots));
+  }
+}

@@ -1,0 +1,135 @@
+package dev.tasuki.activities.script.run;
+
+import dev.tasuki.activities.script.Reservation;
+import dev.tasuki.activities.script.ScriptLaunch;
+import dev.tasuki.activities.script.ScriptPlace;
+import dev.tasuki.activities.script.ScriptState;
+import dev.tasuki.activities.script.output.OutputRecording;
+import dev.tasuki.activities.script.secret.StepSecrets;
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.catalogue.answer.CredentialMasking;
+import dev.tasuki.catalogue.script.ScriptInput;
+import dev.tasuki.configuration.runner.JobRunner;
+import dev.tasuki.configuration.runner.PodRunner;
+import dev.tasuki.configuration.runner.RunnerGrant;
+import dev.tasuki.configuration.runner.SshRunner;
+import dev.tasuki.configuration.runner.SsmRunner;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
+import java.time.Duration;
+import java.util.List;
+
+/** The script of one step at its place, for the length of one activity. */
+final class ScriptSession implements AutoCloseable {
+  /** The run stops a late script itself. The place does so a little later, if no worker came. */
+  private static final Duration GRACE = Duration.ofSeconds(10);
+
+  final ScriptInput input;
+  final Attempt attempt;
+  final ScriptPlace place;
+  private final RunnerGrant grant;
+  private final ScriptServices services;
+
+  ScriptSession(ScriptServices services, ScriptInput input, Attempt attempt) {
+    this.services = services;
+    this.input = input;
+    this.attempt = attempt;
+    this.grant = services.access().grant(input, attempt);
+    this.place = services.places().open(grant, input, attempt);
+  }
+
+  /** Refuses a script that could not get its values or keep its outputs. */
+  void checkInputs() {
+    input
+        .env()
+        .forEach(
+            (name, value) -> {
+              if (CredentialMasking.isMarked(value)) {
+                throw new RunbookException(
+                    RunbookError.INPUT_INVALID, Text.of("execution.masked-value", name));
+              }
+            });
+    services.secrets().check(input.secrets(), grant.runner(), attempt);
+    services.recorder().check(input.declaredOutputs());
+  }
+
+  ScriptHandle reserve(String name, Duration timeLimit) {
+    checkApproved();
+    String where = place.describe().place();
+    return new ScriptHandle(place.reserve(name, timeLimit.plus(GRACE)), where, settings());
+  }
+
+  void checkApproved() {
+    services.access().checkApproved(grant, input, attempt);
+  }
+
+  void start(ScriptHandle handle, List<String> interpreter, String text, Duration timeLimit) {
+    checkApproved();
+    if (runnerChangedSince(handle)) {
+      throw new RunbookException(
+          RunbookError.TARGET_CONFLICT, Text.of("execution.runner-reloaded", input.runner()));
+    }
+    StepSecrets secrets = secrets();
+    ScriptLaunch launch =
+        new ScriptLaunch(interpreter, text, input.env(), secrets.values(), timeLimit.plus(GRACE));
+    // The recording notes which secrets the script begins with, since it may rotate them.
+    recording(handle, secrets).close();
+    place.start(handle.reservation(), launch, attempt::fence);
+  }
+
+  ScriptWatch watch(ScriptHandle handle) {
+    return new ScriptWatch(this, handle, recording(handle, secrets()));
+  }
+
+  /** The state of an execution whose output is not wanted. An unused reservation is revoked. */
+  ScriptState state(Reservation reservation) {
+    return place.observe(reservation, 0, 0, Duration.ZERO).state();
+  }
+
+  /** The executions of this step that are still at the place, whether or not the run knows them. */
+  List<ScriptHandle> leftovers() {
+    return place.find(ScriptNames.prefix(attempt.call())).stream()
+        .map(found -> new ScriptHandle(found, place.describe().place(), settings()))
+        .toList();
+  }
+
+  /** If so, a script that is not found may be running under another user or in another folder. */
+  boolean runnerChangedSince(ScriptHandle handle) {
+    return !handle.settings().equals(settings());
+  }
+
+  /** Leaves out what may change under a running script, such as a key or the list of hosts. */
+  private String settings() {
+    Object address =
+        switch (grant.runner().place()) {
+          case SshRunner ssh ->
+              List.of(
+                  grant.host().flatMap(ssh::host),
+                  ssh.port(),
+                  ssh.jump().map(SshRunner.Jump::host),
+                  ssh.stateDirectory());
+          case SsmRunner ssm -> ssm.stateDirectory();
+          case JobRunner job -> job.namespace();
+          case PodRunner _ -> grant.workload().map(it -> it.namespace() + "/" + it.reference());
+        };
+    return ScriptNames.digits(
+        List.of(address, grant.host(), grant.container(), grant.identity().principal()), 16);
+  }
+
+  private StepSecrets secrets() {
+    return services.secrets().resolve(input.secrets(), grant.runner(), attempt);
+  }
+
+  private OutputRecording recording(ScriptHandle handle, StepSecrets secrets) {
+    return services
+        .recorder()
+        .open(
+            attempt, handle.reservation().name(), handle.place(), secrets, input.declaredOutputs());
+  }
+
+  @Override
+  public void close() {
+    place.close();
+  }
+}

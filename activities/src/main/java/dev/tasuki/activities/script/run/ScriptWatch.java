@@ -1,0 +1,137 @@
+package dev.tasuki.activities.script.run;
+
+import dev.tasuki.activities.script.OutputChunk;
+import dev.tasuki.activities.script.ScriptObservation;
+import dev.tasuki.activities.script.ScriptState;
+import dev.tasuki.activities.script.output.OutputFile;
+import dev.tasuki.activities.script.output.OutputRecording;
+import dev.tasuki.activities.script.output.RecordedOutput;
+import dev.tasuki.attempt.ActionAnswer;
+import dev.tasuki.catalogue.script.RunScript;
+import dev.tasuki.catalogue.script.ScriptResult;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.activity.ExecutionReport;
+import dev.tasuki.runs.output.OutputChannel;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+
+/** Polls one execution, passes its output on, and makes the step's result of its end. */
+final class ScriptWatch implements AutoCloseable {
+  private static final Duration POLL = Duration.ofSeconds(2);
+  private static final Duration BETWEEN_POLLS = Duration.ofMillis(200);
+
+  private final ScriptSession session;
+  private final ScriptHandle handle;
+  private final OutputRecording recording;
+  private long stdoutOffset;
+  private long stderrOffset;
+
+  ScriptWatch(ScriptSession session, ScriptHandle handle, OutputRecording recording) {
+    this.session = session;
+    this.handle = handle;
+    this.recording = recording;
+  }
+
+  /** Polls at least once, and returns when the script no longer runs or the time is up. */
+  ScriptState await(Duration time) {
+    long end = System.nanoTime() + time.toNanos();
+    while (true) {
+      Duration wait = time.compareTo(POLL) < 0 ? time : POLL;
+      ScriptObservation seen =
+          session.place.observe(handle.reservation(), stdoutOffset, stderrOffset, wait);
+      stdoutOffset = pass(OutputChannel.STDOUT, stdoutOffset, seen.stdout());
+      stderrOffset = pass(OutputChannel.STDERR, stderrOffset, seen.stderr());
+      if (!(seen.state() instanceof ScriptState.Running) || System.nanoTime() - end >= 0) {
+        return seen.state();
+      }
+      recording.publish();
+      session.attempt.pause(BETWEEN_POLLS);
+    }
+  }
+
+  private long pass(OutputChannel channel, long from, List<OutputChunk> chunks) {
+    long offset = from;
+    for (OutputChunk chunk : chunks) {
+      recording.accept(channel, chunk.offset() - offset, chunk.bytes());
+      offset = chunk.end();
+    }
+    return offset;
+  }
+
+  /**
+   * Says what a state means for the run, and keeps the output of a script that is over.
+   *
+   * @param pause how long the run waits before it attaches to a running script again
+   */
+  ExecutionReport report(ScriptState state, Duration pause) {
+    return switch (state) {
+      case ScriptState.Running _ -> new ExecutionReport.Running(pause);
+      case ScriptState.NeverBegan _ -> new ExecutionReport.NeverBegan();
+      case ScriptState.Ended ended -> {
+        RecordedOutput output = finish(ended);
+        yield session.input.exitCodes().contains((long) ended.exitCode())
+            ? result(ended.exitCode(), output)
+            : new ExecutionReport.Failed(
+                withLastLines(
+                    Text.of("execution.exit-code", handle.place(), ended.exitCode()), output));
+      }
+      case ScriptState.Stopped _ -> {
+        recording.abandon();
+        yield new ExecutionReport.Stopped(Text.of("execution.stopped", handle.place()));
+      }
+      case ScriptState.Lost lost -> {
+        if (session.runnerChangedSince(handle)) {
+          throw new RunbookException(
+              RunbookError.SCRIPT_RUNNING,
+              Text.of("execution.runner-changed", session.input.runner()));
+        }
+        recording.abandon();
+        yield new ExecutionReport.Lost(lost.why());
+      }
+    };
+  }
+
+  RecordedOutput finish(ScriptState.Ended ended) {
+    byte[] file = ended.outputs().getBytes(StandardCharsets.UTF_8);
+    // The recording knows a cut file by its size, and a place may have a lower limit than it has.
+    return recording.finish(
+        ended.outputsCut() ? Arrays.copyOf(file, OutputFile.LARGEST_BYTES + 1) : file);
+  }
+
+  /** The result after {@link #finish}, or a failure if the outputs are not as declared. */
+  ExecutionReport result(long exitCode, RecordedOutput output) {
+    try {
+      ScriptResult result =
+          new ScriptResult(
+              exitCode,
+              recording.outputs(),
+              output.stdout(),
+              output.stderr(),
+              output.truncated(),
+              output.evidence(),
+              handle.place());
+      return new ExecutionReport.Succeeded(
+          new ActionAnswer(Json.tree(result), session.input instanceof RunScript.Input));
+    } catch (RunbookException e) {
+      if (e.error() != RunbookError.TARGET_INVALID) {
+        throw e;
+      }
+      return new ExecutionReport.Failed(e.text());
+    }
+  }
+
+  static Text withLastLines(Text what, RecordedOutput output) {
+    String lines = output.lastLines();
+    return lines.isEmpty() ? what : Text.join(": ", what, Text.literal(lines));
+  }
+
+  @Override
+  public void close() {
+    recording.close();
+  }
+}

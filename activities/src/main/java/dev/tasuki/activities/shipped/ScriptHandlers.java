@@ -1,0 +1,47 @@
+package dev.tasuki.activities.shipped;
+
+import dev.tasuki.activities.aws.call.AwsCalls;
+import dev.tasuki.activities.kubernetes.access.KubernetesClients;
+import dev.tasuki.activities.outbound.Systems;
+import dev.tasuki.activities.script.output.ScriptRecorder;
+import dev.tasuki.activities.script.run.RunnerPlaces;
+import dev.tasuki.activities.script.run.ScriptServices;
+import dev.tasuki.activities.script.secret.HandedSecrets;
+import dev.tasuki.activities.script.secret.ScriptSecrets;
+import dev.tasuki.activities.trust.RunnerAccess;
+import dev.tasuki.activity.ActionHandler;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.secret.Secrets;
+import dev.tasuki.protocol.journal.Journal;
+import dev.tasuki.runs.payload.PayloadStore;
+import dev.tasuki.runs.payload.SharedStore;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+
+/** The handlers of {@code script.*}, which work on the runners of a worker's tasuki.yml. */
+public final class ScriptHandlers {
+  private ScriptHandlers() {}
+
+  public static List<ActionHandler<?, ?>> on(
+      TasukiConfiguration configuration,
+      Secrets secrets,
+      KubernetesClients clusters,
+      AwsCalls aws,
+      Systems systems,
+      Optional<SharedStore> store,
+      Journal journal) {
+    HandedSecrets handed =
+        new HandedSecrets(
+            store.map(PayloadStore.class::cast),
+            configuration.keys().history().map(keys -> keys.resolve(secrets)));
+    RunnerAccess access = new RunnerAccess(configuration);
+    ScriptServices services =
+        new ScriptServices(
+            access,
+            new RunnerPlaces(clusters, aws, systems, secrets),
+            new ScriptSecrets(secrets, aws, clusters, handed),
+            new ScriptRecorder(store, journal, handed, InstantSource.system()));
+    return services.handlers();
+  }
+}

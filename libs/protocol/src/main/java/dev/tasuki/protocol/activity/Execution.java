@@ -1,0 +1,33 @@
+package dev.tasuki.protocol.activity;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.tasuki.values.json.LeavesOutEmpty;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * One execution of an action that goes on at its place without a worker, such as a script.
+ *
+ * @param number is unique in the run, so that each retry and poll has its own name
+ * @param reservation absent until the run has recorded one
+ * @param timeLeft how much longer it may run
+ */
+@LeavesOutEmpty
+public record Execution(
+    int number, Optional<Reserved> reservation, Duration timeLeft, Stage stage) {
+  /** The answer of a reservation: what its handler needs to find the execution again. */
+  public record Reserved(String handle) {}
+
+  /** What the run knows or wants of the execution. */
+  public enum Stage {
+    /** It may be running, and is left to run. */
+    @JsonProperty("open")
+    OPEN,
+    /** It may be running, and must be stopped. */
+    @JsonProperty("stopping")
+    STOPPING,
+    /** The run has recorded its end. */
+    @JsonProperty("over")
+    OVER
+  }
+}

@@ -1,0 +1,36 @@
+package dev.tasuki.protocol.activity;
+
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import dev.tasuki.attempt.ActionAnswer;
+import dev.tasuki.values.message.Text;
+import java.time.Duration;
+
+/** What a worker found when it attached to an {@link Execution}. */
+@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "execution")
+@JsonSubTypes({
+  @JsonSubTypes.Type(value = ExecutionReport.Running.class, name = "running"),
+  @JsonSubTypes.Type(value = ExecutionReport.Succeeded.class, name = "succeeded"),
+  @JsonSubTypes.Type(value = ExecutionReport.Failed.class, name = "failed"),
+  @JsonSubTypes.Type(value = ExecutionReport.Stopped.class, name = "stopped"),
+  @JsonSubTypes.Type(value = ExecutionReport.NeverBegan.class, name = "never-began"),
+  @JsonSubTypes.Type(value = ExecutionReport.Lost.class, name = "lost")
+})
+public sealed interface ExecutionReport {
+  /** The run attaches again after the pause. */
+  record Running(Duration pause) implements ExecutionReport {}
+
+  record Succeeded(ActionAnswer answer) implements ExecutionReport {}
+
+  /** It ran and failed, so it may have changed things. */
+  record Failed(Text why) implements ExecutionReport {}
+
+  /** It was stopped midway, and nothing of it runs any more. */
+  record Stopped(Text why) implements ExecutionReport {}
+
+  /** It has not begun, and its reservation can no longer be used. */
+  record NeverBegan() implements ExecutionReport {}
+
+  /** It does not run, and its place cannot tell how far it came. */
+  record Lost(Text why) implements ExecutionReport {}
+}

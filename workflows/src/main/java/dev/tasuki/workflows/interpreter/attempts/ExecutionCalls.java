@@ -1,0 +1,119 @@
+package dev.tasuki.workflows.interpreter.attempts;
+
+import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.protocol.activity.ActivityNames;
+import dev.tasuki.protocol.activity.Execution;
+import dev.tasuki.workflows.interpreter.context.Node;
+import dev.tasuki.workflows.interpreter.context.Outbox;
+import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.protocol.CallKind;
+import dev.tasuki.workflows.interpreter.state.ExecutionMemory;
+import dev.tasuki.workflows.interpreter.state.Purpose;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Makes the four calls of an {@link Execution}. {@link Executions} takes their answers. */
+final class ExecutionCalls {
+  private static final Duration HEARTBEAT = Duration.ofSeconds(10);
+
+  /** A probe needs a place of its own, for which an image may have to be pulled. */
+  static final Outbox.Timeouts PROBE =
+      new Outbox.Timeouts(Duration.ofMinutes(10), HEARTBEAT, Duration.ofMinutes(10));
+
+  private static final Duration RESERVE = Duration.ofMinutes(11);
+  private static final Duration FOLLOW = Duration.ofMinutes(5);
+
+  /** The run's end waits for a release, so an unreachable place is given up soon. */
+  private static final Outbox.Timeouts RELEASE =
+      new Outbox.Timeouts(Duration.ofMinutes(1), HEARTBEAT, Duration.ofMinutes(1));
+
+  private final Run run;
+
+  ExecutionCalls(Run run) {
+    this.run = run;
+  }
+
+  void reserve(Node node, Duration limit) {
+    ExecutionMemory execution = new ExecutionMemory();
+    execution.limit = limit;
+    // A reservation whose answer was lost is found again under the same number.
+    execution.number = run.step(node).reserving.orElse(run.memory.sequence + 1);
+    run.step(node).reserving = Optional.of(execution.number);
+    run.step(node).execution = Optional.of(execution);
+    act(
+        node,
+        Purpose.RESERVE,
+        ActivityNames.reserveOf(node.action().action()),
+        CallKind.RESERVE,
+        RESERVE,
+        "reserve");
+  }
+
+  void start(Node node) {
+    act(
+        node,
+        Purpose.START,
+        node.action().action(),
+        run.tree.changes(node) ? CallKind.CHANGE : CallKind.START_READ,
+        run.facts(node).attempt(),
+        "attempt " + run.step(node).attempts);
+  }
+
+  void follow(Node node) {
+    act(
+        node,
+        Purpose.FOLLOW,
+        ActivityNames.followOf(node.action().action()),
+        CallKind.FOLLOW,
+        FOLLOW,
+        execution(node).stopping ? "stop" : "follow");
+  }
+
+  /** Forgets the execution, and has its place cleaned up while the run goes on. */
+  void release(Node node, Execution.Stage stage) {
+    if (execution(node).reservation.isPresent()) {
+      run.call(
+          run.tree.root().path,
+          stage == Execution.Stage.STOPPING ? Purpose.STOP_AND_RELEASE : Purpose.RELEASE,
+          run.templates.label(node),
+          ActivityNames.releaseOf(node.action().action()),
+          CallKind.RELEASE,
+          call(node, stage),
+          RELEASE,
+          run.templates.label(node) + " · clean up");
+    }
+    run.step(node).execution = Optional.empty();
+  }
+
+  ExecutionMemory execution(Node node) {
+    return run.step(node).execution.orElseThrow();
+  }
+
+  Duration timeLeft(Node node) {
+    ExecutionMemory execution = execution(node);
+    Duration left =
+        execution.deadline.map(at -> Duration.between(run.now, at)).orElse(execution.limit);
+    return left.isNegative() ? Duration.ZERO : left;
+  }
+
+  private void act(
+      Node node,
+      Purpose purpose,
+      String activity,
+      CallKind kind,
+      Duration longest,
+      String summary) {
+    ActionCall call =
+        call(node, execution(node).stopping ? Execution.Stage.STOPPING : Execution.Stage.OPEN);
+    Outbox.Timeouts timeouts = new Outbox.Timeouts(longest, HEARTBEAT, longest);
+    String label = run.templates.label(node) + " · " + summary;
+    run.step(node).act(run.call(node.path, purpose, "", activity, kind, call, timeouts, label));
+  }
+
+  private ActionCall call(Node node, Execution.Stage stage) {
+    ExecutionMemory execution = execution(node);
+    return run.calls
+        .of(node, run.step(node))
+        .about(new Execution(execution.number, execution.reservation, timeLeft(node), stage));
+  }
+}

@@ -1,0 +1,283 @@
+package dev.tasuki.workflows.interpreter.attempts;
+
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.protocol.activity.Execution;
+import dev.tasuki.protocol.activity.ExecutionReport;
+import dev.tasuki.runs.view.StepState;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.context.Node;
+import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.protocol.CallFailure;
+import dev.tasuki.workflows.interpreter.protocol.RunOrder;
+import dev.tasuki.workflows.interpreter.state.ExecutionMemory;
+import dev.tasuki.workflows.interpreter.state.Purpose;
+import dev.tasuki.workflows.interpreter.state.RunMemory;
+import dev.tasuki.workflows.interpreter.state.StepMemory;
+import dev.tasuki.workflows.interpreter.state.StepPhase;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * Leads an action of the repeat class {@code attach}, such as a script, from its reservation to its
+ * result. The reservation is in the history before the start is sent, and is started at most once.
+ * Whatever happens to that start, the place then says what became of it.
+ *
+ * <p>Following changes nothing, so no pause or expired approval prevents it. The step stays in the
+ * phase {@code Acting} throughout, also between two calls.
+ */
+final class Executions {
+  /** How long a place may be unreachable before responders are asked. */
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
+
+  private static final Duration AFTER_FAILURE = Duration.ofSeconds(5);
+  private static final int MOST_FAILURES = 3;
+
+  private final Run run;
+  private final ExecutionCalls calls;
+  private final ActionResults results;
+  private final FailedAttempts failed;
+  private final Standstills standstills;
+
+  Executions(Run run, ActionResults results, FailedAttempts failed, Standstills standstills) {
+    this.run = run;
+    this.calls = new ExecutionCalls(run);
+    this.results = results;
+    this.failed = failed;
+    this.standstills = standstills;
+  }
+
+  void reserved(Node node, Execution.Reserved reservation) {
+    StepMemory step = run.step(node);
+    ExecutionMemory execution = calls.execution(node);
+    step.reserving = Optional.empty();
+    execution.reservation = Optional.of(reservation);
+    if (run.ends.stopping(node)) {
+      calls.release(node, Execution.Stage.OPEN);
+      run.ends.stopped(node, Text.of("execution.never-began"));
+    } else if (run.memory.pause.isPresent()) {
+      calls.release(node, Execution.Stage.OPEN);
+      step.turnAway();
+      standstills.stopped(node, run.memory.pause.get());
+    } else {
+      execution.deadline = Optional.of(run.now.plus(execution.limit));
+      calls.start(node);
+    }
+  }
+
+  void notReserved(Node node, CallFailure failure) {
+    run.step(node).execution = Optional.empty();
+    if (failure.code() == RunbookError.SCRIPT_RUNNING) {
+      run.step(node).began = true;
+      run.ends.askWhatHappened(node, failure.message());
+    } else {
+      neverBegan(node, failure);
+    }
+  }
+
+  void startFailed(Node node, CallFailure failure) {
+    if (failure.neverStarted() || (failure.untouched() && !failure.unknown())) {
+      calls.release(node, Execution.Stage.OPEN);
+      neverBegan(node, failure);
+    } else {
+      calls.execution(node).startFailure = Optional.of(failure);
+      follow(node);
+    }
+  }
+
+  /** Handles a failure after which it is certain that this execution has not begun. */
+  private void neverBegan(Node node, CallFailure failure) {
+    if (failure.neverStarted() || failure.reset().isPresent()) {
+      failed.failed(node, failure);
+    } else if (failure.code() == RunbookError.INTERNAL_ERROR) {
+      run.ends.fail(node, failure);
+    } else if (failure.unknown()) {
+      tryAgain(node, failure.message());
+    } else {
+      failed.failed(node, failure.withoutEffect());
+    }
+  }
+
+  private void tryAgain(Node node, Text why) {
+    failed.failed(node, CallFailure.refused(RunbookError.TARGET_TRANSIENT, why));
+  }
+
+  void follow(Node node) {
+    ExecutionMemory execution = calls.execution(node);
+    if (!execution.stopping && (run.step(node).cancelling || calls.timeLeft(node).isZero())) {
+      execution.stopping = true;
+      execution.failures = 0;
+    }
+    calls.follow(node);
+  }
+
+  /** A responder's retry never starts a second execution beside one that may be running. */
+  void attachAgain(Node node) {
+    StepMemory step = run.step(node);
+    step.unknown = false;
+    step.code = Optional.empty();
+    forgetFailures(node);
+    follow(node);
+  }
+
+  private void forgetFailures(Node node) {
+    ExecutionMemory execution = calls.execution(node);
+    execution.failures = 0;
+    execution.unreachableSince = Optional.empty();
+  }
+
+  void followed(Node node, ExecutionReport report) {
+    StepMemory step = run.step(node);
+    ExecutionMemory execution = calls.execution(node);
+    if (!(report instanceof ExecutionReport.Running)) {
+      calls.release(node, Execution.Stage.OVER);
+    }
+    step.began |= !(report instanceof ExecutionReport.NeverBegan);
+    switch (report) {
+      case ExecutionReport.Running running -> {
+        forgetFailures(node);
+        step.say(Text.EMPTY);
+        followAfter(node, running.pause());
+      }
+      case ExecutionReport.Succeeded succeeded -> results.answered(node, succeeded.answer());
+      case ExecutionReport.Failed it -> {
+        step.failure = Optional.of(RunbookError.SCRIPT_FAILED);
+        if (run.ends.stopping(node)) {
+          run.ends.stopped(node, it.why());
+        } else {
+          run.ends.fail(node, RunbookError.SCRIPT_FAILED, it.why(), StepState.FAILED);
+        }
+      }
+      case ExecutionReport.Stopped it -> stopped(node, execution, it.why());
+      case ExecutionReport.NeverBegan _ ->
+          execution.startFailure.ifPresentOrElse(
+              failure -> neverBegan(node, failure),
+              () -> tryAgain(node, Text.of("execution.never-began")));
+      case ExecutionReport.Lost it -> lost(node, execution, it.why());
+    }
+  }
+
+  private void stopped(Node node, ExecutionMemory execution, Text why) {
+    StepMemory step = run.step(node);
+    if (run.ends.stopping(node)) {
+      run.ends.stopped(node, why);
+    } else if (node.action().until().isPresent() && step.output.isPresent()) {
+      run.ends.late(node, WaitStatus.atDeadline(run, node));
+    } else {
+      step.deadline = execution.deadline;
+      run.ends.late(node, why);
+    }
+  }
+
+  private void lost(Node node, ExecutionMemory execution, Text why) {
+    if (!run.tree.changes(node)) {
+      tryAgain(node, why);
+      return;
+    }
+    failed.failed(
+        node,
+        execution
+            .startFailure
+            .filter(failure -> failure.reset().isPresent())
+            .orElseGet(() -> CallFailure.reported(RunbookError.OUTCOME_UNKNOWN, why)));
+  }
+
+  void notFollowed(Node node, CallFailure failure) {
+    ExecutionMemory execution = calls.execution(node);
+    boolean workerGone =
+        failure.lost()
+            || failure.neverStarted()
+            || failure.code() == RunbookError.CANCELLED
+            || failure.code() == RunbookError.FENCED;
+    boolean passing =
+        failure.code().category().passing() || failure.code() == RunbookError.OUTCOME_UNKNOWN;
+    if (execution.stopping || !(workerGone || passing)) {
+      execution.failures++;
+    }
+    Instant since = workerGone ? run.now : execution.unreachableSince.orElse(run.now);
+    execution.unreachableSince = Optional.of(since).filter(_ -> !workerGone);
+    boolean hopeless =
+        execution.failures >= MOST_FAILURES || !run.now.isBefore(since.plus(PATIENCE));
+    if (hopeless && !stopIsDue(node)) {
+      giveUp(node, failure);
+      return;
+    }
+    if (!workerGone) {
+      run.step(node).say(Run.cut(Text.of("execution.attaching", failure.withCode()), 300));
+    }
+    followAfter(node, workerGone ? Duration.ZERO : AFTER_FAILURE);
+  }
+
+  private void giveUp(Node node, CallFailure failure) {
+    if (!run.tree.changes(node)) {
+      calls.release(node, Execution.Stage.STOPPING);
+      run.ends.fail(node, failure);
+      return;
+    }
+    if (calls.execution(node).stopping) {
+      notStopped(run.templates.label(node), failure);
+    }
+    run.step(node).began = true;
+    run.ends.askWhatHappened(node, Text.of("execution.out-of-reach", failure.withCode()));
+  }
+
+  void notStopped(String step, CallFailure failure) {
+    run.note(Text.of("execution.not-stopped", step, failure.message()));
+  }
+
+  private boolean stopIsDue(Node node) {
+    return run.step(node).cancelling && !calls.execution(node).stopping;
+  }
+
+  /** There is a timer even without a pause, since a long run can continue as new only there. */
+  private void followAfter(Node node, Duration pause) {
+    if (stopIsDue(node)) {
+      follow(node);
+      return;
+    }
+    Duration left = calls.timeLeft(node);
+    boolean cut = !calls.execution(node).stopping && left.compareTo(pause) < 0;
+    String summary = run.templates.label(node) + " · follow again";
+    run.step(node).act(run.timer(node.path, Purpose.FOLLOW_AGAIN, cut ? left : pause, summary));
+  }
+
+  /** Interrupts what a cancelled change waits for. The call that follows stops it. */
+  void interrupt(Node node, String pending) {
+    if (isTimer(pending)) {
+      run.dropTimer(pending);
+      follow(node);
+    } else if (!calls.execution(node).stopping) {
+      run.orders.add(new RunOrder.CancelCall(pending));
+    }
+  }
+
+  /** Stops a read whose result is no longer needed. */
+  void drop(Node node, String pending) {
+    if (isTimer(pending)) {
+      run.dropTimer(pending);
+    } else {
+      run.dropCall(pending);
+    }
+    calls.release(node, Execution.Stage.STOPPING);
+  }
+
+  private boolean isTimer(String pending) {
+    return Optional.ofNullable(run.memory.pending.get(pending))
+        .flatMap(RunMemory.Pending::due)
+        .isPresent();
+  }
+
+  /** Tries once more to reach what was given up. Only what a responder has confirmed may run on. */
+  void releaseAbandoned() {
+    for (Node node :
+        run.tree.inOrder(
+            run.memory.steps,
+            step -> step.execution.isPresent() && !(step.phase() instanceof StepPhase.Acting))) {
+      calls.release(
+          node,
+          run.step(node).state() == StepState.DONE
+              ? Execution.Stage.OPEN
+              : Execution.Stage.STOPPING);
+    }
+  }
+}
