@@ -4,6 +4,6 @@ package dev.tasuki.activities.kubernetes.access;
 public enum Identity {
   /** May look at everything that runbooks look at, and change nothing. */
   READ,
-  /** May change what runbooks change; never loaded to diagnose. */
+  /** May change what runbooks change; a diagnosis uses it only for the Job of a reading script. */
   CHANGE
 }

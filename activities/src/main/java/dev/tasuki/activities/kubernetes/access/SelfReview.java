@@ -20,7 +20,7 @@ import java.util.concurrent.Executors;
 /**
  * Asks the API server for the caller's own identity and permissions, as any authenticated user may.
  */
-final class SelfReview {
+public final class SelfReview {
   private static final String WHO = "/apis/authentication.k8s.io/v1/selfsubjectreviews";
 
   /** Well below a client's limit on concurrent requests. */
@@ -28,12 +28,12 @@ final class SelfReview {
 
   private final KubernetesClient client;
 
-  SelfReview(KubernetesClient client) {
+  public SelfReview(KubernetesClient client) {
     this.client = client;
   }
 
   /** The name of the user; empty where the API server is too old to say. */
-  Optional<String> user() {
+  public Optional<String> user() {
     try {
       String answer =
           client.raw(

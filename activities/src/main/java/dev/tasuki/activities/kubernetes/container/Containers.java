@@ -29,11 +29,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Security settings and status of the containers that Tasuki creates. */
-final class Containers {
+public final class Containers {
   private static final int TAIL_LINES = 20_000;
 
   /** The UID of {@code nobody}, for images that declare no non-root user. */
-  static final long UNPRIVILEGED = 65_534;
+  public static final long UNPRIVILEGED = 65_534;
 
   private Containers() {}
 
@@ -48,7 +48,7 @@ final class Containers {
   }
 
   /** As the restricted Pod Security Standard wants it, also in a pod that does not. */
-  static SecurityContext restricted() {
+  public static SecurityContext restricted() {
     return new SecurityContextBuilder()
         .withAllowPrivilegeEscalation(false)
         .withPrivileged(false)
@@ -62,7 +62,7 @@ final class Containers {
         .build();
   }
 
-  static ResourceRequirements resources(long cpuMillis, long memoryMib) {
+  public static ResourceRequirements resources(long cpuMillis, long memoryMib) {
     Quantity memory = new Quantity(memoryMib + "Mi");
     return new ResourceRequirementsBuilder()
         .withRequests(Map.of("cpu", new Quantity(cpuMillis + "m"), "memory", memory))
@@ -71,7 +71,7 @@ final class Containers {
   }
 
   /** In one line, what the pod does or waits for. */
-  static Text state(Pod pod) {
+  public static Text state(Pod pod) {
     String phase = pod.getStatus() == null ? "" : FlatFields.text(pod.getStatus().getPhase(), 60);
     return statuses(pod).stream()
         .map(ContainerStatus::getState)
@@ -89,7 +89,7 @@ final class Containers {
         .orElse(Text.literal(phase));
   }
 
-  static boolean runs(Pod pod, String container) {
+  public static boolean runs(Pod pod, String container) {
     return pod.getMetadata().getDeletionTimestamp() == null
         && statuses(pod).stream()
             .filter(status -> container.equals(status.getName()))
@@ -107,7 +107,7 @@ final class Containers {
   }
 
   /** Its exit code; -1 if there is none. */
-  static long exitCode(Pod pod, String container) {
+  public static long exitCode(Pod pod, String container) {
     return ended(pod, container)
         .map(ContainerStateTerminated::getExitCode)
         .map(Integer::longValue)
@@ -118,7 +118,7 @@ final class Containers {
    * What the kubelet says beyond an exit code, such as a missing program or a memory kill; empty if
    * the program ended by itself.
    */
-  static String whyEnded(Pod pod, String container) {
+  public static String whyEnded(Pod pod, String container) {
     if (pod.getStatus() != null && pod.getStatus().getReason() != null) {
       return quoted(pod.getStatus().getReason(), pod.getStatus().getMessage());
     }
@@ -130,7 +130,7 @@ final class Containers {
   }
 
   /** Why the kubelet or the scheduler cannot start this container; empty if nothing is wrong. */
-  static String whyNotStarted(Pod pod, String container) {
+  public static String whyNotStarted(Pod pod, String container) {
     if (pod.getStatus() == null) {
       return "";
     }
@@ -147,17 +147,24 @@ final class Containers {
     return Stream.concat(waits, unscheduled).findFirst().orElse("");
   }
 
+  /** Whether {@link #whyNotStarted} says that the image has no numeric user other than root. */
+  public static boolean refusedAsRoot(String why) {
+    return why.startsWith("CreateContainerConfigError") && why.contains("runAsNonRoot");
+  }
+
   private static String quoted(@Nullable String reason, @Nullable String message) {
     String words = FlatFields.text(reason, 60) + (message == null ? "" : ": " + message);
     return FlatFields.message(words);
   }
 
-  private static List<ContainerStatus> statuses(Pod pod) {
+  public static List<ContainerStatus> statuses(Pod pod) {
     return pod.getStatus() == null
         ? List.of()
-        : Stream.concat(
-                pod.getStatus().getContainerStatuses().stream(),
-                pod.getStatus().getEphemeralContainerStatuses().stream())
+        : Stream.of(
+                pod.getStatus().getContainerStatuses(),
+                pod.getStatus().getEphemeralContainerStatuses(),
+                pod.getStatus().getInitContainerStatuses())
+            .flatMap(List::stream)
             .toList();
   }
 
@@ -224,7 +231,7 @@ final class Containers {
   }
 
   /** The pod of a Job, without its containers. */
-  static PodSpecBuilder podOfJob(boolean token) {
+  public static PodSpecBuilder podOfJob(boolean token) {
     return new PodSpecBuilder()
         .withRestartPolicy("Never")
         .withAutomountServiceAccountToken(token)

@@ -15,24 +15,17 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.http.WebSocket;
-import io.fabric8.kubernetes.client.http.WebSocketHandshakeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /** Runs an allowed command in a container. */
 public record ExecHandler(KubernetesClients clients, PodWorks works, InstantSource clock)
     implements PreparingHandler<Input, Output> {
   private static final Duration BETWEEN_LOOKS = Duration.ofMillis(250);
-  private static final int GOING_AWAY = 1001;
 
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {
@@ -87,7 +80,7 @@ public record ExecHandler(KubernetesClients clients, PodWorks works, InstantSour
     attempt.fence();
     Instant until = clock.instant().plus(input.within());
     WebSocket socket =
-        agreed(
+        ExecSocket.agreed(
             exec.open(client, input.namespace(), input.pod(), container.container(), argv), most);
     try {
       while (!exec.ended().isDone()) {
@@ -97,7 +90,7 @@ public record ExecHandler(KubernetesClients clients, PodWorks works, InstantSour
         waitABit(attempt);
       }
     } finally {
-      socket.sendClose(GOING_AWAY, "");
+      ExecSocket.leave(socket);
     }
     ExecSocket.Ended ended = exec.ended().join();
     if (ended.neverBegan()) {
@@ -131,27 +124,6 @@ public record ExecHandler(KubernetesClients clients, PodWorks works, InstantSour
     return new RunbookException(RunbookError.OUTCOME_UNKNOWN, what);
   }
 
-  /** The connection, once the server has agreed to it; its refusal in the client's own words. */
-  private static WebSocket agreed(CompletableFuture<WebSocket> asked, Duration most) {
-    try {
-      return asked.get(most.toMillis(), TimeUnit.MILLISECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw unknown(Text.of("command.stopped"));
-    } catch (TimeoutException e) {
-      var _ = asked.thenAccept(late -> late.sendClose(GOING_AWAY, ""));
-      throw unknown(Text.of("command.unanswered", most.toSeconds()));
-    } catch (ExecutionException e) {
-      for (Throwable cause = e; cause != null; cause = cause.getCause()) {
-        if (cause instanceof WebSocketHandshakeException refused) {
-          throw new KubernetesClientException(
-              Text.of("exec.not-connected").english(), refused.getResponse().code(), null);
-        }
-      }
-      throw KubernetesClientException.launderThrowable(e);
-    }
-  }
-
   /**
    * Fails if the pod was replaced, because the exec API accepts no UID. A pod that is gone does not
    * count as replaced.
@@ -166,7 +138,7 @@ public record ExecHandler(KubernetesClients clients, PodWorks works, InstantSour
     }
   }
 
-  private Written kept(ExecSocket.Text text) {
+  private Written kept(ExecSocket.Printed text) {
     return works.kept(text.text(), text.cut());
   }
 }

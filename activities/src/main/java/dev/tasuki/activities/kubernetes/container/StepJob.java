@@ -6,12 +6,10 @@ import dev.tasuki.activities.kubernetes.object.OneObject;
 import dev.tasuki.activities.kubernetes.object.ProtectedObjects;
 import dev.tasuki.activities.kubernetes.view.AnswerLimits;
 import dev.tasuki.activities.kubernetes.view.FlatFields;
-import dev.tasuki.activities.kubernetes.view.Metadata;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -20,6 +18,7 @@ import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
 import io.fabric8.kubernetes.api.model.batch.v1.JobCondition;
+import io.fabric8.kubernetes.api.model.batch.v1.JobSpecBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.ScalableResource;
 import java.net.HttpURLConnection;
@@ -37,10 +36,6 @@ final class StepJob {
   /** Whose Job it is. */
   static final String TOKEN = "tasuki.dev/token";
 
-  /** Of what it was made. */
-  static final String DIGEST = "tasuki.dev/spec-digest";
-
-  private static final String JOB_LABEL = "batch.kubernetes.io/job-name";
   private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(2);
 
   /** Extra time for Kubernetes to terminate the Job. */
@@ -77,35 +72,23 @@ final class StepJob {
     this.clock = clock;
     this.within = within;
     String token = attempt.call().token();
-    Map<String, String> labels = Map.of("app.kubernetes.io/managed-by", "tasuki");
-    Job bare =
-        new JobBuilder()
-            .withNewMetadata()
-            .withName(Containers.nameFor(attempt.call()))
-            .withNamespace(namespace)
-            .withLabels(labels)
-            .endMetadata()
-            .withNewSpec()
-            .withBackoffLimit(0)
-            .withTtlSecondsAfterFinished(KEPT_SECONDS)
-            .withActiveDeadlineSeconds(within.toSeconds())
-            .withNewTemplate()
-            .withNewMetadata()
-            .withLabels(labels)
-            .endMetadata()
-            .withSpec(pod)
-            .endTemplate()
-            .endSpec()
-            .build();
     this.job =
-        new JobBuilder(bare)
-            .editMetadata()
-            .addToAnnotations(TOKEN, token)
-            .addToAnnotations(DIGEST, Json.digest(Json.tree(bare.getSpec())))
-            .addToAnnotations("tasuki.dev/run", attempt.call().run().workflowId())
-            .addToAnnotations("tasuki.dev/step", attempt.call().step())
-            .endMetadata()
-            .build();
+        Jobs.of(
+            attempt.call(),
+            namespace,
+            Containers.nameFor(attempt.call()),
+            new JobSpecBuilder()
+                .withBackoffLimit(0)
+                .withTtlSecondsAfterFinished(KEPT_SECONDS)
+                .withActiveDeadlineSeconds(within.toSeconds())
+                .withNewTemplate()
+                .withNewMetadata()
+                .withLabels(Jobs.LABELS)
+                .endMetadata()
+                .withSpec(pod)
+                .endTemplate()
+                .build());
+    job.getMetadata().getAnnotations().put(TOKEN, token);
     // At its own deadline a pod stays, with its log; at the Job's it is deleted.
     job.getSpec().getTemplate().getSpec().setActiveDeadlineSeconds(within.toSeconds());
     job.getSpec().setActiveDeadlineSeconds(within.plus(POD_ENDS_FIRST).toSeconds());
@@ -187,8 +170,7 @@ final class StepJob {
     if (theirs == null || !attempt.call().made(theirs.getOrDefault(TOKEN, ""))) {
       return Text.of("job.of-another-step");
     }
-    String digest = job.getMetadata().getAnnotations().getOrDefault(DIGEST, "");
-    return digest.equals(theirs.get(DIGEST)) ? Text.EMPTY : Text.of("job.other-spec");
+    return Jobs.sameSpec(job, found) ? Text.EMPTY : Text.of("job.other-spec");
   }
 
   private Optional<Job> read() {
@@ -230,7 +212,7 @@ final class StepJob {
                   found -> found.getMetadata().getUid().equals(begun.job().getMetadata().getUid()))
               .orElseThrow(() -> unknown(Text.of("job.deleted", shown())));
       Optional<JobCondition> ended = condition(now);
-      List<Pod> pods = pods(now);
+      List<Pod> pods = Jobs.pods(clients.reading(attempt.call()), now);
       pods.stream()
           .map(pod -> Containers.whyNotStarted(pod, firstContainer()))
           .filter(why -> !why.isEmpty())
@@ -271,8 +253,7 @@ final class StepJob {
 
   /** Only the kubelet knows the user of an image; one that has its own must keep it. */
   private boolean wouldRunAsRoot(Job found) {
-    return notStarted.startsWith("CreateContainerConfigError")
-        && notStarted.contains("runAsNonRoot")
+    return Containers.refusedAsRoot(notStarted)
         && found.getSpec().getTemplate().getSpec().getSecurityContext().getRunAsUser() == null;
   }
 
@@ -341,24 +322,5 @@ final class StepJob {
     return FlatFields.text(
         FlatFields.text(ended.getReason(), 100) + ": " + FlatFields.message(ended.getMessage()),
         FlatFields.TEXT);
-  }
-
-  /** Its pods, the last one first. */
-  private List<Pod> pods(Job found) {
-    return clients
-        .reading(attempt.call())
-        .pods()
-        .inNamespace(found.getMetadata().getNamespace())
-        .withLabel(JOB_LABEL, found.getMetadata().getName())
-        .list()
-        .getItems()
-        .stream()
-        .filter(pod -> Metadata.ownedBy(pod, found.getMetadata().getUid()))
-        .sorted(
-            (a, b) ->
-                b.getMetadata()
-                    .getCreationTimestamp()
-                    .compareTo(a.getMetadata().getCreationTimestamp()))
-        .toList();
   }
 }

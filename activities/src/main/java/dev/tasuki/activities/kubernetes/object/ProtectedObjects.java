@@ -24,9 +24,9 @@ import java.util.Set;
  */
 public final class ProtectedObjects {
   /** On whatever belongs to an installation of Tasuki. */
-  static final String PART_OF = "app.kubernetes.io/part-of";
+  public static final String PART_OF = "app.kubernetes.io/part-of";
 
-  static final String TASUKI = "tasuki";
+  public static final String TASUKI = "tasuki";
 
   private ProtectedObjects() {}
 

@@ -20,12 +20,13 @@ import java.util.List;
  *
  * @param all also those that have ended or are terminating
  */
-record WorkloadPods(GenericKubernetesResource workload, List<Revision> revisions, List<Pod> all) {
+public record WorkloadPods(
+    GenericKubernetesResource workload, List<Revision> revisions, List<Pod> all) {
   private static final int MOST = 2_000;
   private static final Revision NO_REVISION =
       Revision.of(new ApiObject(Json.mapper().createObjectNode()), List.of());
 
-  static WorkloadPods of(KubernetesClient client, GenericKubernetesResource workload) {
+  public static WorkloadPods of(KubernetesClient client, GenericKubernetesResource workload) {
     var pods = client.pods().inNamespace(workload.getMetadata().getNamespace());
     if (workload.getKind().equals("Pod")) {
       String named = "metadata.name=" + workload.getMetadata().getName();
@@ -69,7 +70,7 @@ record WorkloadPods(GenericKubernetesResource workload, List<Revision> revisions
   }
 
   /** Those of its present template; none until its controller has seen that template. */
-  List<Pod> current() {
+  public List<Pod> current() {
     Revision present = present();
     return all.stream()
         .filter(pod -> observed() && !PodFields.terminating(pod))

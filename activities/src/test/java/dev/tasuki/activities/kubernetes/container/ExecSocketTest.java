@@ -68,8 +68,8 @@ class ExecSocketTest {
                 true,
                 0,
                 "",
-                new ExecSocket.Text("ab", false),
-                new ExecSocket.Text("warning", false)));
+                new ExecSocket.Printed("ab", false),
+                new ExecSocket.Printed("warning", false)));
     assertThat(socket.requests).as("asks for the next frame each time").isEqualTo(5);
     assertThat(socket.closed).isEqualTo(1);
   }
