@@ -5,6 +5,8 @@ import dev.tasuki.configuration.binding.Binder.ValueForm;
 import dev.tasuki.configuration.binding.ValueForms;
 import dev.tasuki.configuration.targets.PodWorkReader;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.yaml.YamlNode.Entry;
+import dev.tasuki.values.yaml.YamlNode.Scalar;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,6 +21,11 @@ final class ClusterRunnerReader {
           Text.of("runner.noun.workload"),
           Text.of("write.one-of", "deployment/NAME, statefulset/NAME, daemonset/NAME"));
 
+  private static final String LABEL_WORD = "[A-Za-z0-9](?:[-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?";
+  private static final ValueForm<String> LABEL_KEY =
+      ValueForms.like("(?:[a-z0-9][-a-z0-9.]{0,252}/)?" + LABEL_WORD, "example.com/role");
+  private static final ValueForm<String> LABEL_VALUE = ValueForms.like(LABEL_WORD, "db-client");
+
   private ClusterRunnerReader() {}
 
   static RunnerPlace job(Binder in) {
@@ -28,11 +35,15 @@ final class ClusterRunnerReader {
     return new JobRunner(
         namespace,
         template
-            ? new JobRunner.FromTemplate(workload(namespace, "template", in))
+            ? new JobRunner.FromTemplate(
+                workload(namespace, "template", in), in.values("keep", NAME))
             : new JobRunner.FromImage(
-                in.value("image", PodWorkReader.PINNED).orElse(""), volumes(in)),
+                in.value("image", PodWorkReader.PINNED).orElse(""),
+                volumes(in),
+                in.yaml().whole("run-as-user", 1, Integer.MAX_VALUE)),
         in.yaml().whole("cpu-millis", 10, 256_000),
-        in.yaml().whole("memory-mib", 16, 1_048_576));
+        in.yaml().whole("memory-mib", 16, 1_048_576),
+        in.entries("labels", entry -> label(entry, in)));
   }
 
   static RunnerPlace pod(Binder in) {
@@ -63,6 +74,17 @@ final class ClusterRunnerReader {
     String kind =
         RunnerWorkload.KINDS.stream().filter(written[0]::equalsIgnoreCase).findFirst().orElse("");
     return new RunnerWorkload(namespace, kind, written[1], containers);
+  }
+
+  private static Optional<String> label(Entry entry, Binder in) {
+    if (entry.value() instanceof Scalar value) {
+      return LABEL_KEY.read(entry.key(), in).flatMap(_ -> LABEL_VALUE.read(value, in));
+    }
+    in.refuse(
+        entry.key().place(),
+        Text.of("runner.label.no-value", entry.name()),
+        Text.of("runner.tag.hint"));
+    return Optional.empty();
   }
 
   private static List<RunnerVolume> volumes(Binder in) {

@@ -1,22 +1,34 @@
 package dev.tasuki.configuration.runner;
 
+import dev.tasuki.configuration.binding.SortedMaps;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 
 /**
  * Runs each script in a Kubernetes Job of its own.
  *
  * @param cpuMillis if absent, that of the template, or a default
  * @param memoryMib likewise
+ * @param labels of the pod, which gets none of a template's
  */
 public record JobRunner(
-    String namespace, Source source, Optional<Long> cpuMillis, Optional<Long> memoryMib)
+    String namespace,
+    Source source,
+    Optional<Long> cpuMillis,
+    Optional<Long> memoryMib,
+    SortedMap<String, String> labels)
     implements RunnerPlace {
+  public JobRunner {
+    labels = SortedMaps.copyOf(labels);
+  }
+
   /** What the Job's pod is made from. */
   public sealed interface Source {}
 
   /** An image that is pinned by its digest. The identity gives the service account. */
-  public record FromImage(String image, List<RunnerVolume> volumes) implements Source {
+  public record FromImage(String image, List<RunnerVolume> volumes, Optional<Long> runAsUser)
+      implements Source {
     public FromImage {
       volumes = List.copyOf(volumes);
     }
@@ -29,8 +41,16 @@ public record JobRunner(
     }
   }
 
-  /** The pod template of a workload, with its service account, variables and volumes. */
-  public record FromTemplate(RunnerWorkload workload) implements Source {}
+  /**
+   * The pod template of a workload, with its service account, variables and volumes.
+   *
+   * @param keep the init containers and sidecars that run too
+   */
+  public record FromTemplate(RunnerWorkload workload, List<String> keep) implements Source {
+    public FromTemplate {
+      keep = List.copyOf(keep);
+    }
+  }
 
   @Override
   public String key() {

@@ -152,6 +152,25 @@ class RunnersReaderTest {
   }
 
   @Test
+  void aJobTakesAUserAndValidLabels() {
+    String file =
+        FILE.replace(
+            "namespace: ops",
+            "namespace: ops\n      run-as-user: 1000\n      labels: { azure.workload.identity/use: true }");
+    JobRunner job =
+        (JobRunner)
+            RunnerRules.of(read(file).configuration().orElseThrow().runners(), "tools")
+                .runner()
+                .place();
+
+    assertThat(job.labels()).containsEntry("azure.workload.identity/use", "true");
+    assertThat(((JobRunner.FromImage) job.source()).runAsUser()).contains(1000L);
+    assertThat(read(file.replace("use: true", "use: [a]")).text()).contains("exactly one value");
+    assertThat(read(file.replace("use: true", "use: a b")).text()).contains("a b");
+    assertThat(read(file.replace("user: 1000", "user: 0")).text()).contains("run-as-user");
+  }
+
+  @Test
   void aProtectedNamespaceIsAcceptedWhereTheClusterAllowsIt() {
     assertThat(read(FILE.replace("namespace: ops", "namespace: kube-system")).text()).isEmpty();
   }

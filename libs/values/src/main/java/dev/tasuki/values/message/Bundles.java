@@ -91,6 +91,7 @@ final class Bundles {
           "diagnosis",
           "gitops",
           "kubeconfig",
+          "script-pods",
           "script-output",
           "script-shell",
           "temporal",
