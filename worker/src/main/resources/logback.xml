@@ -21,6 +21,8 @@
   <logger name="io.temporal.internal.worker.Poller" level="OFF"/>
   <logger name="io.temporal.internal.worker.BasePoller" level="OFF"/>
   <logger name="io.temporal.internal.worker.AsyncPoller" level="OFF"/>
+  <!-- A step reports its own SSH errors, and the traces of this library contain what is sent. -->
+  <logger name="org.apache.sshd" level="OFF"/>
   <logger name="io.temporal" level="WARN"/>
   <logger name="io.micronaut" level="WARN"/>
   <root level="INFO">

@@ -98,7 +98,7 @@ public final class AddressGuard {
    *
    * @throws RunbookException with {@code ADDRESS_REFUSED}
    */
-  void checkBeforeProxy(String host) throws IOException {
+  public void checkBeforeProxy(String host) throws IOException {
     Optional<InetAddress> literal = Hosts.literal(host);
     if (literal.isPresent()) {
       check(host, literal.get());

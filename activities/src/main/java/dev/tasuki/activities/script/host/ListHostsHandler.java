@@ -1,0 +1,61 @@
+package dev.tasuki.activities.script.host;
+
+import dev.tasuki.activities.aws.call.AwsCalls;
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.activity.ReadingHandler;
+import dev.tasuki.catalogue.ActionContract;
+import dev.tasuki.catalogue.script.ListHosts;
+import dev.tasuki.configuration.runner.JobRunner;
+import dev.tasuki.configuration.runner.PodRunner;
+import dev.tasuki.configuration.runner.Runner;
+import dev.tasuki.configuration.runner.SshRunner;
+import dev.tasuki.configuration.runner.SsmRunner;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
+import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+
+/** Lists a runner's hosts: the listed ones in their order, then the running instances. */
+public final class ListHostsHandler implements ReadingHandler<ListHosts.Input, ListHosts.Output> {
+  private final BiFunction<String, Attempt, Runner> runners;
+  private final AwsCalls aws;
+
+  /**
+   * Creates it.
+   *
+   * @param runners finds a runner by name, and throws unless the step may use it
+   */
+  public ListHostsHandler(BiFunction<String, Attempt, Runner> runners, AwsCalls aws) {
+    this.runners = runners;
+    this.aws = aws;
+  }
+
+  @Override
+  public ActionContract<ListHosts.Input, ListHosts.Output> contract() {
+    return ListHosts.CONTRACT;
+  }
+
+  @Override
+  public ListHosts.Output read(ListHosts.Input input, Attempt attempt) {
+    Runner runner = runners.apply(input.runner(), attempt);
+    Stream<String> hosts =
+        switch (runner.place()) {
+          case SshRunner ssh ->
+              Stream.concat(
+                  ssh.hosts().stream().map(SshRunner.Host::name),
+                  tagged(runner, ssh.ec2Tags(), attempt));
+          case SsmRunner ssm ->
+              Stream.concat(ssm.instances().stream(), tagged(runner, ssm.ec2Tags(), attempt));
+          case JobRunner _, PodRunner _ ->
+              throw new RunbookException(
+                  RunbookError.INPUT_INVALID, Text.of("hosts.in-cluster", runner.name()));
+        };
+    return new ListHosts.Output(hosts.distinct().toList());
+  }
+
+  private Stream<String> tagged(Runner runner, Map<String, String> tags, Attempt attempt) {
+    return new TaggedInstances(aws, attempt, runner.name(), tags).running().stream();
+  }
+}
