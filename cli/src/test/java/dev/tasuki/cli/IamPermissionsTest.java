@@ -192,6 +192,53 @@ class IamPermissionsTest {
   }
 
   @Test
+  void aSignedRequestIsGrantedByItsRiskAndOnlyOnItsPath() throws IOException {
+    Files.writeString(
+        Files.createDirectories(folder.resolve("runbooks")).resolve("sample.yaml"),
+        """
+        runbook: sample
+        title: A sample
+        category: account
+        owner: "@sre-oncall"
+        target: account
+        lock: logs
+        steps:
+          - id: search
+            action: http.request
+            with: { system: logs, method: POST, path: "/{index}/_search", params: { index: a } }
+          - id: flush
+            action: http.request
+            with: { system: logs, method: POST, path: /_flush }
+            undo: { none: Nothing is lost. }
+        """);
+    String system =
+        """
+          logs:
+            kind: http
+            url: https://vpc-app-logs-abcdefghijklmnopqrstuvwxyz.us-east-2.es.amazonaws.com
+            account: shop
+            requests:
+              - { method: POST, path: "/{index}/_search", risk: read }
+              - { method: POST, path: /_flush, risk: reversible }
+              - { method: DELETE, path: "/{index}", risk: irreversible }
+        """;
+    Path config =
+        Files.writeString(
+            folder.resolve("tasuki.yml"), ACCOUNTS + system + LocalCommandsTest.PEOPLE);
+    CommandRun run =
+        CommandRun.of(
+            Map.of("TASUKI_CONFIG", config.toString()), "permissions", "sample", "--format", "iam");
+
+    String post = "Allow es:ESHttpPost arn:aws:es:us-east-2:123456789012:domain/app-logs";
+    assertThat(rights(run, "/shop/read"))
+        .filteredOn(line -> line.startsWith("Allow es:"))
+        .containsExactly(post + "/*/_search");
+    assertThat(rights(run, "/shop/change"))
+        .filteredOn(line -> line.startsWith("Allow es:"))
+        .containsExactly(post + "/_flush");
+  }
+
+  @Test
   void aDiagnosisAloneReadsManagedPrometheus() throws IOException {
     CommandRun run =
         shipped(

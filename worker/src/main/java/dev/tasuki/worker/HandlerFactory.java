@@ -6,7 +6,7 @@ import dev.tasuki.activities.aws.ConfiguredAccounts;
 import dev.tasuki.activities.aws.ListUnitAccounts;
 import dev.tasuki.activities.aws.PresignedTokens;
 import dev.tasuki.activities.aws.PresignedUploads;
-import dev.tasuki.activities.aws.PrometheusSigning;
+import dev.tasuki.activities.aws.SystemSigning;
 import dev.tasuki.activities.aws.generic.ParameterSecrets;
 import dev.tasuki.activities.aws.sdk.SdkCalls;
 import dev.tasuki.activities.dispatch.ActionActivity;
@@ -291,8 +291,7 @@ final class HandlerFactory {
                 aws,
                 ParameterSecrets.of(configuration, secrets),
                 installation,
-                new MonitoringApis(
-                    systems, system -> new PrometheusSigning(accounts, system)::headers))
+                new MonitoringApis(systems, system -> new SystemSigning(accounts, system)::headers))
             .with(IncidentHandlers.on(incidents, configuration))
             .with(
                 ScriptHandlers.on(

@@ -45,12 +45,13 @@ public final class SystemRequest {
   private final Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
   private byte[] body = new byte[0];
   private Optional<Duration> ownLimit = Optional.empty();
-  private Signing signing = (_, _, _) -> Map.of();
+  private Signing signing = (_, _, _, _) -> Map.of();
 
   /** Supplies the authentication headers of a request. */
   @FunctionalInterface
   public interface Signing {
-    Map<String, String> headers(String method, URI url, byte[] body);
+    /** {@code change} is the attempt that sends a change, and is empty for a read. */
+    Map<String, String> headers(String method, URI url, byte[] body, Optional<Attempt> change);
   }
 
   SystemRequest(SystemClient client, String method, HttpUrl.Builder url) {
@@ -222,7 +223,7 @@ public final class SystemRequest {
   private <T> T change(Attempt attempt, Function<Request, T> sending) {
     return client.inTurn(
         () -> {
-          Request request = built(url.build());
+          Request request = built(url.build(), Optional.of(attempt));
           attempt.fence();
           try {
             return sending.apply(request);
@@ -236,8 +237,12 @@ public final class SystemRequest {
   }
 
   private Request built(HttpUrl to) {
+    return built(to, Optional.empty());
+  }
+
+  private Request built(HttpUrl to, Optional<Attempt> change) {
     Map<String, String> all = new LinkedHashMap<>(headers);
-    all.putAll(signing.headers(method, to.uri(), body));
+    all.putAll(signing.headers(method, to.uri(), body, change));
     // OkHttp's own complaint would quote the value.
     if (!all.values().stream().allMatch(value -> value.matches("[ -~]*"))) {
       throw new RunbookException(

@@ -89,7 +89,8 @@ public record SystemCheckup(NamedSystem system, MonitoringApis apis, Locale lang
                       .query("PageSize", 1)
                       .read()
                       .list("/calls"));
-      case HTTP -> HttpRequestHandler.health(client).stream().toList();
+      case HTTP ->
+          new HttpRequestHandler(apis.systems(), apis.signing()).health(client).stream().toList();
       case BACKSTAGE, SERVICE_FILES ->
           List.of(DescribeServiceHandler.describe(client, "tasuki-doctor"));
       case TEAMS, GOOGLE_CHAT -> {

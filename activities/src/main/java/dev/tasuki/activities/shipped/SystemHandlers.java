@@ -44,7 +44,7 @@ public final class SystemHandlers {
         new UpdateTicketHandler(trackers),
         new GetTicketHandler(trackers),
         new FindTicketsHandler(trackers),
-        new HttpRequestHandler(systems),
+        new HttpRequestHandler(systems, monitoring.signing()),
         PipelineHandler.github(systems),
         new FailedStepHandler(systems),
         PipelineHandler.gitlab(systems),

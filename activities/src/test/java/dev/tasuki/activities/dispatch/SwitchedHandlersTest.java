@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.tasuki.activities.outbound.Systems;
 import dev.tasuki.activities.systems.http.HttpRequestHandler;
+import dev.tasuki.activities.systems.monitoring.MonitoringApis;
 import dev.tasuki.activity.SwitchedOff;
 import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.attempt.ActionCall;
@@ -41,7 +42,9 @@ class SwitchedHandlersTest {
   private final ThroughTemporal temporal =
       new ThroughTemporal(
           new ActionActivity(
-              new HandlerList(List.of(handler, new HttpRequestHandler(ownApi())), Set.of()),
+              new HandlerList(
+                  List.of(handler, new HttpRequestHandler(ownApi(), MonitoringApis.NONE.signing())),
+                  Set.of()),
               List.of(),
               credentials,
               change -> switches.check(change),

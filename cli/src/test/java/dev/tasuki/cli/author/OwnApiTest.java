@@ -103,6 +103,9 @@ class OwnApiTest {
           path: /cache/purge           | path: "//elsewhere/purge"        | is no path of a request
           method: POST                 | method: GET                      | GET and HEAD only read
           method: POST                 | method: TRACE                    | is no method
+          risk: disruptive             | risk: read                       | only reads has no "idempotency-header"
+          risk: reversible             | risk: read                       | a PUT request cannot be a read
+          health: /healthz             | signing-name: es                 | account
           risk: disruptive             | headers: [X_Forwarded_Host]      | could send the request elsewhere
           risk: disruptive             | headers: [idempotency-key]       | carries a credential
           risk: disruptive             | idempotency-window: 1m           | write 10m or more

@@ -2,6 +2,7 @@ package dev.tasuki.runbook.iam;
 
 import com.google.common.base.Splitter;
 import dev.tasuki.catalogue.aws.operation.AwsServices;
+import dev.tasuki.catalogue.http.HttpRequest;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.systems.NamedSystem;
 import dev.tasuki.configuration.systems.SystemKind;
@@ -87,6 +88,26 @@ public record SystemRights(
     SystemUse use = USES.get(call.facts().action());
     if (use != null) {
       allow(use, runbook);
+    }
+    if (call.facts().action().equals(HttpRequest.NAME)) {
+      addSigned(call.facts().constants(), runbook);
+    }
+  }
+
+  private void addSigned(Map<String, String> step, String runbook) {
+    for (NamedSystem system : configuration.systems().of(SystemKind.HTTP)) {
+      if (system.setting("account").equals(Optional.of(account.name()))) {
+        system.requests().stream()
+            .filter(
+                request ->
+                    request.is(
+                        step.getOrDefault("system", ""),
+                        step.getOrDefault("method", ""),
+                        step.getOrDefault("path", "")))
+            .forEach(
+                request ->
+                    new SignedRequestRights(account, system, request).addTo(read, change, runbook));
+      }
     }
   }
 

@@ -3,7 +3,7 @@ package dev.tasuki.worker.doctor;
 import dev.tasuki.activities.aws.AccountCheckup;
 import dev.tasuki.activities.aws.ConfiguredAccounts;
 import dev.tasuki.activities.aws.PresignedTokens;
-import dev.tasuki.activities.aws.PrometheusSigning;
+import dev.tasuki.activities.aws.SystemSigning;
 import dev.tasuki.activities.kubernetes.access.ClusterCheckup;
 import dev.tasuki.activities.kubernetes.access.ConfiguredClusters;
 import dev.tasuki.activities.outbound.Systems;
@@ -84,7 +84,7 @@ final class WorkerParts implements AutoCloseable {
     this.systems =
         new MonitoringApis(
             new Systems(configuration.systems(), secrets::find, outbound),
-            system -> new PrometheusSigning(accounts, system)::headers);
+            system -> new SystemSigning(accounts, system)::headers);
     this.slack =
         configuration
             .slack()

@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * Sends a request that this worker's {@code tasuki.yml} declares. Its contract is made from those,
@@ -42,15 +43,17 @@ public final class HttpRequestHandler implements PreparingHandler<Input, Output>
   private static final String KEYED = "keyed";
 
   private final Systems systems;
+  private final Function<NamedSystem, SystemRequest.Signing> signing;
   private final ActionContract<Input, Output> contract;
 
-  public HttpRequestHandler(Systems systems) {
+  public HttpRequestHandler(Systems systems, Function<NamedSystem, SystemRequest.Signing> signing) {
+    this.signing = signing;
     this.systems = systems;
     this.contract = HttpRequest.of(systems.configured().requests());
   }
 
   /** For {@code doctor}: the status of the system's {@code health} path, if it has one. */
-  public static Optional<Integer> health(SystemClient client) {
+  public Optional<Integer> health(SystemClient client) {
     return client
         .system()
         .setting("health")
@@ -72,7 +75,7 @@ public final class HttpRequestHandler implements PreparingHandler<Input, Output>
     input.query().forEach(request::query);
     input.body().ifPresent(request::json);
     input.headers().forEach((name, value) -> request.header(name, header(name, value)));
-    if (DeclaredRequest.reads(input.method())) {
+    if (!declared.risk().changes()) {
       return Prepared.inSteps(
           Map.of(),
           () -> List.of(Text.of("effect.reads-only")),
@@ -98,7 +101,7 @@ public final class HttpRequestHandler implements PreparingHandler<Input, Output>
    */
   private static String access(NamedSystem system, DeclaredRequest declared) {
     SortedMap<String, String> keys = new TreeMap<>(system.settings());
-    keys.keySet().retainAll(List.of("user", "proxy"));
+    keys.keySet().retainAll(List.of("user", "proxy", "signing-name"));
     system.secrets().forEach((key, secret) -> keys.put(key, secret.text()));
     declared.idempotency().ifPresent(by -> keys.put("idempotency-header", by.header()));
     return keys.toString();
@@ -195,12 +198,14 @@ public final class HttpRequestHandler implements PreparingHandler<Input, Output>
     }
   }
 
-  private static SystemRequest request(SystemClient client, String method, List<String> path) {
+  private SystemRequest request(SystemClient client, String method, List<String> path) {
     SystemRequest request = client.request(method, path);
     for (String name : client.system().namesIn(SECRET_HEADERS)) {
       request.header(name, client.secret(SECRET_HEADERS + "." + name));
     }
-    return request;
+    return client.system().has("account")
+        ? request.signedBy(signing.apply(client.system()))
+        : request;
   }
 
   private static String header(String name, String value) {

@@ -20,7 +20,7 @@ import java.util.function.Function;
 public record MonitoringApis(
     Systems systems, Function<NamedSystem, SystemRequest.Signing> signing) {
   public static final MonitoringApis NONE =
-      new MonitoringApis(Systems.NONE, _ -> (_, _, _) -> Map.of());
+      new MonitoringApis(Systems.NONE, _ -> (_, _, _, _) -> Map.of());
 
   /** With the system's tenant and signature. */
   public SystemRequest request(SystemClient client, String method, String path, Object... values) {

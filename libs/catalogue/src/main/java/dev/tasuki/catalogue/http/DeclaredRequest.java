@@ -38,7 +38,7 @@ public record DeclaredRequest(
    */
   public record Idempotency(String header, Duration window) {}
 
-  /** The method alone decides, so that no change of {@code tasuki.yml} makes a change a read. */
+  /** Whether the method always reads. A POST reads only if its {@link #risk} says so. */
   public static boolean reads(String method) {
     return method.equals("GET") || method.equals("HEAD");
   }

@@ -96,6 +96,9 @@ sealed interface RequestVariants extends VariantSource {
     if (DeclaredRequest.reads(request.method())) {
       return variant.onlyReads().allowing(Map.of("body", List.of()));
     }
+    if (!request.risk().changes()) {
+      return variant.onlyReads();
+    }
     Timing timing = Timing.ofChange(TargetKind.NONE);
     return variant
         .risk(request.risk())

@@ -25,7 +25,10 @@ public final class RequestsReader {
       ValueForms.oneOf(DeclaredRequest.METHODS, Text.of("noun.method"), Text.of("known.methods"));
   private static final ValueForm<String> RISK =
       ValueForms.oneOf(
-          Stream.of(Risk.values()).filter(Risk::lasts).map(Risk::word).toList(),
+          Stream.of(Risk.values())
+              .filter(risk -> risk == Risk.READ || risk.lasts())
+              .map(Risk::word)
+              .toList(),
           Text.of("noun.risk"),
           Text.of("known.risks"));
   private static final ValueForm<String> QUERY =
@@ -88,6 +91,9 @@ public final class RequestsReader {
             idempotency,
             probe);
     check(request, in);
+    if (risk.equals(Optional.of(Risk.READ)) && !DeclaredRequest.reads(request.method())) {
+      checkDeclaredRead(request, in);
+    }
     requests.add(request);
     return Optional.of(request);
   }
@@ -115,6 +121,20 @@ public final class RequestsReader {
                     "probe",
                     Text.of("request.placeholder-unknown", name),
                     Text.of("request.placeholder-unknown.hint")));
+  }
+
+  private static void checkDeclaredRead(DeclaredRequest request, Binder in) {
+    if (!request.method().equals("POST")) {
+      in.refuse(
+          "risk",
+          Text.of("request.never-reads", request.method()),
+          Text.of("request.never-reads.hint"));
+    }
+    for (String key : List.of("idempotency-header", "probe")) {
+      if (in.has(key)) {
+        in.refuse(key, Text.of("request.read-has-no", key), Text.of("hint.remove-it"));
+      }
+    }
   }
 
   private Optional<Idempotency> idempotency(Binder in) {

@@ -152,7 +152,15 @@ public final class SystemsReader {
   private SystemsReader ownApi() {
     http().login().require("url");
     mapping("secret-headers", RequestsReader::header, ValueForms.secret("secret-headers"), secrets);
-    if (in.has("token") && secretHeaders().stream().anyMatch("Authorization"::equalsIgnoreCase)) {
+    aws().setting("signing-name", ValueForms.like("[a-z0-9][-a-z0-9]{0,62}", "es"));
+    if (in.has("region") || in.has("signing-name")) {
+      require("account");
+    }
+    boolean authorization = secretHeaders().stream().anyMatch("Authorization"::equalsIgnoreCase);
+    if (in.has("account") && (in.has("token") || authorization)) {
+      in.refuse("account", Text.of("request.signed-and-token"), Text.of("hint.remove-it"));
+    }
+    if (in.has("token") && authorization) {
       in.refuse("token", Text.of("request.authorization-twice"), Text.of("hint.remove-it"));
     }
     return setting(

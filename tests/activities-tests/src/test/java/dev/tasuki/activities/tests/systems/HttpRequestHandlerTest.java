@@ -47,6 +47,7 @@ final class HttpRequestHandlerTest {
             - { method: PATCH, path: "/flags/{flag}", risk: reversible, probe: "/flags/{flag}" }
             - { method: DELETE, path: "/flags/{flag}", risk: reversible, probe: "/flags/{flag}" }
             - { method: PUT, path: /flags/all, risk: dangerous }
+            - { method: POST, path: "/{flag}/_search", risk: read }
             - { method: DELETE, path: /flags/oldest, risk: reversible }
             - { method: POST, path: /purge/, risk: disruptive, idempotency-header: Idempotency-Key }
       """;
@@ -77,7 +78,7 @@ final class HttpRequestHandlerTest {
   }
 
   private HttpRequestHandler handler() {
-    return new HttpRequestHandler(on.apis().systems());
+    return new HttpRequestHandler(on.apis().systems(), on.apis().signing());
   }
 
   /** As a worker reads the inputs of a step. */
@@ -355,6 +356,31 @@ final class HttpRequestHandlerTest {
     ProbeAnswer probed = handler().probe(lost, on.attempt);
     assertThat(probed.getClass().getSimpleName()).isEqualTo(verdict);
     assertThat(received).extracting(Request::method).containsExactly("GET");
+  }
+
+  @Test
+  void aPostThatIsDeclaredAsAReadSendsItsBodyAndChangesNothing() {
+    Input search = input("POST", Map.of("path", "/{flag}/_search", "body", Map.of("size", 0)));
+
+    assertThat(handler().contract().facts(on.attempt.input).risk().changes()).isFalse();
+    assertThat(handler().act(search, on.attempt).changed()).isFalse();
+    assertThat(received.getFirst().body().text()).isEqualTo("{\"size\":0}");
+  }
+
+  @Test
+  void aSystemInAProtectedAccountGetsSignedReadsAndNoChange() {
+    on.configure("health: /healthz", "account: prod");
+    send("PUT", Map.of());
+    on.configure("prod: { id:", "prod: { protected: true, id:");
+    send("GET", Map.of());
+
+    assertThatThrownBy(() -> send("PUT", Map.of())).hasMessageContaining("tasuki.yml protects");
+    assertThat(received)
+        .hasSize(2)
+        .allSatisfy(
+            request ->
+                assertThat(request.header("authorization"))
+                    .contains("AKIATEST/", "/eu-west-1/es/aws4_request"));
   }
 
   @Test

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.activities.aws.ConfiguredAccounts;
-import dev.tasuki.activities.aws.PrometheusSigning;
+import dev.tasuki.activities.aws.SystemSigning;
 import dev.tasuki.activities.aws.call.AwsAccess;
 import dev.tasuki.activities.aws.sdk.SdkCalls;
 import dev.tasuki.activities.dispatch.HandlerList;
@@ -96,7 +96,7 @@ final class SystemsFixture implements AutoCloseable {
     return new MonitoringApis(
         new Systems(read.systems(), secrets::find),
         system ->
-            new PrometheusSigning(new ConfiguredAccounts(read.accounts(), secrets::find), system)
+            new SystemSigning(new ConfiguredAccounts(read.accounts(), secrets::find), system)
                 ::headers);
   }
 
