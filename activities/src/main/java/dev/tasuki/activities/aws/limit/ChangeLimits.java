@@ -6,6 +6,7 @@ import dev.tasuki.activities.aws.call.AwsCall;
 import dev.tasuki.activities.aws.call.AwsCalls;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.catalogue.aws.RunAutomation;
 import dev.tasuki.configuration.targets.Account;
 import dev.tasuki.configuration.targets.Wildcards;
 import dev.tasuki.problem.RunbookError;
@@ -86,6 +87,9 @@ public final class ChangeLimits {
                 .distinct()
                 .toList();
     checkSystemsManager(account, change, named);
+    if (typed && change.operation().equals("StartAutomationExecution")) {
+      named.in("documentname").forEach(document -> checkAutomation(account, change, document));
+    }
     names.forEach(name -> checkPlace(account, change, name));
     checkTotal(
         account, change, "targets-per-step", targets.size(), account.limits().targetsPerStep());
@@ -136,6 +140,15 @@ public final class ChangeLimits {
           .noneMatch(listed -> Wildcards.fits(listed, document))) {
         throw untouchable(Text.of("limit.document", change, account.name(), document));
       }
+    }
+  }
+
+  /** Through {@code aws.call} any automation can be started, but only as a dangerous change. */
+  private static void checkAutomation(Account account, AwsCall change, String document) {
+    if (!RunAutomation.isBuiltIn(document)
+        && account.limits().ssmAutomations().stream()
+            .noneMatch(listed -> Wildcards.fits(listed, document))) {
+      throw untouchable(Text.of("limit.automation", change, account.name(), document));
     }
   }
 

@@ -13,11 +13,14 @@ import dev.tasuki.catalogue.SaysWhatIsLeft;
 import dev.tasuki.catalogue.Targets;
 import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.Variant;
+import dev.tasuki.catalogue.VariantSource;
+import dev.tasuki.catalogue.Variants;
 import dev.tasuki.catalogue.aws.operation.Operations;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -48,20 +51,50 @@ public final class RunAutomation {
               "iam:PassRole")
           .approvalRestsOn(VERSION)
           .manual("aws ssm start-automation-execution --document-name ${input.document}")
-          .variants(
-              "document",
-              Stream.of(Document.values())
-                  .map(
-                      one ->
-                          Variant.when("document", one.word())
-                              .risk(one.risk())
-                              .inverse(one.inverse()))
-                  .toList())
+          .variants(Variants.of(List.of("document"), new Documents()))
           .build();
 
   private RunAutomation() {}
 
-  /** The automations that runbooks may run. */
+  /** Whether every account allows the document, without a line in {@code ssm-automations}. */
+  public static boolean isBuiltIn(String document) {
+    return Stream.of(Document.values()).anyMatch(one -> one.word().equals(document));
+  }
+
+  /** Takes any document. The worker checks it against the limits of the account. */
+  private record Documents() implements VariantSource {
+    @Override
+    public List<Variant> listed() {
+      return Stream.of(Document.values())
+          .map(one -> Variant.when("document", one.word()).risk(one.risk()).inverse(one.inverse()))
+          .toList();
+    }
+
+    @Override
+    public List<String> values(String input, SortedMap<String, String> beside) {
+      return List.of();
+    }
+
+    @Override
+    public boolean takesAny(String input) {
+      return true;
+    }
+
+    @Override
+    public Variant variant(SortedMap<String, String> chosen) {
+      String document = chosen.getOrDefault("document", "");
+      if (isBuiltIn(document)) {
+        return VariantSource.super.variant(chosen);
+      }
+      // Naming a built-in document by its ARN must not lower its risk.
+      boolean dangerous =
+          Stream.of(Document.values())
+              .anyMatch(one -> one.risk() == Risk.DANGEROUS && document.contains(one.word()));
+      return Variant.when("document", document).risk(dangerous ? Risk.DANGEROUS : Risk.DISRUPTIVE);
+    }
+  }
+
+  /** The automations whose effects are reviewed. */
   enum Document {
     COLLECT_LOGS("AWSSupport-CollectEKSInstanceLogs", Risk.REVERSIBLE),
     COLLECT_STATISTICS("AWSSupport-CollectEKSLinuxNodeStatistics", Risk.REVERSIBLE),
@@ -96,7 +129,8 @@ public final class RunAutomation {
 
   public record Input(
       @Describe(
-              value = "Name of the automation document.",
+              value =
+                  "Name of the automation document. Those that are not built in must be listed in the account's `ssm-automations`, and are disruptive.",
               example = "AWSSupport-CollectEKSInstanceLogs")
           @Targets
           @Constant

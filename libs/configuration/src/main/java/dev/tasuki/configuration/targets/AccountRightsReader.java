@@ -64,6 +64,7 @@ final class AccountRightsReader {
             tag -> TAG_KEY.read(tag.key(), in).flatMap(_ -> tagValue(tag.value(), in))),
         in.values("break-glass", PRINCIPAL),
         in.texts("ssm-documents"),
+        in.texts("ssm-automations"),
         in.texts("secrets"),
         in.values("buckets", BUCKET),
         in.values("principals", PRINCIPAL));

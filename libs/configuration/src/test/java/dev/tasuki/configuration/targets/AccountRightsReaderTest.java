@@ -57,6 +57,7 @@ class AccountRightsReaderTest {
                 List.of("admin-*"),
                 List.of(),
                 List.of(),
+                List.of(),
                 List.of("shop-*"),
                 List.of("app-*")));
   }

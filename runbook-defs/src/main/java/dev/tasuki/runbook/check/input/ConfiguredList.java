@@ -1,5 +1,6 @@
 package dev.tasuki.runbook.check.input;
 
+import dev.tasuki.catalogue.aws.RunAutomation;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.targets.Wildcards;
 import java.util.Collection;
@@ -11,6 +12,7 @@ enum ConfiguredList {
   IMAGES("pods.images", "image", "kubernetes\\.(run-job|debug|netcheck)|helm\\..*|mesh\\.check"),
   COMMANDS("pods.commands", "command", "kubernetes\\.exec"),
   DOCUMENTS("accounts.*.ssm-documents", "document", "aws\\.ssm\\.run-command"),
+  AUTOMATIONS("accounts.*.ssm-automations", "document", "aws\\.ssm\\.run-automation"),
   DATABASES("databases", "database", "sql\\.(sessions|end-sessions)"),
   RESOLVERS("probes.resolvers", "resolver", "dns\\.lookup"),
   /** The contract of {@code http.request} checks its system itself. */
@@ -54,6 +56,11 @@ enum ConfiguredList {
               .flatMap(account -> account.limits().ssmDocuments().stream())
               .distinct()
               .toList();
+      case AUTOMATIONS ->
+          configuration.accounts().values().stream()
+              .flatMap(account -> account.limits().ssmAutomations().stream())
+              .distinct()
+              .toList();
       case DATABASES -> configuration.databases().keySet();
       case RESOLVERS -> configuration.probes().resolvers().keySet();
       case SYSTEMS -> configuration.systems().byName().keySet();
@@ -64,7 +71,8 @@ enum ConfiguredList {
   }
 
   boolean has(String name, TasukiConfiguration configuration) {
-    return names(configuration).stream().anyMatch(listed -> Wildcards.fits(listed, name));
+    return (this == AUTOMATIONS && RunAutomation.isBuiltIn(name))
+        || names(configuration).stream().anyMatch(listed -> Wildcards.fits(listed, name));
   }
 
   private static List<String> ofSystems(TasukiConfiguration configuration, String mapping) {

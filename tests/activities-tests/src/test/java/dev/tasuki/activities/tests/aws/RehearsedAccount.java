@@ -76,6 +76,7 @@ final class RehearsedAccount implements AutoCloseable {
             change: { role: "arn:aws:iam::123456789012:role/tasuki-change" }
             protected-tags: { protected: "true" }
             ssm-documents: [Tasuki-PruneImages]
+            ssm-automations: [Acme-*]
         """
             .formatted(FakeAwsSetup.REGION, aws.url());
     TasukiConfiguration configuration =

@@ -180,6 +180,8 @@
         answer: { ResourceTagMappingList: [{ ResourceARN: "arn:aws:rds:ap-northeast-1:123456789012:db:shop-new", Tags: [{ Key: protected, Value: "true" }] }] }
   fails: protected-tags
 - { like: command, name: is not listed, guarded: look, with: { document: AWS-RunShellScript }, fails: ssm-documents }
+- { like: automation, name: is listed, guarded: look, with: { document: Acme-StopQueue }, changes: [StartAutomationExecution], output: { ok: true } }
+- { like: automation, name: is not listed, guarded: look, with: { document: AWS-StopEC2Instance }, fails: ssm-automations }
 - like: contain role
   name: is not permitted
   guarded: look
