@@ -8,6 +8,7 @@ import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.catalogue.kubernetes.GetObject.Input;
 import dev.tasuki.catalogue.kubernetes.Kind;
+import dev.tasuki.catalogue.kubernetes.ReviewedKinds;
 import dev.tasuki.catalogue.kubernetes.object.KubernetesObject;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -22,13 +23,14 @@ public record GetObjectHandler(KubernetesClients clients)
   @Override
   public KubernetesObject read(Input input, Attempt attempt) {
     KubernetesClient client = clients.reading(attempt.call());
+    Optional<String> whole = ReviewedKinds.wholeVersion(input.apiVersion(), input.kind());
     Optional<Kind> known =
-        input.apiVersion().isEmpty()
+        whole.isEmpty()
             ? Optional.of(Kinds.known(contract().name(), input.kind()))
             : Optional.empty();
     ObjectPlace place =
         new ObjectPlace(
-            known.map(Kind::apiVersion).orElse(input.apiVersion()),
+            known.map(Kind::apiVersion).orElseGet(whole::orElseThrow),
             input.kind(),
             input.namespace(),
             input.name());

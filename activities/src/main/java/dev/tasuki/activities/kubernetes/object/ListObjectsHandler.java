@@ -9,6 +9,7 @@ import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.catalogue.kubernetes.Kind;
 import dev.tasuki.catalogue.kubernetes.ListObjects.Input;
 import dev.tasuki.catalogue.kubernetes.ListObjects.Output;
+import dev.tasuki.catalogue.kubernetes.ReviewedKinds;
 import dev.tasuki.catalogue.kubernetes.object.CustomObject;
 import dev.tasuki.catalogue.kubernetes.object.KubernetesObject;
 import dev.tasuki.problem.RunbookError;
@@ -18,6 +19,7 @@ import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Lists objects of a kind. */
@@ -33,10 +35,11 @@ public record ListObjectsHandler(KubernetesClients clients)
     ObjectReads.Wanted wanted =
         new ObjectReads.Wanted(
             input.namespace(), input.fields(), input.selector(), Math.toIntExact(input.limit()));
+    Optional<String> whole = ReviewedKinds.wholeVersion(input.apiVersion(), input.kind());
     List<KubernetesObject> items =
-        input.apiVersion().isEmpty()
+        whole.isEmpty()
             ? known(client, Kinds.known(contract().name(), input.kind()), wanted, input)
-            : custom(client, wanted, input);
+            : custom(client, whole.get(), wanted, input);
     return new Output(items.stream().sorted(BY_NAME).toList());
   }
 
@@ -51,14 +54,14 @@ public record ListObjectsHandler(KubernetesClients clients)
 
   /** Custom objects are kept whole, so their total size is limited. */
   private static List<KubernetesObject> custom(
-      KubernetesClient client, ObjectReads.Wanted wanted, Input input) {
+      KubernetesClient client, String apiVersion, ObjectReads.Wanted wanted, Input input) {
     AtomicLong kept = new AtomicLong();
     return new ObjectReads(client)
         .list(
-            ApiPaths.definition(client, input.apiVersion(), input.kind()),
+            ApiPaths.definition(client, apiVersion, input.kind()),
             wanted,
             object -> {
-              CustomObject custom = FlatObjects.custom(input.apiVersion(), input.kind(), object);
+              CustomObject custom = FlatObjects.custom(apiVersion, input.kind(), object);
               if (kept.addAndGet(Json.write(custom).length()) > KEPT_CHARACTERS) {
                 throw new RunbookException(
                     RunbookError.TARGET_INVALID,

@@ -8,6 +8,7 @@ import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.attempt.Look;
 import dev.tasuki.catalogue.kubernetes.Kind;
+import dev.tasuki.catalogue.kubernetes.ReviewedKinds;
 import dev.tasuki.catalogue.kubernetes.WaitFor.Input;
 import dev.tasuki.catalogue.kubernetes.WaitFor.Output;
 import dev.tasuki.problem.RunbookError;
@@ -78,8 +79,9 @@ public record WaitForHandler(KubernetesClients clients, InstantSource clock)
   }
 
   private ObjectPlace place(Input input) {
-    if (!input.apiVersion().isEmpty()) {
-      return new ObjectPlace(input.apiVersion(), input.kind(), input.namespace(), input.name());
+    Optional<String> whole = ReviewedKinds.wholeVersion(input.apiVersion(), input.kind());
+    if (whole.isPresent()) {
+      return new ObjectPlace(whole.get(), input.kind(), input.namespace(), input.name());
     }
     Kind kind = Kinds.known(contract().name(), input.kind());
     if (kind.namespaced() == input.namespace().isEmpty()) {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.ContractSchema;
+import dev.tasuki.catalogue.kubernetes.ReviewedKinds;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.util.Comparator;
@@ -100,14 +101,18 @@ public record ScriptedAnswer(
   private static void whole(String path, ObjectNode object, JsonNode call, Refusals refusals) {
     if (isWhole(call)) {
       ObjectNode shown =
-          WholeObjects.shown(call.path("apiVersion").asText(), call.path("kind").asText(), object);
+          WholeObjects.shown(wholeVersion(call).orElseThrow(), call.path("kind").asText(), object);
       refusals.differences(path, object, shown);
       object.setAll(shown);
     }
   }
 
   private static boolean isWhole(JsonNode call) {
-    return !call.path("apiVersion").asText().isEmpty();
+    return wholeVersion(call).isPresent();
+  }
+
+  private static Optional<String> wholeVersion(JsonNode call) {
+    return ReviewedKinds.wholeVersion(call.path("apiVersion").asText(), call.path("kind").asText());
   }
 
   private static JsonNode head(JsonNode item) {

@@ -8,7 +8,7 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** A Kubernetes object that is read with {@code apiVersion}, as a runbook sees it. */
+/** A Kubernetes object that is read whole, as a runbook sees it. */
 public final class WholeObjects {
   /** The API server's field of the metadata, which is often larger than the object. */
   public static final String MANAGED_FIELDS = "managedFields";

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /** The contract variants selected by the constant inputs {@code kind} and {@code apiVersion}. */
 final class KindVariants {
@@ -22,25 +23,38 @@ final class KindVariants {
 
   private KindVariants() {}
 
-  /** One for each kind that has a flat record. */
+  /** One for each built-in kind. The answer is its flat record, or else the whole object. */
   static List<Variant> variants(String verb, boolean many) {
-    return Arrays.stream(Kind.values())
+    return builtIn()
         .map(
-            kind ->
-                Variant.when(KIND, kind.word())
-                    .answers(answer(kind, many))
-                    .permissions(rule(kind.group(), kind.resource(), verb)))
+            row ->
+                read(row, verb)
+                    .answers(
+                        Kind.of(row.kind())
+                            .map(flat -> answer(flat, many))
+                            .orElseGet(() -> whole(many))))
         .toList();
   }
 
   /** The same of actions that answer something else than the object. */
   static List<Variant> reads(String verb) {
-    return Arrays.stream(Kind.values())
-        .map(
-            kind ->
-                Variant.when(KIND, kind.word())
-                    .permissions(rule(kind.group(), kind.resource(), verb)))
-        .toList();
+    return builtIn().map(row -> read(row, verb)).toList();
+  }
+
+  private static Stream<ReviewedKind> builtIn() {
+    return Stream.concat(
+            Arrays.stream(Kind.values()).flatMap(flat -> ReviewedKinds.find(flat.word()).stream()),
+            ReviewedKinds.all().stream())
+        .distinct();
+  }
+
+  private static Variant read(ReviewedKind row, String verb) {
+    return Variant.when(KIND, row.kind()).permissions(rule(row.group(), row.resource(), verb));
+  }
+
+  private static VariantAnswer whole(boolean many) {
+    VariantAnswer one = new VariantAnswer.Anything();
+    return many ? new VariantAnswer.ListOf("kubernetes.ListOfCustom", ITEMS, one) : one;
   }
 
   /** Likewise of custom resources. */
@@ -58,13 +72,7 @@ final class KindVariants {
     return new Variants.Open(
         API_VERSION,
         OTHERWISE,
-        constants ->
-            open(constants, verb)
-                .answers(
-                    verb.equals("list")
-                        ? new VariantAnswer.ListOf(
-                            "kubernetes.ListOfCustom", ITEMS, new VariantAnswer.Anything())
-                        : new VariantAnswer.Anything()));
+        constants -> open(constants, verb).answers(whole(verb.equals("list"))));
   }
 
   /** A kind with its API version, changed: what nobody reviewed is {@code dangerous}. */

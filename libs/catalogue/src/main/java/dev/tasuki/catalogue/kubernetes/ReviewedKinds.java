@@ -123,6 +123,18 @@ public final class ReviewedKinds {
     return ALL.stream().filter(row -> row.kind().equals(kind)).findFirst();
   }
 
+  /**
+   * Returns the API version in which a read answers the whole object. It is empty for a kind that
+   * is read as a flat record, or is unknown.
+   *
+   * @param given the version that the step gives, which may be empty
+   */
+  public static Optional<String> wholeVersion(String given, String kind) {
+    return given.isEmpty()
+        ? find(kind).filter(_ -> Kind.of(kind).isEmpty()).map(ReviewedKind::apiVersion)
+        : Optional.of(given);
+  }
+
   /** The kind of this group, in whatever version. */
   public static Optional<ReviewedKind> find(String apiVersion, String kind) {
     String group = ReviewedKind.group(apiVersion);

@@ -1,6 +1,7 @@
 package dev.tasuki.runbook.check.expression;
 
 import dev.tasuki.catalogue.ContractFacts;
+import dev.tasuki.catalogue.kubernetes.ReviewedKinds;
 import dev.tasuki.runbook.check.Outputs;
 import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.runbook.definition.Step;
@@ -281,7 +282,11 @@ public final class CloserTypes {
         && program
             .facts(action)
             .map(ContractFacts::constants)
-            .filter(constants -> constants.containsKey("apiVersion"))
+            .flatMap(
+                constants ->
+                    ReviewedKinds.wholeVersion(
+                        constants.getOrDefault("apiVersion", ""),
+                        constants.getOrDefault("kind", "")))
             .isPresent();
   }
 

@@ -4,10 +4,12 @@ import static dev.tasuki.activities.tests.kubernetes.Refusals.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.catalogue.Permission;
+import dev.tasuki.catalogue.kubernetes.GetObject;
 import dev.tasuki.catalogue.kubernetes.Kind;
 import dev.tasuki.catalogue.kubernetes.ListObjects;
 import dev.tasuki.catalogue.kubernetes.object.KubernetesObject;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.json.Json;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -51,6 +53,29 @@ class ReadHandlersIT {
                         List.of("app")))
                 .items())
         .hasSize(3);
+  }
+
+  @Test
+  void aBuiltInKindIsReadByItsNameAndASecretStaysHidden() {
+    HandlersOnCluster handlers = onCluster.adminHandlers();
+    shop.create(
+        "apiVersion: v1\nkind: Secret\nmetadata: { name: plain }\nstringData: { note: planted }");
+
+    assertThat(
+            Json.write(
+                handlers.output(
+                    GetObject.CONTRACT,
+                    new GetObject.Input("Secret", "", shop.namespace(), "plain"))))
+        .contains("plain")
+        .doesNotContain("planted", "cGxhbnRlZA");
+    assertThat(
+            handlers
+                .output(
+                    ListObjects.CONTRACT,
+                    new ListObjects.Input("PriorityClass", "", "", "", "", List.of()))
+                .items())
+        .extracting(KubernetesObject::name)
+        .contains("system-node-critical");
   }
 
   @Test
