@@ -5,6 +5,7 @@ import dev.cel.common.CelOverloadDecl;
 import dev.cel.common.types.ListType;
 import dev.cel.common.types.SimpleType;
 import dev.cel.runtime.CelFunctionBinding;
+import dev.tasuki.values.type.CompletedRecord;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -41,7 +42,7 @@ final class CompactFunction {
       fields.forEach((name, field) -> kept.put(name.toString(), compact(field, names)));
       kept.entrySet()
           .removeIf(field -> names.contains(field.getKey()) || isEmpty(field.getValue()));
-      return kept;
+      return CompletedRecord.of(kept, CompletedRecord.absentIn(fields));
     }
     return value instanceof List<?> items
         ? items.stream().map(item -> compact(item, names)).toList()

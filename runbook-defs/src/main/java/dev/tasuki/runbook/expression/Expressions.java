@@ -14,6 +14,7 @@ import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.type.CompletedRecord;
 import dev.tasuki.values.type.Values;
 import java.util.ArrayList;
 import java.util.List;
@@ -149,6 +150,12 @@ public final class Expressions {
       throw invalid(String.valueOf(jsonTree), Text.of("expression.absent"), null);
     }
     return Values.toJson(value);
+  }
+
+  /** Like {@link #renderTree}, for the inputs of an action. AWS gets no field that it left out. */
+  public static Object renderInputs(String action, Map<String, Object> with, Bindings bindings) {
+    Object inputs = renderNode(with, bindings);
+    return Values.toJson(action.equals("aws.call") ? CompletedRecord.asGiven(inputs) : inputs);
   }
 
   private static Object renderNode(Object node, Bindings bindings) {

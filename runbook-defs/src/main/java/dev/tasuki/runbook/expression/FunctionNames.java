@@ -25,6 +25,7 @@ public final class FunctionNames {
           "listed",
           "matches",
           "max",
+          "merge",
           "min",
           "optional.none",
           "optional.of",

@@ -23,8 +23,8 @@ import java.util.regex.Pattern;
  * What the language adds to CEL: {@code quantity("512Mi")} → double, {@code chunks(list, [1, 5])} →
  * waves of which the last size repeats, {@code json(text)}, {@code toJson(value)}, {@code
  * uuid(text)}, {@code tier("Tier 1")} → {@code "1"}, {@code listed(names, "none")}, {@link
- * CountedFunction}, {@link CompactFunction}, {@link FixChoiceFunction}, and those of {@link
- * ListFunctions}, {@link TimeFunctions} and {@link WordFunctions}.
+ * CountedFunction}, {@link CompactFunction}, {@link MergeFunction}, {@link FixChoiceFunction}, and
+ * those of {@link ListFunctions}, {@link TimeFunctions} and {@link WordFunctions}.
  */
 final class HouseFunctions {
   private static final Pattern QUANTITY =
@@ -54,6 +54,7 @@ final class HouseFunctions {
     List<CelFunctionDecl> all = new ArrayList<>(ListFunctions.declarations());
     all.addAll(WordFunctions.declarations());
     all.add(CompactFunction.declaration());
+    all.add(MergeFunction.declaration());
     all.add(CountedFunction.declaration());
     all.addAll(TimeFunctions.declarations());
     all.add(FixChoiceFunction.declaration());
@@ -105,6 +106,7 @@ final class HouseFunctions {
     List<CelFunctionBinding> bindings = new ArrayList<>(ListFunctions.bindings());
     bindings.addAll(WordFunctions.bindings());
     bindings.addAll(CompactFunction.bindings());
+    bindings.addAll(MergeFunction.bindings());
     bindings.addAll(CountedFunction.bindings());
     bindings.addAll(TimeFunctions.bindings());
     bindings.addAll(FixChoiceFunction.bindings());

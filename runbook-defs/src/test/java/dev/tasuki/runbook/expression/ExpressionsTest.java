@@ -84,6 +84,7 @@ final class ExpressionsTest {
         "steps.fleet.items[1].zone.orValue('none') == 'none'",
         "steps.fleet.items.map(n, n.name).join(', ') == 'n1, n2'",
         "compact([{'a': '', 'b': {'c': []}, 'd': 0, 'e': false, 'f': 1}], ['f']) == [{'d': 0, 'e': false}]",
+        "merge({'a': 1, 'b': {'c': 2, 'd': [3]}, 'e': 4}, {'b': {'d': []}, 'e': optional.none(), 'f': 0}) == {'a': 1, 'b': {'c': 2, 'd': []}, 'f': 0}",
         "compact({'at': timestamp(0), 'names': ['']}, []) == {'names': ['']}",
         "listed(['a', 'b'], 'none') == 'a, b' && listed([], 'none') == 'none'",
         "listed('a; b', 'none') == 'a; b' && listed('', 'none') == 'none'",

@@ -33,6 +33,7 @@ import dev.tasuki.sandbox.testing.result.CaseLog;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
+import dev.tasuki.values.type.AbsentFields;
 import dev.tasuki.workflows.lock.LockState;
 import dev.tasuki.workflows.lock.LockWorkflow;
 import dev.tasuki.workflows.run.TaskQueues;
@@ -206,6 +207,9 @@ final class SimulatedHandlers implements DynamicActivity {
       fields.forEach((field, value) -> output.put(String.valueOf(field), value));
     }
     Map<String, Object> given = asOfAWorker(path, call, facts, output);
+    if (facts.name().equals("aws.call")) {
+      given = AbsentFields.noted(given, says.output());
+    }
     boolean changes = facts.risk().changes();
     ledger.did(path, changes, call.input());
     return kept(

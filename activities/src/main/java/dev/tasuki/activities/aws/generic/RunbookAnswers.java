@@ -6,6 +6,7 @@ import dev.tasuki.catalogue.answer.AwsAnswers;
 import dev.tasuki.catalogue.aws.CallAws;
 import dev.tasuki.catalogue.value.AnswerCompletion;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.type.AbsentFields;
 import dev.tasuki.values.type.ValueType;
 import dev.tasuki.values.type.Values;
 import java.util.List;
@@ -26,7 +27,8 @@ final class RunbookAnswers {
     SortedMap<String, Object> shown = new TreeMap<>(Json.tree(tree));
     shown.put("requestIds", requestIds.stream().filter(id -> !id.isEmpty()).toList());
     // No constants: a field of AWS that is named "service" or "operation" is not the input.
-    return Json.tree(AnswerCompletion.complete(type(call), new TreeMap<>(), shown).answer());
+    return AbsentFields.noted(
+        Json.tree(AnswerCompletion.complete(type(call), new TreeMap<>(), shown).answer()), shown);
   }
 
   /** As a value of expressions. */

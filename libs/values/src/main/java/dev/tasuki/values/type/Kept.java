@@ -42,7 +42,12 @@ public final class Kept {
         SortedMap<String, Object> entries = new TreeMap<>();
         map.forEach((name, item) -> entries.put(String.valueOf(name), write(item)));
         boolean likeMarked = entries.keySet().stream().anyMatch(name -> name.startsWith(MARK));
-        yield likeMarked ? marked(MAP, entries) : entries;
+        if (likeMarked || !(map instanceof CompletedRecord)) {
+          yield likeMarked ? marked(MAP, entries) : entries;
+        }
+        SortedMap<String, Object> given = new TreeMap<>(entries);
+        given.keySet().removeAll(CompletedRecord.absentIn(map));
+        yield AbsentFields.noted(entries, given);
       }
       default -> value;
     };
@@ -61,7 +66,7 @@ public final class Kept {
         yield items;
       }
       case Map<?, ?> map when map.size() == 1 -> single(map);
-      case Map<?, ?> map -> entries(map);
+      case Map<?, ?> map -> entries(AbsentFields.restored(map));
       default ->
           Values.fromCel(json)
               .orElseThrow(
@@ -87,7 +92,7 @@ public final class Kept {
   private static SortedMap<String, Object> entries(Map<?, ?> map) {
     SortedMap<String, Object> values = new TreeMap<>();
     map.forEach((name, value) -> values.put(String.valueOf(name), read(value)));
-    return values;
+    return CompletedRecord.of(values, CompletedRecord.absentIn(map));
   }
 
   private static SortedMap<String, Object> marked(String mark, Object value) {

@@ -54,7 +54,7 @@ public final class Values {
         yield Collections.unmodifiableSortedMap(values);
       }
       case ValueType.Structure structure when json instanceof Map<?, ?> entries ->
-          structure(entries, structure);
+          structure(AbsentFields.restored(entries), structure);
       case ValueType.Text text -> throw mismatch(json, Text.of("value.kind.text"));
       case ValueType.Secret secret -> throw mismatch("…", Text.of("expected.secret.given"));
       case ValueType.Int whole -> throw mismatch(json, Text.of("expected.whole"));
@@ -76,7 +76,7 @@ public final class Values {
         values.put(field.name(), Optional.empty());
       }
     }
-    return Collections.unmodifiableSortedMap(values);
+    return CompletedRecord.of(values, CompletedRecord.absentIn(entries));
   }
 
   private static Object plain(Object json) {
@@ -128,7 +128,7 @@ public final class Values {
       // JSON of systems that write null for what is absent.
       value.ifPresent(known -> values.put(String.valueOf(entry.getKey()), known));
     }
-    return Optional.of(Collections.unmodifiableSortedMap(values));
+    return Optional.of(CompletedRecord.of(values, CompletedRecord.absentIn(map)));
   }
 
   /** A JSON value: durations and timestamps as ISO-8601 text, empty optionals left out. */

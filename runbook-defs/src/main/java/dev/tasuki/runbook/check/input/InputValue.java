@@ -218,7 +218,15 @@ final class InputValue {
         && !isMomentAsText(given, type)
         && !(holdsVariables()
             && (given instanceof ValueType.Int || given instanceof ValueType.Bool))) {
-      wrong(scalar, TypeText.of(given), type, Assignable.conversion(given, type));
+      Optional<PassedRecord> passed =
+          action.equals("aws.call") ? Optional.of(new PassedRecord(given, type)) : Optional.empty();
+      if (passed.filter(PassedRecord::fits).isEmpty()) {
+        wrong(
+            scalar,
+            TypeText.of(given),
+            type,
+            Assignable.conversion(given, type).or(() -> passed.flatMap(PassedRecord::hint)));
+      }
     }
   }
 

@@ -106,7 +106,7 @@ final class LostAttempts {
 
   /** Runs the runbook's own probe, a read, to find the outcome of a lost attempt. */
   private void probe(Node node, StepMemory step, Probe probe) {
-    SortedMap<String, Object> input = run.scope.render(node, probe.with());
+    SortedMap<String, Object> input = run.scope.render(node, probe.action(), probe.with());
 
     step.probe(
         run.call(

@@ -290,6 +290,12 @@ public final class StepBindings {
     return byName(Expressions.renderTree(templates, of(reader)));
   }
 
+  /** Renders the inputs of an action that a step or its probe calls. */
+  public SortedMap<String, Object> render(
+      Node reader, String action, SortedMap<String, Object> with) {
+    return byName(Expressions.renderInputs(action, with, of(reader)));
+  }
+
   /** The entries of a JSON object; none of any other value. */
   public static SortedMap<String, Object> byName(@Nullable Object json) {
     SortedMap<String, Object> entries = new TreeMap<>();

@@ -28,7 +28,10 @@ public final class StepTemplates {
     SortedMap<String, Object> changed = run.step(node).changed();
     SortedMap<String, Object> written = new TreeMap<>(with);
     written.keySet().removeAll(changed.keySet());
-    SortedMap<String, Object> input = run.scope.render(node, written);
+    SortedMap<String, Object> input =
+        node.step instanceof Step.Action step
+            ? run.scope.render(node, step.action(), written)
+            : run.scope.render(node, written);
     input.putAll(changed);
     return input;
   }

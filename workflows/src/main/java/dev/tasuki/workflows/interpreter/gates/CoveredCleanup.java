@@ -195,7 +195,8 @@ final class CoveredCleanup {
       }
       SortedMap<String, Object> one = new TreeMap<>();
       one.put("value", tree);
-      return Expressions.renderTree(one, seen) instanceof Map<?, ?> rendered
+      return Expressions.renderInputs(node.action().action(), one, seen)
+              instanceof Map<?, ?> rendered
           ? Optional.of(Optional.ofNullable(rendered.get("value")))
           : Optional.empty();
     } catch (RunbookException e) {

@@ -7,6 +7,7 @@ import dev.tasuki.runbook.input.FilledAnswer;
 import dev.tasuki.runs.signed.CommandRecord;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.type.AbsentFields;
 import dev.tasuki.values.type.Kept;
 import dev.tasuki.values.type.Values;
 import dev.tasuki.workflows.interpreter.context.Node;
@@ -109,6 +110,10 @@ final class DoneByHand {
     SortedMap<String, Object> filled = before(node);
     if (node.action().keep().isEmpty()) {
       filled.putAll(answer.typed(command.fields()));
+      if (!command.fields().isEmpty()) {
+        // The note counts fields by position, so it does not fit the changed answer.
+        filled.remove(AbsentFields.KEY);
+      }
       step.output = Optional.of(filled);
       return;
     }
