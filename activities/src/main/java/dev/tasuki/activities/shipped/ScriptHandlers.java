@@ -3,6 +3,7 @@ package dev.tasuki.activities.shipped;
 import dev.tasuki.activities.aws.call.AwsCalls;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.outbound.Systems;
+import dev.tasuki.activities.script.host.ListHostsHandler;
 import dev.tasuki.activities.script.output.ScriptRecorder;
 import dev.tasuki.activities.script.run.RunnerPlaces;
 import dev.tasuki.activities.script.run.ScriptServices;
@@ -16,6 +17,7 @@ import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.runs.payload.PayloadStore;
 import dev.tasuki.runs.payload.SharedStore;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -42,6 +44,8 @@ public final class ScriptHandlers {
             new RunnerPlaces(clusters, aws, systems, secrets),
             new ScriptSecrets(secrets, aws, clusters, handed),
             new ScriptRecorder(store, journal, handed, InstantSource.system()));
-    return services.handlers();
+    List<ActionHandler<?, ?>> handlers = new ArrayList<>(services.handlers());
+    handlers.add(new ListHostsHandler(access::runner, aws));
+    return List.copyOf(handlers);
   }
 }

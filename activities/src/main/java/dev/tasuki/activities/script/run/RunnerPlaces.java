@@ -4,6 +4,8 @@ import dev.tasuki.activities.aws.call.AwsCalls;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.outbound.Systems;
 import dev.tasuki.activities.script.ScriptPlace;
+import dev.tasuki.activities.script.ssh.SshPlaces;
+import dev.tasuki.activities.script.ssh.SshShells;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.catalogue.script.ScriptInput;
 import dev.tasuki.configuration.runner.JobRunner;
@@ -20,10 +22,12 @@ import dev.tasuki.values.message.Text;
 public final class RunnerPlaces implements ScriptPlaces {
   private final KubernetesClients clusters;
   private final AwsCalls aws;
+  private final SshPlaces hosts;
 
   public RunnerPlaces(KubernetesClients clusters, AwsCalls aws, Systems systems, Secrets secrets) {
     this.clusters = clusters;
     this.aws = aws;
+    this.hosts = new SshPlaces(new SshShells(systems.guard(), secrets::find), aws);
   }
 
   @Override
@@ -34,7 +38,9 @@ public final class RunnerPlaces implements ScriptPlaces {
 
       case SsmRunner _ -> throw unwritten(grant);
 
-      case SshRunner _ -> throw unwritten(grant);
+      case SshRunner runner -> {
+        return hosts.open(runner, grant, attempt);
+      }
     }
   }
 
