@@ -4,6 +4,7 @@ import dev.tasuki.activity.ActionHandler;
 import dev.tasuki.activity.DetachedHandler;
 import dev.tasuki.activity.PreparingHandler;
 import dev.tasuki.catalogue.ActionContract;
+import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -36,6 +37,10 @@ public final class HandlerList {
           && !(handler instanceof PreparingHandler || handler instanceof DetachedHandler)) {
         throw new IllegalArgumentException(
             action + " changes something; make its handler a PreparingHandler");
+      }
+      if (handler.contract().repeat() == Repeat.ATTACH && !(handler instanceof DetachedHandler)) {
+        throw new IllegalArgumentException(
+            action + " cannot have the repeat class attach, which is only for scripts");
       }
       if (byAction.put(action, handler) != null) {
         throw new IllegalArgumentException("two handlers exist for " + action);

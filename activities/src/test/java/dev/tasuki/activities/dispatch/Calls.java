@@ -5,6 +5,7 @@ import dev.tasuki.attempt.RunReference;
 import dev.tasuki.protocol.activity.Lineage;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
+import dev.tasuki.values.json.Json;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -51,6 +52,17 @@ public final class Calls {
   /** Of a run that began with another run id than it has now, or long ago. */
   public static ActionCall from(ActionCall call, Lineage lineage, List<String> cleared) {
     return copy(call, call.attempt(), lineage, cleared);
+  }
+
+  /** The call of a probe after a reset, when the run no longer knows its attempt group. */
+  public static ActionCall afterReset(ActionCall call) {
+    return with(call, "group", ActionCall.ANY_GROUP);
+  }
+
+  public static ActionCall with(ActionCall call, String field, Object value) {
+    SortedMap<String, Object> fields = new TreeMap<>(Json.tree(call));
+    fields.put(field, value);
+    return Json.convert(fields, ActionCall.class);
   }
 
   private static ActionCall copy(

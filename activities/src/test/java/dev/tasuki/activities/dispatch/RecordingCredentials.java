@@ -10,12 +10,14 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.trust.Proven;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Believes everything unless a test says otherwise, and records what it was asked. */
 final class RecordingCredentials implements Credentials {
   final List<String> asked = new ArrayList<>();
   boolean refusing;
   boolean aside;
+  List<String> approvers = List.of();
   boolean mayChangeTarget = true;
 
   @Override
@@ -29,7 +31,8 @@ final class RecordingCredentials implements Credentials {
   public Proven checkChange(ActionCall call, ContractFacts facts, Caller caller) {
     asked.add("change by " + facts.action());
     refuse();
-    return new Proven(aside, "ichiro");
+    return new Proven(
+        aside, "ichiro", approvers, Optional.empty(), Optional.empty(), Optional.empty());
   }
 
   @Override

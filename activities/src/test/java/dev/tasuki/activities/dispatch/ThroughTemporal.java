@@ -44,7 +44,7 @@ final class ThroughTemporal implements AutoCloseable {
                   .setHeartbeatTimeout(Duration.ofSeconds(5))
                   .setRetryOptions(RetryOptions.newBuilder().setMaximumAttempts(1).build())
                   .build())
-          .execute(activity, SortedMap.class, neverReset(arguments.get(0, SortedMap.class)));
+          .execute(activity, Object.class, neverReset(arguments.get(0, SortedMap.class)));
     }
 
     private static SortedMap<String, Object> neverReset(SortedMap<?, ?> call) {

@@ -65,6 +65,30 @@ class ApprovalCheckTest {
   }
 
   @Test
+  void factsThatApproversSawAreBoundAlthoughAnInputWasNotKnownYet() {
+    run.deferred.put("node", "${params.node}");
+    run.previewedEarly = true;
+    GateProof proof = run.approvedBy(Forgery.HANAKO);
+    allowed(proof);
+
+    run.facts.put("nodeUid", "u-2");
+    assertRefused(RunbookError.APPROVAL_UNPROVEN, () -> change(Optional.of(proof)));
+  }
+
+  @Test
+  void aCallThatNeedsNoApprovalMustStillBeAStepOfTheDefinition() {
+    Trust trust = run.trust(now);
+    assertThat(
+            trust.checkStep(run.call(Optional.empty()), run.contract(), run.caller()).approvers())
+        .isEmpty();
+
+    run.input.put("grace", "0s");
+    assertRefused(
+        RunbookError.RUN_UNPROVEN,
+        () -> trust.checkStep(run.call(Optional.empty()), run.contract(), run.caller()));
+  }
+
+  @Test
   void aSignatureThatWasCheckedOnceProvesNothingElse() {
     Trust trust = run.trust(now);
     Signed<DecisionRecord> good = Forgery.KEYS.signer().sign(run.decision(Forgery.HANAKO));

@@ -90,6 +90,9 @@ final class Forgery implements RunHistories {
   SortedMap<String, String> deferred = new TreeMap<>();
   Optional<Risk> raised = Optional.empty();
 
+  /** Approvers saw the facts although some inputs were not known yet. */
+  boolean previewedEarly;
+
   /** What this worker lets begin without an approval. */
   Optional<ContainFirst> contained = Optional.empty();
 
@@ -231,7 +234,13 @@ final class Forgery implements RunHistories {
   /** The step, and what would take the cordon back. */
   private DigestTree covered() {
     GateStep asked =
-        new GateStep(step, action, target, known(), deferred, deferred.isEmpty() ? facts : none());
+        new GateStep(
+            step,
+            action,
+            target,
+            known(),
+            deferred,
+            deferred.isEmpty() || previewedEarly ? facts : none());
     GateStep back =
         new GateStep(
             "act/cordon/undo",

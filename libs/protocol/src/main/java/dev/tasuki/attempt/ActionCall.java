@@ -78,6 +78,50 @@ public record ActionCall(
     next = List.copyOf(next);
   }
 
+  /** A call without an execution, as the tests of own actions construct it. */
+  public ActionCall(
+      SortedMap<String, Object> input,
+      Target target,
+      RunReference run,
+      Mode mode,
+      String step,
+      int group,
+      int attempt,
+      Optional<SortedMap<String, Object>> approvedFacts,
+      Optional<SortedMap<String, Object>> hint,
+      Optional<GateProof> approval,
+      Optional<Risk> risk,
+      Lineage lineage,
+      List<String> cleared,
+      Optional<Keeping> keeping,
+      List<Signed<CommandRecord>> changes,
+      Optional<Signed<CommandRecord>> pass,
+      Optional<Integer> turnedAway,
+      List<NextRead> next,
+      Optional<Instant> alertResolved) {
+    this(
+        input,
+        target,
+        run,
+        mode,
+        step,
+        group,
+        attempt,
+        approvedFacts,
+        hint,
+        approval,
+        risk,
+        lineage,
+        cleared,
+        keeping,
+        changes,
+        pass,
+        turnedAway,
+        next,
+        alertResolved,
+        Optional.empty());
+  }
+
   /** One whose whole answer is wanted. */
   public ActionCall(
       SortedMap<String, Object> input,

@@ -354,4 +354,15 @@ final class ScriptStepTest {
             .ended(RunState.DONE);
     assertThat(activities(world)).containsOnlyOnce("look").doesNotContain(RESERVE, SCRIPT);
   }
+
+  @Test
+  void aPlaceThatForgetsAStartIsNotBelieved() {
+    script()
+        .reports(SCRIPT, new ExecutionReport.Running(SECOND))
+        .reports(SCRIPT, new ExecutionReport.NeverBegan())
+        .go()
+        .pass(MINUTE)
+        .hasRan("s")
+        .state("s", StepState.UNKNOWN);
+  }
 }

@@ -118,7 +118,7 @@ public final class ScriptHandler<I extends Record & ScriptInput>
       }
       Duration time = execution.timeLeft().compareTo(WATCH) < 0 ? execution.timeLeft() : WATCH;
       return slots.watchOrPoll(
-          () -> watch.report(watch.await(time), Duration.ZERO),
+          () -> watch.report(watch.awaitWhileConnected(time), Duration.ZERO),
           () -> watch.report(watch.await(Duration.ZERO), POLL_PAUSE));
     }
   }

@@ -19,15 +19,19 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Polls one execution, passes its output on, and makes the step's result of its end. */
 final class ScriptWatch implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(ScriptWatch.class);
   private static final Duration POLL = Duration.ofSeconds(2);
   private static final Duration BETWEEN_POLLS = Duration.ofMillis(200);
 
   private final ScriptSession session;
   private final ScriptHandle handle;
   private final OutputRecording recording;
+  private boolean seenRunning;
   private long stdoutOffset;
   private long stderrOffset;
 
@@ -49,8 +53,24 @@ final class ScriptWatch implements AutoCloseable {
       if (!(seen.state() instanceof ScriptState.Running) || System.nanoTime() - end >= 0) {
         return seen.state();
       }
+      seenRunning = true;
       recording.publish();
       session.attempt.pause(BETWEEN_POLLS);
+    }
+  }
+
+  /**
+   * Like {@link #await}. A place that has answered before a break does not count as unreachable.
+   */
+  ScriptState awaitWhileConnected(Duration time) {
+    try {
+      return await(time);
+    } catch (RunbookException e) {
+      if (!seenRunning || !e.error().category().passing()) {
+        throw e;
+      }
+      LOG.info("The run will attach to its script on {} again: {}", handle.place(), e.getMessage());
+      return new ScriptState.Running();
     }
   }
 

@@ -60,7 +60,6 @@ final class Executions {
       step.turnAway();
       standstills.stopped(node, run.memory.pause.get());
     } else {
-      execution.deadline = Optional.of(run.now.plus(execution.limit));
       calls.start(node);
     }
   }
@@ -104,6 +103,9 @@ final class Executions {
 
   void follow(Node node) {
     ExecutionMemory execution = calls.execution(node);
+    if (execution.deadline.isEmpty()) {
+      execution.deadline = Optional.of(run.now.plus(execution.limit));
+    }
     if (!execution.stopping && (run.step(node).cancelling || calls.timeLeft(node).isZero())) {
       execution.stopping = true;
       execution.failures = 0;
@@ -135,6 +137,7 @@ final class Executions {
     step.began |= !(report instanceof ExecutionReport.NeverBegan);
     switch (report) {
       case ExecutionReport.Running running -> {
+        execution.seenRunning = true;
         forgetFailures(node);
         step.say(Text.EMPTY);
         followAfter(node, running.pause());
@@ -149,6 +152,8 @@ final class Executions {
         }
       }
       case ExecutionReport.Stopped it -> stopped(node, execution, it.why());
+      case ExecutionReport.NeverBegan _ when execution.seenRunning ->
+          lost(node, execution, Text.of("execution.forgotten"));
       case ExecutionReport.NeverBegan _ ->
           execution.startFailure.ifPresentOrElse(
               failure -> neverBegan(node, failure),

@@ -24,7 +24,8 @@ import java.util.function.Function;
 final class ChangeRows {
   private static final SortedMap<String, Risk> RISKS =
       words(EnumSet.complementOf(EnumSet.of(Risk.READ)));
-  private static final SortedMap<String, Repeat> REPEATS = words(EnumSet.allOf(Repeat.class));
+  private static final SortedMap<String, Repeat> REPEATS =
+      words(EnumSet.complementOf(EnumSet.of(Repeat.ATTACH)));
 
   private final String service;
   private final MappingReader root;

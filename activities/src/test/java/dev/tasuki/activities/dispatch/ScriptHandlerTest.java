@@ -1,0 +1,258 @@
+package dev.tasuki.activities.dispatch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tasuki.activities.script.PlaceDescription;
+import dev.tasuki.activity.SwitchedOff;
+import dev.tasuki.attempt.ActionAnswer;
+import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.attempt.Look;
+import dev.tasuki.attempt.ProbeAnswer;
+import dev.tasuki.catalogue.script.ReadScript;
+import dev.tasuki.catalogue.script.RunScript;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.protocol.activity.ActivityNames;
+import dev.tasuki.protocol.activity.Execution;
+import dev.tasuki.protocol.activity.ExecutionReport;
+import dev.tasuki.protocol.activity.FailureDetails;
+import dev.tasuki.record.Mode;
+import dev.tasuki.record.Target;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The activities of a script, called through Temporal and run by a real shell. */
+@EnabledOnOs(OS.LINUX)
+final class ScriptHandlerTest {
+  private static final String RUN = RunScript.NAME;
+  private static final String RESERVE = ActivityNames.reserveOf(RUN);
+  private static final String FOLLOW = ActivityNames.followOf(RUN);
+  private static final String PROBE = ActivityNames.probeOf(RUN);
+  private static final String APPEND = "echo once >> lines";
+  private static final Duration LIMIT = Duration.ofMinutes(2);
+
+  private final Path folder;
+  @AutoClose private final ScriptWorker worker;
+
+  ScriptHandlerTest(@TempDir Path folder) {
+    this.folder = folder;
+    this.worker = new ScriptWorker(folder, "state");
+  }
+
+  @Test
+  void aSecondStartRunsNothingAndTheResultStaysUntilItIsReleased() {
+    ActionCall call =
+        start(
+            script(
+                APPEND + "; echo \"n=$N\" >> \"$TASUKI_OUTPUT\"; echo said; exit 3",
+                Map.of(
+                    "env",
+                    Map.of("N", "7"),
+                    "outputs",
+                    Map.of("n", "int"),
+                    "exitCodes",
+                    List.of(0, 3))));
+    worker.temporal.call(RUN, call, ActionAnswer.class);
+
+    ExecutionReport report = follow(call);
+
+    assertThat(Json.write(report))
+        .contains("\"exitCode\":3", "\"n\":7", "said", "\"changed\":true");
+    assertThat(follow(call)).isEqualTo(report);
+    assertThat(folder.resolve("lines")).hasContent("once");
+    assertThat(release(at(call, Execution.Stage.OVER))).isTrue();
+    assertThat(follow(call)).isInstanceOf(ExecutionReport.Lost.class);
+  }
+
+  @Test
+  void aStartThatWasGivenUpCannotArriveLate() {
+    ActionCall call = reserve(script(APPEND));
+    assertThat(follow(call)).isEqualTo(new ExecutionReport.NeverBegan());
+
+    worker.temporal.call(RUN, call, ActionAnswer.class);
+
+    assertThat(follow(call)).isEqualTo(new ExecutionReport.NeverBegan());
+    assertThat(folder.resolve("lines")).doesNotExist();
+  }
+
+  @Test
+  void aFailureHasTheExitCodeAndTheLastOutput() {
+    assertThat(follow(start(script("echo 'disk full' >&2; exit 4"))))
+        .isInstanceOfSatisfying(
+            ExecutionReport.Failed.class,
+            failed ->
+                assertThat(failed.why().english())
+                    .isEqualTo("the script on app-1 ended with exit code 4: disk full"));
+  }
+
+  @Test
+  void aMissingOutputFailsAScriptThatHasRun() {
+    assertThat(follow(start(script("true", Map.of("outputs", Map.of("n", "int"))))))
+        .isInstanceOf(ExecutionReport.Failed.class);
+  }
+
+  @Test
+  void aLivingScriptIsNeitherRepeatedNorProbedNorCleanedUpAndCanBeStoppedDuringAPause() {
+    ActionCall unreserved = script("sleep 120", Map.of("probe", "exit 1"));
+    ActionCall call = start(unreserved);
+
+    assertRefused(RESERVE, Calls.with(unreserved, "group", 2), RunbookError.SCRIPT_RUNNING);
+    assertThat(Json.write(probe(Calls.afterReset(unreserved))))
+        .contains("execution.earlier-running");
+    assertThat(release(call)).isFalse();
+
+    worker.switches =
+        _ -> {
+          throw SwitchedOff.paused(1, Text.literal("paused"));
+        };
+    worker.credentials.approvers = List.of();
+    assertRefused(RUN, call, RunbookError.PAUSED);
+    assertThat(follow(at(call, Execution.Stage.STOPPING)))
+        .isInstanceOf(ExecutionReport.Stopped.class);
+  }
+
+  @Test
+  void afterAResetTheResultThatThePlaceStillHasCounts() {
+    ActionCall call = script(APPEND);
+    assertThat(probe(Calls.afterReset(call))).isInstanceOf(ProbeAnswer.CannotTell.class);
+    follow(start(call));
+    assertThat(probe(Calls.afterReset(call))).isInstanceOf(ProbeAnswer.Happened.class);
+  }
+
+  @Test
+  void aScriptIsNotLostJustBecauseItsRunnerNowLooksElsewhere() {
+    ActionCall call = start(script("true"));
+    follow(call);
+    try (ScriptWorker moved = new ScriptWorker(folder, "elsewhere")) {
+      assertThat(moved.temporal.failureOf(FOLLOW, call).code())
+          .isEqualTo(RunbookError.SCRIPT_RUNNING.id());
+    }
+  }
+
+  @Test
+  void anotherPlaceIdentityOrDetailVoidsTheApproval() {
+    ActionCall asked = script(APPEND, Map.of("probe", APPEND));
+    Look look = worker.temporal.call(ActivityNames.lookOf(RUN), asked, Look.class);
+    assertThat(look.facts()).containsOnlyKeys(RunScript.CONTRACT.approvalFacts());
+    ActionCall call = reserve(Calls.with(asked, "approvedFacts", look.facts()));
+    Map<String, String> details = worker.description.details();
+
+    for (PlaceDescription other :
+        List.of(
+            new PlaceDescription("app-2", "deploy", details),
+            new PlaceDescription("app-1", "root", details),
+            new PlaceDescription("app-1", "deploy", Map.of()))) {
+      worker.description = other;
+      assertRunsNothing(call, RunbookError.APPROVAL_STALE);
+    }
+  }
+
+  @Test
+  void neitherAScriptNorItsProbeRunsInADryRunInAPauseOrUnapproved() {
+    ActionCall call = reserve(script(APPEND, Map.of("probe", APPEND)));
+    assertRunsNothing(Calls.with(call, "mode", Mode.DRY_RUN), RunbookError.NOT_ALLOWED);
+
+    worker.switches =
+        _ -> {
+          throw SwitchedOff.paused(1, Text.literal("paused"));
+        };
+    assertRunsNothing(call, RunbookError.PAUSED);
+
+    worker.switches = _ -> {};
+    worker.credentials.approvers = List.of();
+    assertRunsNothing(call, RunbookError.NOT_LISTED);
+    assertRefused(
+        ActivityNames.reserveOf(ReadScript.NAME), script(APPEND), RunbookError.NOT_LISTED);
+  }
+
+  @Test
+  void theReservationOfAnotherStepIsRefused() {
+    assertRefused(
+        FOLLOW, Calls.with(reserve(script(APPEND)), "step", "other"), RunbookError.RUN_UNPROVEN);
+  }
+
+  @Test
+  void aMaskIsNotPassedOnAsAValue() {
+    assertRefused(
+        RESERVE,
+        script(APPEND, Map.of("env", Map.of("URL", "postgres://app:(hidden)@db"))),
+        RunbookError.INPUT_INVALID);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "echo n=1 >> $TASUKI_OUTPUT, happened",
+    "exit 0, cannot-tell",
+    "echo absent; exit 1, did-not-happen",
+    "echo Traceback >&2; exit 1, cannot-tell",
+    "exit 2, cannot-tell"
+  })
+  void aProbeSaysWhetherTheChangeHappened(String probe, String verdict) {
+    ActionCall call = script(APPEND, Map.of("probe", probe, "outputs", Map.of("n", "int")));
+
+    assertThat(Json.tree(probe(call))).containsEntry("probe", verdict);
+    assertThat(folder.resolve("lines")).doesNotExist();
+  }
+
+  private static ActionCall script(String text) {
+    return script(text, Map.of());
+  }
+
+  private static ActionCall script(String text, Map<String, Object> more) {
+    SortedMap<String, Object> input = new TreeMap<>(more);
+    input.putAll(Map.of("runner", "hosts", "script", text));
+    return Calls.with(Calls.of(input), "target", Target.none())
+        .about(new Execution(1, Optional.empty(), LIMIT, Execution.Stage.OPEN));
+  }
+
+  private static ActionCall at(ActionCall call, Execution.Stage stage) {
+    return call.about(
+        new Execution(1, call.execution().flatMap(Execution::reservation), LIMIT, stage));
+  }
+
+  private ActionCall reserve(ActionCall call) {
+    Execution.Reserved reserved = worker.temporal.call(RESERVE, call, Execution.Reserved.class);
+    return call.about(new Execution(1, Optional.of(reserved), LIMIT, Execution.Stage.OPEN));
+  }
+
+  private ActionCall start(ActionCall call) {
+    ActionCall reserved = reserve(call);
+    worker.temporal.call(RUN, reserved, ActionAnswer.class);
+    return reserved;
+  }
+
+  private ExecutionReport follow(ActionCall call) {
+    return worker.temporal.call(FOLLOW, call, ExecutionReport.class);
+  }
+
+  private ProbeAnswer probe(ActionCall call) {
+    return worker.temporal.call(PROBE, call, ProbeAnswer.class);
+  }
+
+  private boolean release(ActionCall call) {
+    return worker.temporal.call(ActivityNames.releaseOf(RUN), call, Boolean.class);
+  }
+
+  private void assertRunsNothing(ActionCall call, RunbookError code) {
+    List.of(RESERVE, RUN, PROBE).forEach(activity -> assertRefused(activity, call, code));
+    assertThat(folder.resolve("lines")).doesNotExist();
+  }
+
+  private void assertRefused(String activity, ActionCall call, RunbookError code) {
+    FailureDetails failure = worker.temporal.failureOf(activity, call);
+    assertThat(failure.code()).as("%s: %s", activity, failure.message()).isEqualTo(code.id());
+  }
+}

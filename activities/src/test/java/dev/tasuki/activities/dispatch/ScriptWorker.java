@@ -1,0 +1,99 @@
+package dev.tasuki.activities.dispatch;
+
+import dev.tasuki.activities.aws.sdk.SdkCalls;
+import dev.tasuki.activities.kubernetes.access.ConfiguredClusters;
+import dev.tasuki.activities.script.PlaceDescription;
+import dev.tasuki.activities.script.output.ScriptRecorder;
+import dev.tasuki.activities.script.run.ScriptServices;
+import dev.tasuki.activities.script.secret.HandedSecrets;
+import dev.tasuki.activities.script.secret.ScriptSecrets;
+import dev.tasuki.activities.script.shell.RemoteShell;
+import dev.tasuki.activities.script.shell.ShellPlace;
+import dev.tasuki.activities.script.shell.ShellResult;
+import dev.tasuki.activities.trust.RunnerAccess;
+import dev.tasuki.configuration.secret.Secrets;
+import dev.tasuki.protocol.journal.Journal;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** A worker whose one runner is a real shell in a folder of the test. */
+final class ScriptWorker implements AutoCloseable {
+  private static final String CONFIGURATION =
+      """
+    runners:
+      hosts:
+        ssh: { hosts: [app-1], known-hosts: known_hosts, state-directory: "%s" }
+        identities:
+          deploy: { user: deploy, key: env:DEPLOY }
+          look: { user: look, key: env:LOOK, reads: true }
+        runbooks: [node-replace]
+    """;
+
+  final RecordingCredentials credentials = new RecordingCredentials();
+  final ThroughTemporal temporal;
+  volatile Switches switches = _ -> {};
+  volatile PlaceDescription description =
+      new PlaceDescription("app-1", "deploy", Map.of("jump", "bastion"));
+
+  ScriptWorker(Path folder, String stateDirectory) {
+    credentials.approvers = List.of("hanako");
+    String state = folder.resolve(stateDirectory).toString();
+    ScriptServices services =
+        new ScriptServices(
+            new RunnerAccess(HandlersOfYaml.configuration(CONFIGURATION.formatted(state))),
+            (_, _, _) ->
+                new ShellPlace(new FolderShell(folder), () -> description, Optional.of(state)),
+            new ScriptSecrets(
+                Secrets.of(Map.of()),
+                SdkCalls.NONE,
+                new ConfiguredClusters(new TreeMap<>()),
+                HandedSecrets.NONE),
+            ScriptRecorder.NONE);
+    temporal =
+        new ThroughTemporal(
+            new ActionActivity(
+                new HandlerList(services.handlers(), Set.of()),
+                List.of(),
+                credentials,
+                change -> switches.check(change),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Journal.NONE));
+  }
+
+  @Override
+  public void close() {
+    temporal.close();
+  }
+
+  private record FolderShell(Path folder) implements RemoteShell {
+    @Override
+    public ShellResult run(byte[] program, Duration timeout, Runnable beforeSending) {
+      beforeSending.run();
+      try {
+        Path input = Files.write(Files.createTempFile(folder, "input", ""), program);
+        Path errors = Files.createTempFile(folder, "errors", "");
+        Process shell =
+            new ProcessBuilder("sh")
+                .directory(folder.toFile())
+                .redirectInput(input.toFile())
+                .redirectError(errors.toFile())
+                .start();
+        String output = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        return new ShellResult(shell.onExit().join().exitValue(), output, Files.readString(errors));
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+  }
+}
