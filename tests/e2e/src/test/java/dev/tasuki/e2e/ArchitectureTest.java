@@ -47,6 +47,8 @@ final class ArchitectureTest {
               "activity.ActionHandler",
               "activity.ApprovedFacts",
               "activity.Attempt",
+              // Internal, but the sealed ActionHandler can permit only types of its package.
+              "activity.DetachedHandler",
               "activity.Hand",
               "activity.HandlerContracts",
               "activity.Prepared",

@@ -72,7 +72,7 @@ public final class SampleRunbooks {
   }
 
   /** A runbook whose catalogue has a script that changes, and one that reads. */
-  static PinnedRunbook withScripts(Step... steps) {
+  public static PinnedRunbook withScripts(Step... steps) {
     SortedMap<String, ActionFacts> all = catalogue();
     Inverse none = new Inverse.NotNeeded("its author writes the undo");
     put(all, facts("script", Risk.DISRUPTIVE, Repeat.ATTACH, none));

@@ -365,4 +365,16 @@ final class ScriptStepTest {
         .hasRan("s")
         .state("s", StepState.UNKNOWN);
   }
+
+  @Test
+  void aLongScriptDoesNotKeepItsRunFromContinuingAsNew() {
+    World world =
+        script()
+            .hangs(FOLLOW)
+            .go()
+            .rest()
+            .endsWith(FOLLOW, new ExecutionReport.Running(Duration.ZERO))
+            .pass(MINUTE);
+    assertThat(activities(world)).containsExactly(RESERVE, SCRIPT, FOLLOW);
+  }
 }

@@ -11,6 +11,8 @@ import dev.tasuki.protocol.activity.Announcement;
 import dev.tasuki.protocol.activity.Canceller;
 import dev.tasuki.protocol.activity.EvidenceReference;
 import dev.tasuki.protocol.activity.EvidenceRequest;
+import dev.tasuki.protocol.activity.Execution;
+import dev.tasuki.protocol.activity.ExecutionReport;
 import dev.tasuki.protocol.activity.FailureDetails;
 import dev.tasuki.protocol.activity.NextAnswer;
 import dev.tasuki.protocol.activity.NextRead;
@@ -63,6 +65,10 @@ public final class ScriptedHandlers implements DynamicActivity {
 
   private final ConcurrentSkipListMap<String, RunbookError> failingAsNext =
       new ConcurrentSkipListMap<>();
+
+  /** What the next calls that follow a script find. After these, it has succeeded. */
+  final Queue<ExecutionReport> reports = new ConcurrentLinkedQueue<>();
+
   private volatile boolean slackDead;
 
   /** So many announcements are told to come back in ten minutes. */
@@ -144,6 +150,16 @@ public final class ScriptedHandlers implements DynamicActivity {
       SortedMap<String, Object> facts = new TreeMap<>();
       facts.put("uid", "u1");
       return new Look(facts, List.of("evicts 7 pods"), Fidelity.FULL);
+    }
+    if (ActivityNames.isReserve(name)) {
+      return new Execution.Reserved(call.step());
+    }
+    if (ActivityNames.isFollow(name)) {
+      return Optional.ofNullable(reports.poll())
+          .orElseGet(() -> new ExecutionReport.Succeeded(answerOf(name)));
+    }
+    if (ActivityNames.isRelease(name)) {
+      return true;
     }
     acted.add(call.step());
     hinted.add(call.hint());

@@ -21,8 +21,12 @@ final class ScriptNames {
   }
 
   /** A probe is never attached to again, since it must see the present. */
-  static String ofProbe() {
-    return "tasuki-probe-" + UUID.randomUUID();
+  static String ofProbe(ActionCall call) {
+    return probePrefix(call) + digits(UUID.randomUUID().toString(), 12);
+  }
+
+  static String probePrefix(ActionCall call) {
+    return "tasuki-probe-" + digits(prefix(call), 24) + "-";
   }
 
   static String digits(Object value, int count) {

@@ -1,5 +1,6 @@
 package dev.tasuki.activities.script.run;
 
+import dev.tasuki.activities.script.Reservation;
 import dev.tasuki.activities.script.ScriptState;
 import dev.tasuki.activities.script.output.RecordedOutput;
 import dev.tasuki.attempt.ActionCall;
@@ -56,7 +57,10 @@ final class ScriptProbe {
   }
 
   private ProbeAnswer run(String probe) {
-    ScriptHandle handle = session.reserve(ScriptNames.ofProbe(), TIME_LIMIT);
+    ActionCall call = session.attempt.call();
+    // A lost worker may have left an earlier probe of this step.
+    session.place.find(ScriptNames.probePrefix(call)).forEach(this::remove);
+    ScriptHandle handle = session.reserve(ScriptNames.ofProbe(call), TIME_LIMIT);
     try (ScriptWatch watch = session.watch(handle)) {
       session.start(handle, session.input.code().probeCommand(), probe, TIME_LIMIT);
       return watch.await(TIME_LIMIT) instanceof ScriptState.Ended ended
@@ -64,7 +68,7 @@ final class ScriptProbe {
           : new ProbeAnswer.CannotTell(
               Text.of("execution.probe-unfinished", TIME_LIMIT.toMinutes()));
     } finally {
-      remove(handle);
+      remove(handle.reservation());
     }
   }
 
@@ -85,16 +89,16 @@ final class ScriptProbe {
         : new ProbeAnswer.CannotTell(Text.of("execution.probe-without-outputs"));
   }
 
-  private void remove(ScriptHandle handle) {
+  private void remove(Reservation probe) {
     try {
-      if (session.place.stop(handle.reservation())) {
-        session.place.cleanUp(handle.reservation());
+      if (session.place.stop(probe)) {
+        session.place.cleanUp(probe);
       }
     } catch (RuntimeException e) {
       LOG.warn(
-          "The probe {} is left on {}: {}",
-          handle.reservation().name(),
-          handle.place(),
+          "The probe {} is left on the runner {}: {}",
+          probe.name(),
+          session.input.runner(),
           CauseText.of(e).english());
     }
   }
