@@ -52,6 +52,26 @@
 {{- (urlParse .).host | regexFind ":[0-9]+$" | trimPrefix ":" | default (ternary 443 80 (hasPrefix "https:" .)) -}}
 {{- end -}}
 
+{{/* As JSON, the ports that workers connect to for SSH runners. */}}
+{{- define "tasuki.sshPorts" -}}
+{{- $ports := list -}}
+{{- range .Values.config.runners -}}
+{{- with (default dict .).ssh -}}
+{{- $usual := default 22 (default . .jump).port | toString -}}
+{{- $hosts := .hosts -}}
+{{- if .jump -}}
+{{- $hosts = .jump.host -}}
+{{- else if get . "ec2-tags" -}}
+{{- $ports = append $ports $usual -}}
+{{- end -}}
+{{- range toStrings $hosts -}}
+{{- $ports = append $ports (regexFind ":[0-9]+$" . | trimPrefix ":" | default $usual) -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- uniq $ports | toJson -}}
+{{- end -}}
+
 {{/* The variable that keeps connections within the cluster away from the proxy. Takes [root, the pod's variables]. */}}
 {{- define "tasuki.noProxy" -}}
 {{- $config := (index . 0).Values.config -}}

@@ -83,6 +83,10 @@ spec:
       to:
         {{- toYaml . | nindent 8 }}
       {{- end }}
+    {{- range include "tasuki.sshPorts" $ | fromJsonArray }}
+    # The hosts of an SSH runner, or its jump host.
+    - ports: [{ port: {{ . }} }]
+    {{- end }}
     {{- range $.Values.config.alerts }}
     {{- with .poll }}
     # An Alertmanager that is polled.

@@ -38,24 +38,33 @@ type: kubernetes.io/service-account-token
 {{- range $document := regexSplit "(?m)^---" $text -1 }}
 {{- $role := fromYaml $document }}
 {{- $kind := default "" (dig "metadata" "name" "" $role) | splitList "-" | last }}
+{{- /* What runners need is a Role in their namespace. */}}
+{{- $namespace := dig "metadata" "namespace" "" $role }}
+{{- $type := empty $namespace | ternary "ClusterRole" "Role" }}
 {{- if or (and (eq $kind "read") $readers) (and (eq $kind "change") $changes) }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
-kind: ClusterRole
+kind: {{ $type }}
 metadata:
   name: {{ $name }}-{{ $kind }}
+  {{- with $namespace }}
+  namespace: {{ quote . }}
+  {{- end }}
   labels:
     {{- $labels | nindent 4 }}
 rules:
   {{- toYaml $role.rules | nindent 2 }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
-kind: ClusterRoleBinding
+kind: {{ $type }}Binding
 metadata:
   name: {{ $name }}-{{ $kind }}
+  {{- with $namespace }}
+  namespace: {{ quote . }}
+  {{- end }}
   labels:
     {{- $labels | nindent 4 }}
-roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: {{ $name }}-{{ $kind }} }
+roleRef: { apiGroup: rbac.authorization.k8s.io, kind: {{ $type }}, name: {{ $name }}-{{ $kind }} }
 subjects:
   {{- range (eq $kind "read" | ternary $readers (list (printf "%s-changes" $name))) }}
   - { kind: ServiceAccount, name: {{ . }}, namespace: {{ $.Release.Namespace }} }

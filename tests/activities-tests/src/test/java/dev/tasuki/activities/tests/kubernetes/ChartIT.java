@@ -91,6 +91,39 @@ class ChartIT {
         .hasSize(4);
   }
 
+  @Test
+  void runnersGetTheirPortsKeysAndRoles() throws IOException {
+    Path file =
+        Files.writeString(
+            folder.resolve("values.yaml"),
+            """
+            workers: [{ name: default, pools: [default], thisCluster: change, secrets: [ssh] }]
+            thisCluster:
+              roles: |
+                kind: Role
+                metadata: { name: tasuki-change, namespace: shop }
+                rules: [{ apiGroups: [""], resources: [pods/exec], verbs: [create] }]
+            config:
+              runners:
+                direct:
+                  ssh: { hosts: [app-1, "app-2:2200"], known-hosts: /run/secrets/ssh/known_hosts }
+                  identities: { deploy: { user: deploy, key: "file:/run/secrets/ssh/deploy" } }
+                  secrets: { password: "kubernetes:shop/db/password" }
+                tagged: { ssh: { ec2-tags: { Role: app }, port: 2201 } }
+                behind: { ssh: { hosts: [db-1], port: 2202, jump: { host: bastion, port: 2203 } } }
+            """);
+
+    assertThat(
+            new HelmChart(folder)
+                .template("tasuki", List.of(HelmChart.example("small"), file))
+                .ofSuccess())
+        .contains("{ port: 22 }", "{ port: 2200 }", "{ port: 2201 }", "{ port: 2203 }")
+        .containsOnlyOnce("mountPath: /run/secrets/ssh")
+        .containsPattern(
+            "kind: RoleBinding\\s+metadata:\\s+name: \\S+-change\\s+namespace: \"shop\"")
+        .doesNotContain("{ port: 2202 }", "ClusterRole");
+  }
+
   private List<String> checksums(String config) throws IOException {
     Path file = Files.writeString(folder.resolve("values.yaml"), "config: " + config);
     String text =
@@ -128,6 +161,8 @@ class ChartIT {
   @CsvSource(
       delimiter = '|',
       value = {
+        "config: { runners: { a: { secrets: { admin: s3cret } } } }     | admin",
+        "config: { runners: { a: { identities: { b: { passphrase: s3cret } } } } } | passphrase",
         "config: { slack: { bot-token: xoxb-1 } }                       | bot-token",
         "config: { alerts: { main: { tokens: [ s3cret ] } } }           | tokens",
         "config: { keys: { signing: { id: a, key: MC4CAQAw } } }        | key",
