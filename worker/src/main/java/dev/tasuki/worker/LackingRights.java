@@ -6,6 +6,7 @@ import dev.tasuki.activities.dispatch.EngineActivity;
 import dev.tasuki.activities.kubernetes.access.ClusterCheckup;
 import dev.tasuki.activities.kubernetes.access.ConfiguredClusters;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.runner.Runner;
 import dev.tasuki.configuration.targets.Account;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -15,6 +16,8 @@ import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.iam.LeastRights;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.runbook.runner.RunnerCalls;
+import dev.tasuki.runbook.runner.RunnerRoles;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.stream.Stream;
@@ -41,6 +44,7 @@ record LackingRights(
     RightsRequest request = configuration.keys().verifier().verify(sent.signed());
     Target target = request.target();
     var _ = new StepTargets(configuration).run(new TargetRequest(target.name()));
+    List<Runner> runners = RunnerCalls.runnersOf(request.runbook(), configuration.runners());
     return new RightsRequest.Lacking(
         Stream.concat(
                 Stream.ofNullable(configuration.clusters().get(target.name()))
@@ -48,7 +52,7 @@ record LackingRights(
                     .flatMap(
                         cluster ->
                             ClusterCheckup.brief(cluster, clusters, configuration.language())
-                                .lacking(request.roles())
+                                .lacking(request.roles(), RunnerRoles.of(runners, cluster.name()))
                                 .stream()),
                 Stream.ofNullable(configuration.accounts().get(target.account()))
                     .flatMap(account -> inAccount(account, request.runbook())))

@@ -40,7 +40,7 @@ public final class RunnerAccess {
     // The policy judged only who may start the outermost runbook.
     attempt.proven().root().ifPresent(root -> rules.checkRunbook(root.runbook()));
     Target target = attempt.call().target();
-    rules.checkTarget(target.isPlace() ? Optional.of(target.name()) : Optional.empty());
+    rules.checkTarget(target);
     checkAsConfigured(target);
     if (attempt.proven().occasion().filter(Occasion::drill).isPresent()) {
       checkForDrills(rules.runner(), target);

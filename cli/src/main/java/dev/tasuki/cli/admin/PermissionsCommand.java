@@ -17,6 +17,7 @@ import dev.tasuki.runbook.iam.RoleTemplates;
 import dev.tasuki.runbook.library.LeftOutRunbooks;
 import dev.tasuki.runbook.library.Library;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.runbook.runner.RunnerLines;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Severity;
@@ -26,6 +27,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -47,7 +49,7 @@ public final class PermissionsCommand extends LibraryCommand {
       description =
           "list: plain text (default). rbac: the ClusterRoles NAME-read and NAME-change, for"
               + " kubectl apply. iam: policies by account and identity. cloudformation, terraform:"
-              + " the roles of one account.")
+              + " the roles of one account. runners: the lines that allow their scripts in tasuki.yml.")
   Format format = Format.list;
 
   @Option(
@@ -62,13 +64,20 @@ public final class PermissionsCommand extends LibraryCommand {
       description = "Only this account of tasuki.yml.")
   Optional<String> account = Optional.empty();
 
+  @Option(
+      names = "--cluster",
+      paramLabel = "NAME",
+      description = "For rbac: the cluster whose runners get Roles.")
+  Optional<String> cluster = Optional.empty();
+
   /** In small letters, as it is typed. */
   enum Format {
     list,
     rbac,
     iam,
     cloudformation,
-    terraform
+    terraform,
+    runners
   }
 
   @Override
@@ -77,11 +86,12 @@ public final class PermissionsCommand extends LibraryCommand {
     terminal()
         .print(
             switch (format) {
-              case list -> list(calls());
-              case rbac -> rbac(ClusterRoles.of(calls()));
+              case list -> list(wanted());
+              case rbac -> rbac(wanted());
               case iam -> iam();
               case cloudformation -> RoleTemplates.indented(roles().cloudFormation()) + "\n";
               case terraform -> roles().terraform();
+              case runners -> runners(new RunnerLines(pinned(wanted())));
             });
     return ExitCode.DONE;
   }
@@ -116,8 +126,12 @@ public final class PermissionsCommand extends LibraryCommand {
     return shipped;
   }
 
-  private List<ContractFacts> calls() {
-    return wanted().stream().flatMap(runbook -> runbook.calls().stream()).toList();
+  private static List<PinnedRunbook> pinned(Collection<CheckedRunbook> wanted) {
+    return wanted.stream().map(CheckedRunbook::pin).toList();
+  }
+
+  private static List<ContractFacts> calls(Collection<CheckedRunbook> wanted) {
+    return wanted.stream().flatMap(runbook -> runbook.calls().stream()).toList();
   }
 
   private List<LeastRights> rights(boolean onlyOne) {
@@ -133,7 +147,7 @@ public final class PermissionsCommand extends LibraryCommand {
       throw wrongUsage(
           "cli.permissions.account", String.join(", ", configured.accounts().keySet()));
     }
-    List<PinnedRunbook> pinned = wanted().stream().map(CheckedRunbook::pin).toList();
+    List<PinnedRunbook> pinned = pinned(wanted());
     return meant.stream().map(one -> new LeastRights(configured, one, pinned)).toList();
   }
 
@@ -161,20 +175,33 @@ public final class PermissionsCommand extends LibraryCommand {
     return new RoleTemplates(rights);
   }
 
-  private String list(List<ContractFacts> calls) {
-    List<String> needs =
-        List.copyOf(
-            new TreeSet<>(
-                calls.stream()
-                    .flatMap(call -> call.permissions().stream())
-                    .flatMap(PermissionsCommand::withFurther)
-                    .map(PermissionsCommand::written)
-                    .toList()));
+  private String runners(RunnerLines lines) {
+    return output == Output.json ? Json.write(lines.byRunner()) + "\n" : lines.yaml();
+  }
+
+  private String list(Collection<CheckedRunbook> wanted) {
+    List<PinnedRunbook> pinned = pinned(wanted);
+    SortedSet<String> needs =
+        new TreeSet<>(
+            calls(wanted).stream()
+                .flatMap(call -> call.permissions().stream())
+                .flatMap(PermissionsCommand::withFurther)
+                .map(PermissionsCommand::written)
+                .toList());
+    configuration().ifPresent(file -> needs.addAll(RunnerPermissions.of(file, pinned).lines()));
     if (output == Output.json) {
       return Json.write(needs) + "\n";
     }
     List<String> said =
         needs.stream().map(need -> Text.ofContract(need).in(terminal().language())).toList();
+    RunnerLines lines = new RunnerLines(pinned);
+    if (!lines.byRunner().isEmpty()) {
+      return String.join("\n", said)
+          + "\n\n"
+          + text("cli.permissions.runners")
+          + "\n"
+          + lines.yaml();
+    }
     return needs.isEmpty() ? text("cli.permissions.none") + "\n" : String.join("\n", said) + "\n";
   }
 
@@ -186,12 +213,21 @@ public final class PermissionsCommand extends LibraryCommand {
     return Stream.concat(Stream.of(permission), further.stream().map(Permission.Iam::new));
   }
 
-  private String rbac(ClusterRoles roles) {
-    List<Map<String, Object>> manifests =
-        Stream.of(
-                ClusterRoles.manifest(name + "-read", roles.read()),
-                ClusterRoles.manifest(name + "-change", roles.change()))
-            .toList();
+  private List<Map<String, Object>> runnerRoles(
+      TasukiConfiguration file, Collection<CheckedRunbook> wanted) {
+    return RunnerPermissions.of(file, pinned(wanted))
+        .manifests(name, cluster)
+        .orElseThrow(
+            () ->
+                wrongUsage("cli.permissions.cluster", String.join(", ", file.clusters().keySet())));
+  }
+
+  private String rbac(Collection<CheckedRunbook> wanted) {
+    ClusterRoles roles = ClusterRoles.of(calls(wanted));
+    List<Map<String, Object>> manifests = new ArrayList<>();
+    manifests.add(ClusterRoles.manifest(name + "-read", roles.read()));
+    manifests.add(ClusterRoles.manifest(name + "-change", roles.change()));
+    configuration().ifPresent(file -> manifests.addAll(runnerRoles(file, wanted)));
     if (output == Output.json) {
       return Json.write(Map.of("apiVersion", "v1", "kind", "List", "items", manifests)) + "\n";
     }

@@ -21,9 +21,14 @@ import dev.tasuki.protocol.plan.UnapprovedChanges;
 import dev.tasuki.protocol.policy.AllowAdvice;
 import dev.tasuki.protocol.policy.Allowances;
 import dev.tasuki.protocol.policy.WorkloadFixes;
+import dev.tasuki.record.Target;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.library.Library;
+import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.runbook.runner.RunnerCalls;
+import dev.tasuki.runbook.runner.RunnerRefusals;
+import dev.tasuki.runbook.runner.RunnerRoles;
 import dev.tasuki.runs.signed.ContainFirst;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.values.message.Text;
@@ -93,6 +98,9 @@ public final class AllowCommand extends LibraryCommand {
                   members.stream().flatMap(id -> known(library, id).calls().stream()).toList())
               .change());
     }
+    Map<String, List<RunnerRoles>> ofRunners = new TreeMap<>();
+    allowed.forEach(
+        id -> ofRunners.put(id, runnerRoles(configuration, target, known(library, id).pin())));
     Map<List<String>, List<String>> byTargets = byTargets(library, allowed, target);
     SettingsFile.Edit edit =
         new SettingsFile(file, this)
@@ -112,17 +120,16 @@ public final class AllowCommand extends LibraryCommand {
                     ChangeIdentity.NAMESPACE + "/" + ChangeIdentity.ACCOUNT,
                     target.name())
                 + "\n");
-    rights.forEach(
-        (runbook, rules) -> {
-          terminal().print("\n  " + ChangeIdentity.roleOf(runbook) + "\n");
-          rules.forEach(
-              rule ->
-                  terminal()
-                      .print(
-                          "    "
-                              + PermissionsCommand.written(rule).replaceFirst("^kubernetes: ", "")
-                              + "\n"));
-        });
+    rights.forEach((runbook, rules) -> showRole(ChangeIdentity.roleOf(runbook), rules));
+    ofRunners.forEach(
+        (runbook, all) ->
+            all.stream()
+                .filter(roles -> !roles.rules().change().isEmpty())
+                .forEach(
+                    roles ->
+                        showRole(
+                            roles.namespace() + "/" + ChangeIdentity.roleOf(runbook),
+                            roles.rules().change())));
     terminal().print("\n");
     byTargets.forEach(
         (targets, ids) ->
@@ -139,12 +146,43 @@ public final class AllowCommand extends LibraryCommand {
     allowed.forEach(id -> showUnapproved(configuration, target, known(library, id)));
     confirm(yes, "cli.allow.confirm");
 
-    String secret = new ChangeIdentity(login, this).apply(rights);
+    String secret = new ChangeIdentity(login, this).apply(rights, ofRunners);
     SecretFile.folder(token.resolveSibling(""));
     SecretFile.replace(token, secret);
     edit.write();
     terminal().show(text("cli.allow.done", String.join(", ", rights.keySet())) + "\n");
     return ExitCode.DONE;
+  }
+
+  private void showRole(String name, List<Permission.Rbac> rules) {
+    terminal().print("\n  " + name + "\n");
+    for (Permission.Rbac rule : rules) {
+      terminal()
+          .print(
+              "    " + PermissionsCommand.written(rule).replaceFirst("^kubernetes: ", "") + "\n");
+    }
+  }
+
+  /**
+   * The operator allows scripts by editing their runner, so this command only says what is missing.
+   */
+  private List<RunnerRoles> runnerRoles(
+      TasukiConfiguration configuration, ClusterSettings cluster, PinnedRunbook runbook) {
+    TargetLookup targets = new TargetLookup(configuration);
+    Optional<Target> target =
+        Optional.of(targets.of(cluster))
+            .filter(_ -> runbook.definition().target() == TargetKind.CLUSTER);
+    List<String> refusals =
+        RunnerCalls.of(runbook, target, targets.all()).stream()
+            .filter(call -> !call.isOptional())
+            .flatMap(call -> RunnerRefusals.of(call, configuration.runners()).stream())
+            .map(refusal -> refusal.why().in(terminal().language()))
+            .distinct()
+            .toList();
+    if (!refusals.isEmpty()) {
+      throw new CliException(ExitCode.NO, String.join("\n", refusals));
+    }
+    return RunnerRoles.of(RunnerCalls.runnersOf(runbook, configuration.runners()), cluster.name());
   }
 
   private ClusterSettings target(TasukiConfiguration configuration) {
@@ -213,6 +251,11 @@ public final class AllowCommand extends LibraryCommand {
                     : text("cli.allow.unapproved", id))
                 + "\n");
     changes.forEach(change -> terminal().show("  " + change + "\n"));
+    RunnerCalls.of(runbook.pin()).stream()
+        .filter(call -> call.ungatedDigest().isPresent())
+        .map(call -> text("cli.allow.ungated-script", id, call.step(), call.runner()))
+        .distinct()
+        .forEach(line -> terminal().show(line + "\n"));
   }
 
   private String inWords(Step.Action step) {

@@ -6,6 +6,7 @@ import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.TerminalCommand;
 import dev.tasuki.configuration.targets.ClusterAccess;
+import dev.tasuki.runbook.runner.RunnerRoles;
 import dev.tasuki.sandbox.tools.SearchPath;
 import dev.tasuki.values.json.Json;
 import java.io.File;
@@ -34,7 +35,8 @@ record ChangeIdentity(ClusterAccess.Login.Kubeconfig administrator, TerminalComm
   }
 
   /** Applies the account and its roles with kubectl, and gives the account's token. */
-  String apply(Map<String, List<Permission.Rbac>> rights) throws IOException, InterruptedException {
+  String apply(Map<String, List<Permission.Rbac>> rights, Map<String, List<RunnerRoles>> ofRunners)
+      throws IOException, InterruptedException {
     List<Object> objects = new ArrayList<>();
     objects.add(object("Namespace", Map.of("name", NAMESPACE), Map.of()));
     objects.add(
@@ -56,26 +58,27 @@ record ChangeIdentity(ClusterAccess.Login.Kubeconfig administrator, TerminalComm
     rights.forEach(
         (runbook, rules) -> {
           objects.add(ClusterRoles.manifest(roleOf(runbook), rules));
-          objects.add(
-              Map.of(
-                  "apiVersion",
-                  "rbac.authorization.k8s.io/v1",
-                  "kind",
-                  "ClusterRoleBinding",
-                  "metadata",
-                  Map.of("name", roleOf(runbook)),
-                  "roleRef",
-                  Map.of(
-                      "apiGroup",
-                      "rbac.authorization.k8s.io",
-                      "kind",
-                      "ClusterRole",
-                      "name",
-                      roleOf(runbook)),
-                  "subjects",
-                  List.of(
-                      Map.of("kind", "ServiceAccount", "name", ACCOUNT, "namespace", NAMESPACE))));
+          objects.add(binding("ClusterRole", roleOf(runbook), Map.of("name", roleOf(runbook))));
         });
+    ofRunners.forEach(
+        (runbook, all) ->
+            all.forEach(
+                roles ->
+                    roles
+                        .changeRole(roleOf(runbook))
+                        .ifPresent(
+                            role -> {
+                              objects.add(role);
+                              objects.add(
+                                  binding(
+                                      "Role",
+                                      roleOf(runbook),
+                                      Map.of(
+                                          "name",
+                                          roleOf(runbook),
+                                          "namespace",
+                                          roles.namespace())));
+                            })));
     command
         .terminal()
         .print(
@@ -84,12 +87,39 @@ record ChangeIdentity(ClusterAccess.Login.Kubeconfig administrator, TerminalComm
                 "apply",
                 "--filename=-"));
     var _ =
-        kubectl("", "wait", "secret/" + ACCOUNT, "--for=jsonpath={.data.token}", "--timeout=2m");
+        kubectl(
+            "",
+            "wait",
+            "--namespace=" + NAMESPACE,
+            "secret/" + ACCOUNT,
+            "--for=jsonpath={.data.token}",
+            "--timeout=2m");
     return new String(
         Base64.getDecoder()
             .decode(
-                kubectl("", "get", "secret/" + ACCOUNT, "--output=jsonpath={.data.token}").strip()),
+                kubectl(
+                        "",
+                        "get",
+                        "--namespace=" + NAMESPACE,
+                        "secret/" + ACCOUNT,
+                        "--output=jsonpath={.data.token}")
+                    .strip()),
         StandardCharsets.UTF_8);
+  }
+
+  private static Map<String, Object> binding(
+      String kind, String role, Map<String, Object> metadata) {
+    return Map.of(
+        "apiVersion",
+        "rbac.authorization.k8s.io/v1",
+        "kind",
+        kind + "Binding",
+        "metadata",
+        metadata,
+        "roleRef",
+        Map.of("apiGroup", "rbac.authorization.k8s.io", "kind", kind, "name", role),
+        "subjects",
+        List.of(Map.of("kind", "ServiceAccount", "name", ACCOUNT, "namespace", NAMESPACE)));
   }
 
   private static Map<String, Object> object(
@@ -107,7 +137,7 @@ record ChangeIdentity(ClusterAccess.Login.Kubeconfig administrator, TerminalComm
             .orElseThrow(
                 () ->
                     new CliException(ExitCode.CANNOT_REACH, command.text("cli.allow.no-kubectl")));
-    List<String> line = new ArrayList<>(List.of(program.toString(), "--namespace=" + NAMESPACE));
+    List<String> line = new ArrayList<>(List.of(program.toString()));
     administrator.context().ifPresent(context -> line.add("--context=" + context));
     line.addAll(List.of(arguments));
     ProcessBuilder builder =

@@ -3,6 +3,7 @@ package dev.tasuki.configuration;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.configuration.runner.Runner;
 import dev.tasuki.incidents.rule.IncidentSeverity;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
@@ -80,6 +81,24 @@ final class ConfigurationWatchTest {
     assertThat(settled().needsRestart()).isEmpty();
     assertThat(configuration.people().members()).containsOnlyKeys("aiko");
     assertThat(told).hasSize(1);
+  }
+
+  @Test
+  void aRunnerIsAddedAndNarrowedWithoutARestart() throws IOException {
+    String runner =
+        """
+        runners:
+          hosts:
+            ssh: { hosts: [app-1], known-hosts: known_hosts }
+            identities: { deploy: { user: deploy, key: env:KEY } }
+            runbooks: [tidy, restart]
+        """;
+
+    assertThat(written(BOTH + runner).needsRestart()).isEmpty();
+    assertThat(written(BOTH + runner.replace("tidy, ", "")).refused()).isEmpty();
+    assertThat(configuration.runners().values())
+        .flatExtracting(Runner::runbooks)
+        .containsExactly("restart");
   }
 
   @Test

@@ -143,7 +143,7 @@ public enum RunbookError {
   SYSTEM_MISSING(
       "TSK345",
       REFUSED,
-      "A step needs a system that tasuki.yml does not name; nothing was started."),
+      "A step needs a system or runner that tasuki.yml does not provide; nothing was started."),
   AGENT_RATE("TSK349", REFUSED, "An AI agent has made as many runs and notes as it may for now."),
   INCIDENT_UNKNOWN("TSK350", USAGE, "No incident has this id, or the caller may not know of it."),
   INCIDENT_REFUSED(

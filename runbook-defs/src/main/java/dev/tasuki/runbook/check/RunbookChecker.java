@@ -6,6 +6,7 @@ import dev.tasuki.runbook.check.expression.ExpressionsFit;
 import dev.tasuki.runbook.check.input.GitEditsFit;
 import dev.tasuki.runbook.check.input.InputsFit;
 import dev.tasuki.runbook.check.input.NamesConfigured;
+import dev.tasuki.runbook.check.input.RunnersAllow;
 import dev.tasuki.runbook.check.input.RunsFit;
 import dev.tasuki.runbook.check.input.ScriptsFit;
 import dev.tasuki.runbook.check.input.TriggersFill;
@@ -118,6 +119,7 @@ public final class RunbookChecker {
     }
     configuration.ifPresent(known -> new NamesConfigured(known).check(subject));
     new GitEditsFit(configuration, linked.kind() == FileKind.RUNBOOK).check(subject);
+    configuration.ifPresent(known -> new RunnersAllow(known, NamedFiles.of(linked)).check(subject));
   }
 
   /** Adds the gates and forms of a runbook that nobody can answer under this configuration. */

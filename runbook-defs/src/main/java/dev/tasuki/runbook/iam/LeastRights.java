@@ -13,8 +13,10 @@ import dev.tasuki.configuration.targets.Account;
 import dev.tasuki.configuration.targets.ClusterSettings;
 import dev.tasuki.configuration.targets.Ring;
 import dev.tasuki.incidents.drill.Inject;
+import dev.tasuki.record.Target;
 import dev.tasuki.runbook.iam.AccountCalls.WrittenCall;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.runbook.runner.RunnerCalls;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -46,7 +48,11 @@ public final class LeastRights {
     SystemRights systems =
         new SystemRights(
             configuration, account, read, account.changeable() ? change : new IdentityRights());
+    RunnerRights runners = new RunnerRights(account, read, systems.change());
+    List<Target> targets = new TargetLookup(configuration).all();
     for (PinnedRunbook runbook : runbooks) {
+      RunnerCalls.runnersOf(runbook, configuration.runners())
+          .forEach(runner -> runners.add(runner, targets, runbook.definition().id()));
       // Nobody is to write or delete logs where no drill can be.
       if (runbook.definition().id().equals(Inject.PLANTS_LOGS)
           && !configuration.incidents().forDrills(account.name())) {

@@ -4,6 +4,7 @@ import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.runner.Runner;
 import dev.tasuki.configuration.targets.ClusterSettings;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -14,6 +15,9 @@ import dev.tasuki.record.Target;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.runbook.runner.RunnerCall;
+import dev.tasuki.runbook.runner.RunnerCalls;
+import dev.tasuki.runbook.runner.RunnerRefusals;
 import dev.tasuki.starter.library.NeededSystems;
 import dev.tasuki.starter.library.StartableRunbook;
 import dev.tasuki.starter.ring.OrganizationUnits;
@@ -79,13 +83,31 @@ public final class ConfiguredTargets {
   }
 
   /**
-   * Checks that a run which may change something has the systems that its steps need.
+   * Checks that a run which may change something has the systems and runners that its steps need.
    *
    * @throws RunbookException {@code SYSTEM_MISSING}
    */
   public void checkSystems(PinnedRunbook runbook, Target target, Mode mode) {
     if (mode == Mode.EXECUTE) {
       new NeededSystems(configuration.systems(), runbook, lookup::find).check(target);
+      RunnerCalls.of(runbook, Optional.of(target), all()).forEach(this::checkRunner);
+    }
+  }
+
+  /**
+   * Except in {@code tasuki server}, a worker may declare a runner that the starter's file lacks.
+   */
+  private void checkRunner(RunnerCall call) {
+    SortedMap<String, Runner> runners = configuration.runners();
+    if (call.isOptional()
+        || (!runners.containsKey(call.runner()) && configuration.temporal().database().isEmpty())) {
+      return;
+    }
+    List<RunnerRefusals.AtInput> refusals = RunnerRefusals.of(call, runners);
+    if (!refusals.isEmpty()) {
+      throw new RunbookException(
+          RunbookError.SYSTEM_MISSING,
+          Text.of("start.refused", call.step(), call.action(), refusals.getFirst().why()));
     }
   }
 

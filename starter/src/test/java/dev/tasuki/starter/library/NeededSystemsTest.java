@@ -2,6 +2,7 @@ package dev.tasuki.starter.library;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.tasuki.catalogue.StandardCatalogue;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -45,10 +47,24 @@ final class NeededSystemsTest {
     Path file =
         Files.writeString(
             folder.resolve("tasuki.yml"),
-            "systems: { hub: { kind: github, token: 'env:A', projects: { ops: acme/ops } } }");
+            """
+            systems: { hub: { kind: github, token: 'env:A', projects: { ops: acme/ops } } }
+            runners:
+              hosts:
+                ssh: { hosts: [app-1], known-hosts: known_hosts }
+                identities: { look: { user: look, key: env:B, reads: true } }
+                runbooks: [care]
+            """);
     new ConfiguredTargets(
             ConfigurationReader.read(file, new TreeMap<>()).configuration().orElseThrow())
         .checkSystems(runbook, Target.none(), mode);
+  }
+
+  @Test
+  void aRunWhoseScriptWouldBeRefusedDoesNotStart() {
+    assertThatThrownBy(
+            () -> start("action: script.read, with: { runner: hosts, script: df }", Mode.EXECUTE))
+        .hasMessageContainingAll("nothing was started", "runners.hosts.ungated");
   }
 
   @ParameterizedTest
@@ -75,6 +91,10 @@ final class NeededSystemsTest {
       strings = {
         "action: ticket.find, with: { project: ops }",
         "action: ticket.find, with: { project: '${run.id}' }",
+        "action: script.hosts, with: { runner: hosts }",
+        "action: script.read, with: { runner: hosts, script: df }, gate: Look",
+        "action: script.read, with: { runner: hosts, script: df }, on-failure: continue",
+        "action: script.read, with: { runner: only-on-a-worker, script: df }",
         "action: alert.state, on-failure: continue"
       })
   void aRunStartsIfItHasItsSystemsOrCanDoWithout(String step) {

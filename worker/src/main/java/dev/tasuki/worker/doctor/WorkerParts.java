@@ -6,6 +6,7 @@ import dev.tasuki.activities.aws.PresignedTokens;
 import dev.tasuki.activities.aws.SystemSigning;
 import dev.tasuki.activities.kubernetes.access.ClusterCheckup;
 import dev.tasuki.activities.kubernetes.access.ConfiguredClusters;
+import dev.tasuki.activities.kubernetes.access.RunnerRolesCheckup;
 import dev.tasuki.activities.outbound.Systems;
 import dev.tasuki.activities.shipped.SystemCheckup;
 import dev.tasuki.activities.slack.SlackApi;
@@ -21,9 +22,11 @@ import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.console.ConsoleLinks;
 import dev.tasuki.configuration.outbound.Outbound;
+import dev.tasuki.configuration.runner.Runner;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.configuration.systems.NamedSystem;
 import dev.tasuki.configuration.targets.Account;
+import dev.tasuki.configuration.targets.ClusterSettings;
 import dev.tasuki.configuration.targets.Pools;
 import dev.tasuki.journal.store.JournalCheckup;
 import dev.tasuki.journal.store.PayloadStores;
@@ -39,6 +42,7 @@ import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.iam.LeastRights;
 import dev.tasuki.runbook.library.Library;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.runbook.runner.RunnerRoles;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.namespace.Namespace;
 import dev.tasuki.workflows.namespace.TemporalCheckup;
@@ -48,6 +52,7 @@ import io.temporal.serviceclient.WorkflowServiceStubs;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -55,6 +60,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** Creates the same clients as a worker does, and the health checks that use them. */
 final class WorkerParts implements AutoCloseable {
@@ -162,8 +168,11 @@ final class WorkerParts implements AutoCloseable {
       Checkup checkup =
           system.has("url") ? ways.shown(read, () -> systems.systems().client(system).way()) : read;
       all.add(
-          system.targets().isEmpty() ? checkup : served(checkup.part(), poolOf(system), checkup));
+          system.targets().isEmpty()
+              ? checkup
+              : served(checkup.part(), poolOf(system.targets()), checkup));
     }
+    all.addAll(runners(pinned::join));
     all.addAll(seldomCalled(ways));
     configuration
         .telemetry()
@@ -180,6 +189,26 @@ final class WorkerParts implements AutoCloseable {
                         new Systems(configuration.systems(), secrets::find, outbound)),
                     language))
         .forEach(checkup -> all.add(served(checkup.part(), Optional.empty(), checkup)));
+    return all;
+  }
+
+  private List<Checkup> runners(Supplier<List<PinnedRunbook>> runbooks) {
+    List<Checkup> all = new ArrayList<>();
+    Collection<Runner> runners = configuration.runners().values();
+    for (Runner runner : runners) {
+      List<Checkup> own = new ArrayList<>();
+      own.add(new RunnerCheckup(configuration, runner, runbooks, secrets, language));
+      own.forEach(checkup -> all.add(served(checkup.part(), poolOf(runner.targets()), checkup)));
+    }
+    for (ClusterSettings cluster : configuration.clusters().values()) {
+      List<RunnerRoles> roles = RunnerRoles.of(runners, cluster.name());
+      if (!roles.isEmpty()) {
+        Checkup checkup =
+            new RunnerRolesCheckup(
+                ClusterCheckup.brief(cluster, clusters, language), roles, language);
+        all.add(served(checkup.part(), cluster.pool(), checkup));
+      }
+    }
     return all;
   }
 
@@ -209,10 +238,10 @@ final class WorkerParts implements AutoCloseable {
     return all;
   }
 
-  /** The pool of one of the system's targets, preferring a pool that this worker serves. */
-  private Optional<String> poolOf(NamedSystem system) {
+  /** The pool of one of these targets, preferring a pool that this worker serves. */
+  private Optional<String> poolOf(List<String> names) {
     TargetLookup targets = new TargetLookup(configuration);
-    return system.targets().stream()
+    return names.stream()
         .map(name -> targets.find(name).flatMap(Target::pool).orElse(Pools.DEFAULT))
         .max(Comparator.comparing(configuration.worker().pools()::contains));
   }

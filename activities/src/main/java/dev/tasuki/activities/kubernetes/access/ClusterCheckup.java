@@ -10,6 +10,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.doctor.Checkup;
 import dev.tasuki.protocol.doctor.Diagnosis;
+import dev.tasuki.runbook.runner.RunnerRoles;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.values.problem.ErrorText;
@@ -118,7 +119,7 @@ public final class ClusterCheckup implements Checkup {
    * @throws RunbookException {@code TARGET_TRANSIENT} on a timeout, which leaves the permissions
    *     unknown
    */
-  public List<String> lacking(ClusterRoles needed) {
+  public List<String> lacking(ClusterRoles needed, List<RunnerRoles> ofRunners) {
     List<String> found = new ArrayList<>();
     for (Identity identity :
         cluster.change().isPresent()
@@ -127,6 +128,7 @@ public final class ClusterCheckup implements Checkup {
       KubernetesClient client = clients.of(cluster.name(), identity);
       SelfReview self = new SelfReview(client);
       SortedSet<Right> rights = NeededRights.of(new TreeMap<>(Map.of("", needed)), identity).all();
+      ofRunners.forEach(one -> rights.addAll(NeededRights.ofRunners(one, identity)));
       try {
         rights.removeAll(self.held(rights));
         if (!rights.isEmpty()) {

@@ -2,6 +2,8 @@ package dev.tasuki.activities.kubernetes.access;
 
 import dev.tasuki.catalogue.Permission.Rbac;
 import dev.tasuki.catalogue.permission.ClusterRoles;
+import dev.tasuki.runbook.runner.RunnerRoles;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,8 +21,18 @@ import java.util.stream.Collectors;
  * @param byRunbook those that need nothing are not there
  */
 record NeededRights(SortedMap<String, SortedSet<Right>> byRunbook) {
-  /** One verb of one resource, or of one URL that begins with a slash. */
-  record Right(String verb, String group, String resource) implements Comparable<Right> {
+  /**
+   * One verb of one resource, or of one URL that begins with a slash.
+   *
+   * @param namespace empty for all
+   * @param name of the object; empty for all
+   */
+  record Right(String verb, String group, String resource, String namespace, String name)
+      implements Comparable<Right> {
+    Right(String verb, String group, String resource) {
+      this(verb, group, resource, "", "");
+    }
+
     @Override
     public int compareTo(Right other) {
       return toString().compareTo(other.toString());
@@ -28,7 +40,12 @@ record NeededRights(SortedMap<String, SortedSet<Right>> byRunbook) {
 
     @Override
     public String toString() {
-      return verb + " " + resource + (group.isEmpty() ? "" : "." + group);
+      return verb
+          + " "
+          + resource
+          + (group.isEmpty() ? "" : "." + group)
+          + (name.isEmpty() ? "" : "/" + name)
+          + (namespace.isEmpty() ? "" : " -n " + namespace);
     }
   }
 
@@ -42,6 +59,20 @@ record NeededRights(SortedMap<String, SortedSet<Right>> byRunbook) {
           }
         });
     return new NeededRights(byRunbook);
+  }
+
+  static List<Right> ofRunners(RunnerRoles roles, Identity identity) {
+    boolean reads = identity == Identity.READ;
+    List<Right> all = new ArrayList<>();
+    for (Right right : rights(reads ? roles.rules().read() : roles.rules().change())) {
+      all.add(new Right(right.verb(), right.group(), right.resource(), roles.namespace(), ""));
+    }
+    if (reads) {
+      roles
+          .secrets()
+          .forEach(name -> all.add(new Right("get", "", "secrets", roles.namespace(), name)));
+    }
+    return all;
   }
 
   private static SortedSet<Right> rights(List<Rbac> rules) {

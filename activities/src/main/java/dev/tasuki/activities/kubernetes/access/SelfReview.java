@@ -91,6 +91,8 @@ public final class SelfReview {
         .withNewResourceAttributes()
         .withVerb(right.verb())
         .withGroup(right.group())
+        .withNamespace(right.namespace())
+        .withName(right.name())
         .withResource(slash < 0 ? right.resource() : right.resource().substring(0, slash))
         .withSubresource(slash < 0 ? null : right.resource().substring(slash + 1))
         .endResourceAttributes()

@@ -71,7 +71,7 @@ class UnreachableClusterIT {
         assertThat(found.line()).contains("timed out").doesNotContain("no connection");
         ClusterRoles cordoning =
             ClusterRoles.of(List.of(CordonNode.CONTRACT.facts(new TreeMap<>())));
-        assertThatThrownBy(() -> checkup.lacking(cordoning))
+        assertThatThrownBy(() -> checkup.lacking(cordoning, List.of()))
             .hasFieldOrPropertyWithValue("error", RunbookError.TARGET_TRANSIENT);
       }
     }

@@ -112,7 +112,8 @@ public record ClusterRoles(List<Permission.Rbac> read, List<Permission.Rbac> cha
     return manifest;
   }
 
-  private static SortedMap<String, Object> rule(Permission.Rbac permission) {
+  /** One entry of a role's {@code rules}. */
+  public static SortedMap<String, Object> rule(Permission.Rbac permission) {
     SortedMap<String, Object> rule = new TreeMap<>();
     if (permission.resource().startsWith("/")) {
       rule.put("nonResourceURLs", List.of(permission.resource()));

@@ -2,6 +2,7 @@ package dev.tasuki.configuration.runner;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.Target;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.VisibleText;
@@ -37,13 +38,12 @@ public record RunnerRules(Runner runner) {
     }
   }
 
-  /** Checks the name of a step's cluster or account, which is absent if it has none. */
-  public void checkTarget(Optional<String> target) {
-    if (target.isEmpty() && !runner.targets().isEmpty()) {
+  public void checkTarget(Target target) {
+    if (!target.isPlace() && !runner.targets().isEmpty()) {
       throw refused(Text.of("runner.target.needed", runner.name(), listed(runner.targets())));
     }
-    if (target.isPresent() && !runner.targets().contains(target.get())) {
-      throw refused(Text.of("runner.target.unlisted", runner.name(), shown(target.get())));
+    if (target.isPlace() && !runner.targets().contains(target.name())) {
+      throw refused(Text.of("runner.target.unlisted", runner.name(), shown(target.name())));
     }
   }
 

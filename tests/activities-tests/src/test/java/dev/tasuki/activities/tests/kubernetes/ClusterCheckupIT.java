@@ -4,24 +4,35 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.activities.kubernetes.access.ClusterCheckup;
 import dev.tasuki.activities.kubernetes.access.ConfiguredClusters;
+import dev.tasuki.activities.kubernetes.access.RunnerRolesCheckup;
 import dev.tasuki.catalogue.Permission.Rbac;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.catalogue.permission.ClusterRoles;
 import dev.tasuki.configuration.targets.ClusterAccess;
 import dev.tasuki.configuration.targets.ClusterAccess.Login;
 import dev.tasuki.configuration.targets.ClusterSettings;
+import dev.tasuki.protocol.doctor.Checkup;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.runbook.library.Library;
+import dev.tasuki.runbook.runner.RunnerRoles;
 import dev.tasuki.sandbox.controlplane.ApiAccess;
+import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.values.json.Json;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,7 +50,12 @@ class ClusterCheckupIT {
         Library.load(List.of(), StandardCatalogue.get()).find(RUNBOOK).orElseThrow().calls());
   }
 
-  private List<Diagnosis> look(ApiAccess reads, ApiAccess changes) throws IOException {
+  private List<Diagnosis> look(ApiAccess reads, ApiAccess changes) {
+    return look(reads, changes, checkup -> checkup);
+  }
+
+  private List<Diagnosis> look(
+      ApiAccess reads, ApiAccess changes, Function<ClusterCheckup, Checkup> which) {
     ClusterSettings cluster =
         new ClusterSettings(
             "real",
@@ -54,15 +70,19 @@ class ClusterCheckupIT {
             Optional.empty());
     try (ConfiguredClusters clusters =
         new ConfiguredClusters(new TreeMap<>(Map.of("real", cluster)))) {
-      return new ClusterCheckup(cluster, clusters, () -> roles, Locale.ENGLISH).look();
+      return which.apply(new ClusterCheckup(cluster, clusters, () -> roles, Locale.ENGLISH)).look();
     }
   }
 
-  private ClusterAccess by(ApiAccess identity) throws IOException {
-    Path file = Files.createTempFile(folder, "kubeconfig", "");
-    return ClusterAccess.of(
-        new Login.Kubeconfig(
-            List.of(Files.writeString(file, identity.kubeconfig("c"))), Optional.empty()));
+  private ClusterAccess by(ApiAccess identity) {
+    try {
+      Path file = Files.createTempFile(folder, "kubeconfig", "");
+      return ClusterAccess.of(
+          new Login.Kubeconfig(
+              List.of(Files.writeString(file, identity.kubeconfig("c"))), Optional.empty()));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private static ApiAccess identity(String name, List<Rbac> rights) {
@@ -70,7 +90,52 @@ class ClusterCheckupIT {
   }
 
   @Test
-  void withTheLeastRolesOfARunbookAllIsWell() throws IOException {
+  void theRolesOfARunnerAreLookedForInItsNamespace() {
+    RunnerRoles wanted =
+        new RunnerRoles(
+            "default",
+            ClusterRoles.split(List.of(new Rbac("", "pods/exec", List.of("create")))),
+            List.of("db"));
+    Function<ClusterCheckup, Checkup> ofRunners =
+        cluster -> new RunnerRolesCheckup(cluster, List.of(wanted), Locale.ENGLISH);
+    ApiAccess reads = identity("runner-read", List.of());
+    ApiAccess changes = identity("runner-change", List.of());
+    assertThat(look(reads, changes, ofRunners).toString())
+        .contains("get secrets/db -n default", "create pods/exec -n default");
+
+    bind("runner-read", wanted.readRole("runner-read"));
+    bind("runner-change", wanted.changeRole("runner-change").orElseThrow());
+
+    assertThat(
+            Await.until(
+                Duration.ofMinutes(1),
+                () -> look(reads, changes, ofRunners).stream().noneMatch(Diagnosis::wrong)))
+        .isTrue();
+  }
+
+  private static void bind(String name, Map<String, Object> role) {
+    try (KubernetesClient admin =
+        new KubernetesClientBuilder()
+            .withConfig(
+                Config.fromKubeconfig(SharedControlPlane.running().admin().kubeconfig("real")))
+            .build()) {
+      admin.resource(Json.write(role)).create();
+      admin
+          .resource(
+              """
+            apiVersion: rbac.authorization.k8s.io/v1
+            kind: RoleBinding
+            metadata: { name: %1$s, namespace: default }
+            roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: %1$s }
+            subjects: [{ kind: ServiceAccount, name: %1$s, namespace: identities }]
+            """
+                  .formatted(name))
+          .create();
+    }
+  }
+
+  @Test
+  void withTheLeastRolesOfARunbookAllIsWell() {
     List<Diagnosis> found =
         look(identity("least", needed().read()), identity("least-changes", needed().change()));
     assertThat(found).noneMatch(Diagnosis::wrong);
@@ -84,7 +149,7 @@ class ClusterCheckupIT {
   }
 
   @Test
-  void oneRunbookThatLacksARightIsWrongThoughAnotherHasAllOfItsOwn() throws IOException {
+  void oneRunbookThatLacksARightIsWrongThoughAnotherHasAllOfItsOwn() {
     Rbac leases = new Rbac("coordination.k8s.io", "leases", List.of("deletecollection"));
     roles.put("lease-reset", new ClusterRoles(needed().read(), List.of(leases)));
 
@@ -101,7 +166,7 @@ class ClusterCheckupIT {
   }
 
   @Test
-  void whoLacksARightAndWhoMayGiveHimselfEveryOneIsTold() throws IOException {
+  void whoLacksARightAndWhoMayGiveHimselfEveryOneIsTold() {
     ApiAccess weak = identity("weak", List.of(new Rbac("", "pods", List.of("list"))));
     ApiAccess strong =
         identity(

@@ -1,0 +1,65 @@
+package dev.tasuki.runbook.check.input;
+
+import dev.tasuki.configuration.TargetLookup;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.runbook.check.NamedFiles;
+import dev.tasuki.runbook.check.Rule;
+import dev.tasuki.runbook.check.Subject;
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.outline.Outline;
+import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.runbook.parse.FileKind;
+import dev.tasuki.runbook.runner.RunnerCall;
+import dev.tasuki.runbook.runner.RunnerCalls;
+import dev.tasuki.runbook.runner.RunnerRefusals;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.Place;
+import dev.tasuki.values.problem.Problem;
+import java.util.HashSet;
+import java.util.Set;
+
+/**
+ * Finds the scripts that a worker with this tasuki.yml would refuse. They are warnings for the same
+ * reason as in {@link NamesConfigured}.
+ */
+public record RunnersAllow(TasukiConfiguration configuration, NamedFiles named) implements Rule {
+  @Override
+  public void check(Subject subject) {
+    // The caller of a block or guard decides its target and gate, and is what a runner lists.
+    if (subject.kind() != FileKind.RUNBOOK) {
+      return;
+    }
+    Set<Text> reported = new HashSet<>();
+    for (RunnerCall call :
+        RunnerCalls.of(
+            subject.definition(),
+            named.guards(),
+            named.runbooks(),
+            new TargetLookup(configuration).all())) {
+      for (RunnerRefusals.AtInput refusal : RunnerRefusals.of(call, configuration.runners())) {
+        if (reported.add(refusal.why())) {
+          subject.add(problem(subject, call, refusal));
+        }
+      }
+    }
+  }
+
+  /** What is written in another file is reported at the step that leads there. */
+  private static Problem problem(Subject subject, RunnerCall call, RunnerRefusals.AtInput refusal) {
+    PlacedStep own = call.path().getFirst();
+    while (Outline.block(own).isPresent()) {
+      own = Outline.block(own).orElseThrow();
+    }
+    if (own.step() instanceof Step.Action action && action.with().equals(call.with())) {
+      return Problem.warning(
+          RunbookError.NOT_LISTED,
+          subject.sources().keyPlace(action, "with", refusal.input()),
+          refusal.why());
+    }
+    Place place =
+        subject.sources().place(own.around().isEmpty() ? subject.definition() : own.step());
+    return Problem.warning(
+        RunbookError.NOT_LISTED, place, Text.of("runner.in-step", call.step(), refusal.why()));
+  }
+}

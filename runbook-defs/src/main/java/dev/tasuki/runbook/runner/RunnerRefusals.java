@@ -1,0 +1,89 @@
+package dev.tasuki.runbook.runner;
+
+import dev.tasuki.catalogue.script.ReadScript;
+import dev.tasuki.catalogue.script.ScriptRules;
+import dev.tasuki.configuration.runner.Runner;
+import dev.tasuki.configuration.runner.RunnerIdentity;
+import dev.tasuki.configuration.runner.RunnerRules;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Applies the worker's {@link RunnerRules} to those inputs of a call that are written out. */
+public final class RunnerRefusals {
+  private final RunnerCall call;
+  private final List<AtInput> found = new ArrayList<>();
+
+  /** Why a worker would refuse a call, and the input that this is about. */
+  public record AtInput(String input, Text why) {}
+
+  private RunnerRefusals(RunnerCall call) {
+    this.call = call;
+  }
+
+  public static List<AtInput> of(RunnerCall call, Map<String, Runner> runners) {
+    RunnerRefusals refusals = new RunnerRefusals(call);
+    refusals.check("runner", () -> refusals.checkAll(RunnerRules.of(runners, call.runner())));
+    return List.copyOf(refusals.found);
+  }
+
+  private void checkAll(RunnerRules rules) {
+    call.runbooks().forEach(id -> check("runner", () -> rules.checkRunbook(id)));
+    if (!call.targets().isEmpty()
+        && call.targets().stream()
+            .noneMatch(one -> rules.runner().targets().contains(one.name()))) {
+      check("runner", () -> rules.checkTarget(call.targets().getFirst()));
+    }
+    if (!ScriptRules.applyTo(call.action())) {
+      return;
+    }
+    check(
+        "identity",
+        () ->
+            checkSecrets(
+                rules,
+                rules.identity(call.literal("identity"), call.action().equals(ReadScript.NAME))));
+    RunnerRules.PLACE_INPUTS.stream()
+        .filter(call.with()::containsKey)
+        .forEach(input -> check(input, () -> rules.checkApplies(input)));
+    if (call.isKnown("host")) {
+      check("host", () -> rules.host(call.literal("host")));
+    }
+    if (call.isKnown("namespace") && call.isKnown("workload")) {
+      check(
+          "workload",
+          () ->
+              rules
+                  .workload(call.literal("namespace"), call.literal("workload"))
+                  .ifPresent(
+                      workload ->
+                          check(
+                              "container",
+                              () -> rules.container(workload, call.literal("container")))));
+    }
+    call.ungatedDigest().ifPresent(digest -> check("script", () -> rules.checkUngated(digest)));
+  }
+
+  private void checkSecrets(RunnerRules rules, RunnerIdentity identity) {
+    if (call.with().get("secrets") instanceof Map<?, ?> secrets) {
+      secrets.forEach(
+          (variable, value) ->
+              RunnerCall.literalText(value)
+                  .ifPresent(
+                      reference ->
+                          check(
+                              "secrets",
+                              () -> rules.checkSecret(identity, variable.toString(), reference))));
+    }
+  }
+
+  private void check(String input, Runnable rule) {
+    try {
+      rule.run();
+    } catch (RunbookException refused) {
+      found.add(new AtInput(call.with().containsKey(input) ? input : "runner", refused.text()));
+    }
+  }
+}
