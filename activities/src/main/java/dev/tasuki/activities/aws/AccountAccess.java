@@ -115,10 +115,11 @@ public final class AccountAccess implements AwsAccess {
       checkCaller(account, call, reading(attempt, account, call));
     }
     if (purpose != RequestPurpose.STOP
+        && purpose != RequestPurpose.RUNNER
         && (call.account().isEmpty() || !MESSAGES.contains(call.service()))) {
       limits.check(attempt, account, call, () -> own(account, call.region()), reads);
     }
-    if (attempt.call().mode() == Mode.DIAGNOSE) {
+    if (attempt.call().mode() == Mode.DIAGNOSE && purpose != RequestPurpose.RUNNER) {
       return reading(attempt, account, call);
     }
     AwsCredentials credentials =

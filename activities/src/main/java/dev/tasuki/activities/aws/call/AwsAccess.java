@@ -33,6 +33,8 @@ public interface AwsAccess {
     REHEARSAL,
     /** Stops what the attempt began, which no limit may hinder. */
     STOP,
+    /** A command for a runner's instance, as {@link AwsCalls#sendToRunner} describes it. */
+    RUNNER,
     CHANGE
   }
 

@@ -26,6 +26,13 @@ public interface AwsCalls {
   AwsAnswer change(Attempt attempt, AwsCall call);
 
   /**
+   * Sends a command to a runner's instance, once. It uses the identity that changes, even in a
+   * diagnosis, because the right to send one is root access. The caller checks the limits, which
+   * count for neither a reading script nor the supervision of a running one.
+   */
+  AwsAnswer sendToRunner(Attempt attempt, AwsCall call, Runnable fence);
+
+  /**
    * For a preview: checks the limits of a change, and sends it with {@code DryRun} where the
    * operation has that and the run does not only diagnose.
    *

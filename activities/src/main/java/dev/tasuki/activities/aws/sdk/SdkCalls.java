@@ -81,8 +81,17 @@ public final class SdkCalls implements AwsCalls, AutoCloseable {
   @Override
   public AwsAnswer change(Attempt attempt, AwsCall call) {
     AwsGrant grant = grant(attempt, call, RequestPurpose.CHANGE);
+    return audited(withToken(attempt, call), grant, attempt::fence);
+  }
+
+  @Override
+  public AwsAnswer sendToRunner(Attempt attempt, AwsCall call, Runnable fence) {
+    return audited(call, grant(attempt, call, RequestPurpose.RUNNER), fence);
+  }
+
+  private AwsAnswer audited(AwsCall call, AwsGrant grant, Runnable fence) {
     try {
-      AwsAnswer answer = send(withToken(attempt, call), grant, attempt::fence);
+      AwsAnswer answer = send(call, grant, fence);
       AuditIds.named(answer.requestId(), false);
       return answer;
     } catch (AwsError e) {

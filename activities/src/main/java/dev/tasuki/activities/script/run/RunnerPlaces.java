@@ -6,6 +6,7 @@ import dev.tasuki.activities.outbound.Systems;
 import dev.tasuki.activities.script.ScriptPlace;
 import dev.tasuki.activities.script.ssh.SshPlaces;
 import dev.tasuki.activities.script.ssh.SshShells;
+import dev.tasuki.activities.script.ssm.SsmPlace;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.catalogue.script.ScriptInput;
 import dev.tasuki.configuration.runner.JobRunner;
@@ -36,7 +37,9 @@ public final class RunnerPlaces implements ScriptPlaces {
       case JobRunner _ -> throw unwritten(grant);
       case PodRunner _ -> throw unwritten(grant);
 
-      case SsmRunner _ -> throw unwritten(grant);
+      case SsmRunner ssm -> {
+        return new SsmPlace(aws, attempt, grant, ssm);
+      }
 
       case SshRunner runner -> {
         return hosts.open(runner, grant, attempt);

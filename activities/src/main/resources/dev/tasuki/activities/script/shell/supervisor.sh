@@ -77,7 +77,7 @@ supervise() {
     setsid sh -s -- "$_dir" "$_umask" 3>"$_dir/stdout-pipe" 4>"$_dir/stderr-pipe"
   _code=$?
 
-  sync "$_dir/outputs"
+  sync "$_dir/outputs" "$_dir"/std???.*
   mv "$_dir/pending" "$_dir/exit.$_code"
   drain
   sync "$_dir" "$_dir"/std???.*

@@ -46,6 +46,7 @@ final class AccountUnderTest implements AutoCloseable {
   String approvedId = "123456789012";
   Mode mode = Mode.EXECUTE;
   Map<String, Object> input = Map.of("operation", "any");
+  Runnable duringPause = () -> {};
   private CountedTargets counted = CountedTargets.NONE;
   private int steps;
 
@@ -136,10 +137,11 @@ final class AccountUnderTest implements AutoCloseable {
             Optional.empty(),
             Optional.empty(),
             new Lineage(Optional.empty(), Instant.EPOCH),
-            List.of()));
+            List.of()),
+        () -> duringPause.run());
   }
 
-  private record ApprovedStep(ActionCall call) implements Attempt {
+  private record ApprovedStep(ActionCall call, Runnable duringPause) implements Attempt {
     @Override
     public Proven proven() {
       return new Proven(
@@ -158,7 +160,9 @@ final class AccountUnderTest implements AutoCloseable {
     }
 
     @Override
-    public void pause(Duration duration) {}
+    public void pause(Duration duration) {
+      duringPause.run();
+    }
   }
 
   @Override

@@ -228,6 +228,11 @@ final class InterruptedStep implements Attempt, AwsCalls, InstantSource {
   }
 
   @Override
+  public AwsAnswer sendToRunner(Attempt attempt, AwsCall call, Runnable fence) {
+    throw new AssertionError("a typed action must not bypass the limits: " + call);
+  }
+
+  @Override
   public AwsAnswer stop(Attempt by, AwsCall call) {
     return send(call, false, () -> account.calls().stop(by, call));
   }
