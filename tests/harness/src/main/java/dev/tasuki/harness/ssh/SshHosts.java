@@ -39,7 +39,7 @@ public final class SshHosts implements AutoCloseable {
     this.folder = folder.toAbsolutePath();
     this.programs =
         TestTools.fetchOpenssh(
-            new ToolsCache(home, System.getenv(), System.out::println, Locale.ENGLISH));
+            new ToolsCache(home, System.getenv(), _ -> {}, Locale.ENGLISH));
     Files.createDirectories(folder.resolve("sockets"));
     Files.createDirectories(folder.resolve("keys"));
     Files.writeString(knownHosts(), "");
