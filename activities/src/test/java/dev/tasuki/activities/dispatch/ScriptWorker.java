@@ -27,16 +27,6 @@ import java.util.TreeMap;
 
 /** A worker whose one runner is a real shell in a folder of the test. */
 final class ScriptWorker implements AutoCloseable {
-  private static final String CONFIGURATION =
-      """
-    runners:
-      hosts:
-        ssh: { hosts: [app-1], known-hosts: known_hosts, state-directory: "%s" }
-        identities:
-          deploy: { user: deploy, key: env:DEPLOY }
-          look: { user: look, key: env:LOOK, reads: true }
-        runbooks: [node-replace]
-    """;
 
   final RecordingCredentials credentials = new RecordingCredentials();
   final ThroughTemporal temporal;
@@ -47,9 +37,20 @@ final class ScriptWorker implements AutoCloseable {
   ScriptWorker(Path folder, String stateDirectory) {
     credentials.approvers = List.of("hanako");
     String state = folder.resolve(stateDirectory).toString();
+    String yaml =
+        """
+    runners:
+      hosts:
+        ssh: { hosts: [app-1], known-hosts: known_hosts, state-directory: "%s" }
+        identities:
+          deploy: { user: deploy, key: env:DEPLOY }
+          look: { user: look, key: env:LOOK, reads: true }
+        runbooks: [node-replace]
+    """
+            .formatted(state);
     ScriptServices services =
         new ScriptServices(
-            new RunnerAccess(HandlersOfYaml.configuration(CONFIGURATION.formatted(state))),
+            new RunnerAccess(HandlersOfYaml.configuration(yaml)),
             (_, _, _) ->
                 new ShellPlace(new FolderShell(folder), () -> description, Optional.of(state)),
             new ScriptSecrets(

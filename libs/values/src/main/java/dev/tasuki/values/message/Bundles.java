@@ -93,6 +93,7 @@ final class Bundles {
           "kubeconfig",
           "script-pods",
           "script-output",
+          "script-shell",
           "ssh",
           "temporal",
           "effects",
