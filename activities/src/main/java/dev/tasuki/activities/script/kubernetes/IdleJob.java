@@ -11,6 +11,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
@@ -78,7 +79,8 @@ record IdleJob(ScriptNamespace namespace, String name) {
       if (pod.isPresent() && isReady(pod.get(), main)) {
         return ContainerInstance.of(pod.get(), main);
       }
-      String obstacle = pod.isPresent() ? obstacle(pod.get()) : refusal(job);
+      String reported = pod.map(IdleJob::obstacle).orElse("");
+      String obstacle = reported.isEmpty() ? warning(pod.isPresent() ? pod.get() : job) : reported;
       if (mayChooseUser
           && Containers.refusedAsRoot(obstacle)
           && job.getSpec().getTemplate().getSpec().getSecurityContext().getRunAsUser() == null) {
@@ -88,7 +90,8 @@ record IdleJob(ScriptNamespace namespace, String name) {
         continue;
       }
       Instant now = clock.instant();
-      if (obstacle.isEmpty() || waitsForCapacity(obstacle)) {
+      // A pod's warning stays after its cause has gone, so it explains a wait but does not end it.
+      if (obstacle.isEmpty() || mayTakeLong(obstacle) || (pod.isPresent() && reported.isEmpty())) {
         faultless = now;
       }
       Text state =
@@ -165,7 +168,8 @@ record IdleJob(ScriptNamespace namespace, String name) {
                         || Containers.exitCode(pod, status.getName()) == 0);
   }
 
-  private static boolean waitsForCapacity(String obstacle) {
+  /** An autoscaler may add a node, and another pod may free the quota. */
+  private static boolean mayTakeLong(String obstacle) {
     return obstacle.startsWith("Unschedulable")
         || obstacle.startsWith("SchedulingGated")
         || obstacle.contains("exceeded quota");
@@ -189,11 +193,11 @@ record IdleJob(ScriptNamespace namespace, String name) {
         .orElse("");
   }
 
-  /** Only an event says why admission refuses a Job's pod. */
-  private String refusal(Job job) {
+  /** Only an event says why admission refuses a Job's pod, or why a volume is not mounted. */
+  private String warning(HasMetadata object) {
     return Listing.all(
             namespace.reading().v1().events().inNamespace(namespace.name()),
-            "reason=FailedCreate,involvedObject.uid=" + job.getMetadata().getUid(),
+            "type=Warning,involvedObject.uid=" + object.getMetadata().getUid(),
             "",
             ScriptNamespace.MOST_OBJECTS)
         .reversed()

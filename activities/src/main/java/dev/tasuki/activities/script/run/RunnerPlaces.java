@@ -4,6 +4,7 @@ import dev.tasuki.activities.aws.call.AwsCalls;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.outbound.Systems;
 import dev.tasuki.activities.script.ScriptPlace;
+import dev.tasuki.activities.script.kubernetes.PodPlace;
 import dev.tasuki.activities.script.ssh.SshPlaces;
 import dev.tasuki.activities.script.ssh.SshShells;
 import dev.tasuki.activities.script.ssm.SsmPlace;
@@ -34,8 +35,12 @@ public final class RunnerPlaces implements ScriptPlaces {
   @Override
   public ScriptPlace open(RunnerGrant grant, ScriptInput input, Attempt attempt) {
     switch (grant.runner().place()) {
-      case JobRunner _ -> throw unwritten(grant);
-      case PodRunner _ -> throw unwritten(grant);
+      case JobRunner runner -> {
+        return PodPlace.inJob(clusters, runner, grant, attempt);
+      }
+      case PodRunner runner -> {
+        return PodPlace.inWorkload(clusters, runner, grant, input.pod(), attempt);
+      }
 
       case SsmRunner ssm -> {
         return new SsmPlace(aws, attempt, grant, ssm);
