@@ -55,6 +55,8 @@ final class Spacing {
     LoadSettings settings =
         LoadSettings.builder()
             .setUseMarks(true)
+            // The parser fails if a surrogate pair straddles the end of its buffer.
+            .setBufferSize(source.content().length() + 1)
             .setCodePointLimit(2 * SourceText.MAXIMUM_BYTES)
             .build();
     List<Event> events = new ArrayList<>();

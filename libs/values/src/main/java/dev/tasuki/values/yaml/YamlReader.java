@@ -31,6 +31,8 @@ public final class YamlReader {
           LoadSettings.builder()
               .setLabel(source.file())
               .setUseMarks(true)
+              // The parser fails if a surrogate pair straddles the end of its buffer.
+              .setBufferSize(source.content().length() + 1)
               .setCodePointLimit(SourceText.MAXIMUM_BYTES)
               .build();
       Iterator<Event> events = new Parse(settings).parseString(source.content()).iterator();
