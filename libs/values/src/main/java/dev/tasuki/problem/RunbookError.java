@@ -53,7 +53,10 @@ public enum RunbookError {
   INPUT_INVALID(
       "TSK205", AUTHOR, "An input of an action is missing, unknown, or of the wrong type."),
   GATE_MISSING("TSK206", AUTHOR, "A disruptive step has no approval gate around it."),
-  VERIFY_MISSING("TSK207", AUTHOR, "No read with until follows a disruptive step."),
+  VERIFY_MISSING(
+      "TSK207",
+      AUTHOR,
+      "Neither a read with until nor a checked command follows a disruptive step."),
   UNDO_MISSING("TSK208", AUTHOR, "A change says neither how it is undone nor why it cannot be."),
   KEY_MISPLACED("TSK209", AUTHOR, "A key that this kind of step does not take."),
   TRIGGER_INCOMPLETE(

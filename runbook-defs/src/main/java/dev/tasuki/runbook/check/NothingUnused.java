@@ -1,7 +1,9 @@
 package dev.tasuki.runbook.check;
 
+import dev.tasuki.catalogue.script.ReadScript;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.Cover;
+import dev.tasuki.runbook.definition.OnFailure;
 import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.expression.Reference;
@@ -107,7 +109,11 @@ final class NothingUnused implements Rule {
             && subject.body().stream()
                 .map(PlacedStep::step)
                 .anyMatch(FindingDiagnosed::endsWithFinding);
-    boolean works = action.waits() || action.evidence().isPresent() || shown;
+    boolean checksExitCode =
+        action.action().equals(ReadScript.NAME)
+            && !action.with().containsKey("outputs")
+            && action.head().onFailure() != OnFailure.CONTINUE;
+    boolean works = checksExitCode || action.waits() || action.evidence().isPresent() || shown;
     boolean named =
         action.head().named()
             && (read.contains(new Reference("steps", action.name()))

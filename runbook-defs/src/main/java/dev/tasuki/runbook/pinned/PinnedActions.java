@@ -53,7 +53,10 @@ public final class PinnedActions {
   }
 
   private static ActionFacts general(ActionContract<?, ?> contract) {
-    ContractSchema schema = ContractSchema.of(contract);
+    ContractSchema schema =
+        contract.variants().isEmpty()
+            ? contract.facts(new TreeMap<>()).schema()
+            : ContractSchema.of(contract);
     return new ActionFacts(
         contract.name(),
         contract.risk(),

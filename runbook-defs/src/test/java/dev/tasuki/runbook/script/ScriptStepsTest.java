@@ -15,11 +15,14 @@ import dev.tasuki.runbook.check.FilesChecker;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.expression.Bindings;
 import dev.tasuki.runbook.expression.Expressions;
+import dev.tasuki.runbook.format.Formatter;
 import dev.tasuki.runbook.input.ChangedInputs;
 import dev.tasuki.runbook.input.Inputs;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problem;
+import dev.tasuki.values.problem.Problems;
+import dev.tasuki.values.yaml.SourceText;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -134,6 +137,45 @@ class ScriptStepsTest {
         .asString()
         .contains(error)
         .doesNotContain("hunter2");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"echo ", "echo  "})
+  void emojiAreReadWhereverTheyStand(String start) {
+    String script = start + "🙂".repeat(2000);
+    String runbook = reading("script: " + script);
+    assertThat(ScriptRunbooks.scripts(check(runbook))).containsExactly(script);
+    assertThat(Formatter.format(new SourceText("a.yaml", runbook), new Problems()))
+        .contains(runbook);
+  }
+
+  @Test
+  void aScriptThatOnlyChecksNeedsNoReader() {
+    String inputs = "script: date, host: '${params.host}', env: { DIR: '${params.dir}' }";
+    assertThat(check(reading(inputs)).problems()).isEmpty();
+    assertThat(check(reading(inputs + ", outputs: { a: int }")).problems())
+        .extracting(Problem::code)
+        .containsExactly(RunbookError.UNUSED);
+  }
+
+  @Test
+  void aScriptNeitherHasNorIsTheProbeOfAStep() {
+    String probe =
+        "\n    probe: { action: script.read, with: { runner: a, script: date }, happened: result.truncated }";
+    assertThat(
+            errors(
+                check(
+                    CHANGE
+                        + "    action: script.run\n    with: { runner: a, script: date }"
+                        + probe)))
+        .singleElement()
+        .asString()
+        .contains("probeFile");
+    assertThat(
+            errors(check(CHANGE + "    action: kubernetes.cordon\n    with: { node: a }" + probe)))
+        .singleElement()
+        .asString()
+        .contains("probe of another action");
   }
 
   @Test

@@ -10,6 +10,7 @@ import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.catalogue.answer.ScriptedAnswer;
 import dev.tasuki.catalogue.aws.state.ComposedRead;
+import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.catalogue.value.AnswerCompletion;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -237,7 +238,12 @@ final class SimulatedHandlers implements DynamicActivity {
         .failure()
         .ifPresent(
             why -> {
-              throw failure(facts, RunbookError.TARGET_INVALID, why);
+              throw failure(
+                  facts,
+                  ScriptRules.applyTo(facts.name())
+                      ? RunbookError.SCRIPT_FAILED
+                      : RunbookError.TARGET_INVALID,
+                  why);
             });
     return answer.output();
   }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.ContractSchema;
 import dev.tasuki.catalogue.kubernetes.ReviewedKinds;
+import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.util.Comparator;
@@ -58,6 +59,11 @@ public record ScriptedAnswer(
         case "git.trace" -> ScriptedOffers.addToTrace(answer, call);
         default -> {}
       }
+    }
+    if (ScriptRules.applyTo(facts.action())) {
+      ScriptedExecution.adapt(answer, call);
+      return new ScriptedAnswer(
+          Json.tree(answer), refusals.all(), ScriptedExecution.failure(answer, call));
     }
     boolean cut =
         facts.action().equals("aws.call")

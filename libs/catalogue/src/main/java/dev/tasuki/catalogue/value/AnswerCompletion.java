@@ -111,7 +111,7 @@ public final class AnswerCompletion {
         SortedMap<String, Object> values = new TreeMap<>();
         entries.forEach(
             (key, item) ->
-                values.put(String.valueOf(key), value(path + "." + key, map.of(), item)));
+                values.put(String.valueOf(key), entry(path + "." + key, map.of(), item)));
         yield Collections.unmodifiableSortedMap(values);
       }
       case ValueType.Structure structure when given instanceof Map<?, ?> entries ->
@@ -127,6 +127,13 @@ public final class AnswerCompletion {
       case ValueType.Mapping map -> wrong(path, type, given);
       case ValueType.Structure structure -> wrong(path, type, given);
     };
+  }
+
+  /** In a map of strings, such as a script's outputs, a number needs no quotes. */
+  private Object entry(String path, ValueType type, Object given) {
+    return type instanceof ValueType.Text && (given instanceof Number || given instanceof Boolean)
+        ? given.toString()
+        : value(path, type, given);
   }
 
   private List<Object> items(String path, ValueType.Listing list, List<?> given) {

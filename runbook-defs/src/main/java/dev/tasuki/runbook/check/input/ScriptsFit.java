@@ -30,7 +30,7 @@ public final class ScriptsFit implements Rule {
         continue;
       }
       if (ScriptRules.applyTo(step.action())) {
-        inputs(subject, step, step.with(), List.of("with"));
+        inputs(subject, step, step.with());
       }
       step.probe().ifPresent(probe -> probe(subject, step, probe));
     }
@@ -43,18 +43,20 @@ public final class ScriptsFit implements Rule {
           subject.sources().keyPlace(step, "probe"),
           Text.of("script-step.probe.misplaced"));
     } else if (ScriptRules.applyTo(probe.action())) {
-      inputs(subject, step, probe.with(), List.of("probe", "with"));
+      subject.error(
+          RunbookError.KEY_MISPLACED,
+          subject.sources().place(step, "probe", "action"),
+          Text.of("script-step.probe.of-other-action"));
     }
   }
 
-  private static void inputs(
-      Subject subject, Step.Action step, Map<String, Object> with, List<String> above) {
+  private static void inputs(Subject subject, Step.Action step, Map<String, Object> with) {
     Function<List<String>, Place> place =
         path ->
             subject
                 .sources()
                 .keyPlace(
-                    step, Stream.concat(above.stream(), path.stream()).toArray(String[]::new));
+                    step, Stream.concat(Stream.of("with"), path.stream()).toArray(String[]::new));
     for (ScriptRules.Violation violation : ScriptRules.violations(with)) {
       subject.error(RunbookError.INPUT_INVALID, place.apply(violation.path()), violation.message());
     }

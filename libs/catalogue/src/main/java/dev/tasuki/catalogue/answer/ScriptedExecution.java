@@ -1,0 +1,34 @@
+package dev.tasuki.catalogue.answer;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tasuki.catalogue.script.DeclaredOutput;
+import dev.tasuki.values.message.Text;
+import java.util.Optional;
+
+/** A test's answer for a script, as the worker would give it. */
+final class ScriptedExecution {
+  private ScriptedExecution() {}
+
+  /** Gives each secret output a reference, since a run never sees a secret's value. */
+  static void adapt(ObjectNode answer, JsonNode call) {
+    call.path("outputs")
+        .forEachEntry(
+            (name, type) -> {
+              ObjectNode outputs = answer.withObject("/outputs");
+              if (type.asText().equals(DeclaredOutput.Type.SECRET.word())
+                  && !outputs.path(name).asText().startsWith("secret:")) {
+                outputs.put(name, "secret:run/" + name);
+              }
+            });
+  }
+
+  static Optional<Text> failure(JsonNode answer, JsonNode call) {
+    long code = answer.path("exitCode").asLong();
+    boolean listed =
+        call.has("exitCodes")
+            ? call.path("exitCodes").valueStream().anyMatch(one -> one.asLong() == code)
+            : code == 0;
+    return listed ? Optional.empty() : Optional.of(Text.of("script-step.test.exit-code", code));
+  }
+}
