@@ -40,6 +40,12 @@
         @for(String runbook : card.changes().runbooks())<p class="row">${runbook}</p>@endfor
         @if(!card.ruledOut().isEmpty())<p class="row muted">${card.ruledOut()}</p>@endif
       </section>
+      @if(!card.scripts().items().isEmpty())
+        <section class="card">
+          <h2>${card.scripts().heading()}</h2>
+          <div class="pad stack">@template.parts.scripts(scripts = card.scripts().items())</div>
+        </section>
+      @endif
       @if(!card.approvers().items().isEmpty())
         <section class="card">
           <h2>${card.approvers().heading()}</h2>

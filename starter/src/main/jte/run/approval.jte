@@ -31,18 +31,19 @@
         <li><p>${card.lead()}</p></li>
       @endfor
     </ol>
+    @template.parts.scripts(scripts = card.scripts())
     <details class="more" id="details-${question.gate()}">
       <summary>${words.text("web.details")}</summary>
       @for(var change : card.changes())
         <h3>${change.title()}</h3>
         @template.run.rows(rows = change.details())
-        @template.parts.values(words = words, values = change.step().input())
+        @template.parts.values(words = words, values = change.input())
         @if(!change.step().facts().isEmpty())<p class="muted">${words.text("web.approval.facts")}</p>@endif
         @template.parts.values(words = words, values = change.step().facts())
       @endfor
       @for(var cleanup : card.cleanups())
         <h3>${cleanup.title()} · ${cleanup.step().action()}</h3>
-        @template.parts.values(words = words, values = cleanup.step().input())
+        @template.parts.values(words = words, values = cleanup.input())
       @endfor
       @template.run.rows(rows = card.rows(CardRow.Place.DETAIL))
     </details>

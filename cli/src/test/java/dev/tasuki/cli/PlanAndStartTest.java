@@ -79,7 +79,8 @@ class PlanAndStartTest {
                     "limits.notReadyPercent",
                     "40",
                     Optional.of("20"),
-                    SettingScope.target("prod-a")))));
+                    SettingScope.target("prod-a"))),
+            List.of()));
   }
 
   @Test

@@ -6,15 +6,20 @@ import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.ContractSchema;
 import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.catalogue.http.HttpRequest;
+import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.expression.Bindings;
 import dev.tasuki.runbook.expression.Expressions;
+import dev.tasuki.runbook.script.WrittenScript;
+import dev.tasuki.runs.view.asked.ScriptCard;
+import dev.tasuki.runs.view.asked.ShownScript;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.ValueType;
 import dev.tasuki.values.type.Values;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -62,7 +67,20 @@ final class ManualCommands {
 
   /** Empty where no command line does it. */
   List<Line> of(Step.Action step) {
-    return lines(contract(step.action()), step.with());
+    List<Line> lines = new ArrayList<>(lines(contract(step.action()), step.with()));
+    if (ScriptRules.applyTo(step.action())) {
+      // As comments, because the script must not run on the machine into which this is pasted.
+      ShownScript script =
+          new ShownScript(
+              step.name(),
+              step.action(),
+              WrittenScript.shown(step.with(), template -> Optional.of(value(template))),
+              new TreeMap<>());
+      ScriptCard.of(List.of(script), language).getFirst().lines().stream()
+          .skip(1)
+          .forEach(line -> lines.add(new Line(line, false)));
+    }
+    return lines;
   }
 
   private List<Line> lines(ActionContract<?, ?> contract, SortedMap<String, Object> with) {

@@ -6,6 +6,7 @@ import dev.tasuki.cli.admin.PermissionsCommand;
 import dev.tasuki.cli.customise.SettingsText;
 import dev.tasuki.protocol.plan.ChangeList;
 import dev.tasuki.protocol.plan.PlannedChanges;
+import dev.tasuki.protocol.plan.PlannedScripts;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.definition.GuardUse;
 import dev.tasuki.runbook.definition.Parameter;
@@ -17,6 +18,7 @@ import dev.tasuki.runbook.plan.KnownText;
 import dev.tasuki.runbook.plan.PlannedStep;
 import dev.tasuki.runbook.plan.PlannedSteps;
 import dev.tasuki.runs.terminal.TerminalText;
+import dev.tasuki.runs.view.asked.ScriptCard;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.DurationText;
 import dev.tasuki.values.type.Values;
@@ -71,12 +73,21 @@ final class RunbookText {
     if (details) {
       triggers(definition);
       steps(definition, steps);
+      scripts(ScriptCard.of(PlannedScripts.of(pinned, known), language));
       needs(runbook);
     } else {
       text.line(0, "");
       text.line(0, Text.of("cli.describe.more").in(language));
     }
     return text.toString();
+  }
+
+  private void scripts(List<ScriptCard> scripts) {
+    if (!scripts.isEmpty()) {
+      text.line(0, "");
+      text.head(Text.of("asked.script.heading").in(language));
+      scripts.forEach(script -> script.lines().forEach(line -> text.line(1, line)));
+    }
   }
 
   private void triggers(RunbookDefinition definition) {

@@ -30,6 +30,7 @@ final class PlanText {
     if (!card.ruledOut().isEmpty()) {
       text.line(1, card.ruledOut());
     }
+    part(card.scripts(), script -> script.lines().forEach(line -> text.line(1, line)));
     part(card.approvers(), this::approvers);
     part(card.settings(), line -> text.line(1, clean(line)));
     part(card.open(), line -> text.line(1, clean(line)));

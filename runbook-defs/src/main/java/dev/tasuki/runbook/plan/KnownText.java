@@ -136,6 +136,15 @@ public final class KnownText implements ShownTemplates {
     return TerminalText.line(filled(template.text()), LONGEST);
   }
 
+  /** The whole text of a template; empty if only the run can tell. */
+  public Optional<Object> exactly(String template) {
+    try {
+      return bindings(template, known).map(all -> Expressions.text(new Template(template), all));
+    } catch (RunbookException needsTheRun) {
+      return Optional.empty();
+    }
+  }
+
   private String filled(String template) {
     StringBuilder text = new StringBuilder();
     for (TemplateText.Part part : TemplateText.parse(template).parts()) {

@@ -3,9 +3,13 @@ package dev.tasuki.runbook.script;
 import dev.tasuki.catalogue.script.ScriptCode;
 import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.runbook.expression.TemplateText;
+import dev.tasuki.runs.view.asked.ShownScript;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
 
 /** Reads the script of a step from a checked or pinned definition. */
 public final class WrittenScript {
@@ -29,6 +33,31 @@ public final class WrittenScript {
                     text(with, "probe"),
                     names(with, "env"),
                     names(with, "secrets")));
+  }
+
+  /**
+   * A script's inputs as users are shown them beforehand, each variable by itself.
+   *
+   * @param known gives the value of a template, if that is known already
+   */
+  public static SortedMap<String, Object> shown(
+      Map<?, ?> with, Function<String, Optional<Object>> known) {
+    SortedMap<String, Object> shown = new TreeMap<>();
+    with.forEach(
+        (name, written) ->
+            shown.put(
+                name.toString(),
+                switch (written) {
+                  case Map<?, ?> variables -> shown(variables, known);
+                  case String text ->
+                      TemplateText.parse(text)
+                          .literal()
+                          .map(Object.class::cast)
+                          .or(() -> known.apply(text))
+                          .orElseGet(() -> ShownScript.pending(text));
+                  default -> written;
+                }));
+    return shown;
   }
 
   private static Optional<String> text(Map<String, ?> with, String input) {

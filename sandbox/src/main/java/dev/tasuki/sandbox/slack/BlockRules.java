@@ -99,7 +99,8 @@ final class BlockRules {
 
   private void richText(Map<String, Object> block) {
     for (Map<String, Object> paragraph : JsonTrees.list(block.get("elements"))) {
-      if (!"rich_text_section".equals(paragraph.get("type"))) {
+      if (!List.of("rich_text_section", "rich_text_preformatted")
+          .contains(JsonTrees.text(paragraph.get("type")))) {
         complain("unsupported element of rich_text: " + paragraph.get("type"));
       }
       for (Map<String, Object> part : JsonTrees.list(paragraph.get("elements"))) {

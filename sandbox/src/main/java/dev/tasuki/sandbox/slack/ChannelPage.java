@@ -119,11 +119,12 @@ public final class ChannelPage {
         html.append("</p>");
       }
       case "rich_text" -> {
-        html.append("<p>");
         for (Map<String, Object> paragraph : JsonTrees.list(block.get("elements"))) {
+          String tag = "rich_text_preformatted".equals(paragraph.get("type")) ? "pre" : "p";
+          html.append("<" + tag + ">");
           JsonTrees.list(paragraph.get("elements")).forEach(part -> html.append(part(part)));
+          html.append("</" + tag + ">");
         }
-        html.append("</p>");
       }
       case "divider" -> html.append("<hr>");
       default -> html.append("<p class=\"small\">(a block that this page does not show)</p>");

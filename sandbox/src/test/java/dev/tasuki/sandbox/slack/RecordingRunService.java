@@ -97,6 +97,7 @@ final class RecordingRunService implements RunService {
         List.of(),
         List.of(),
         List.of(),
+        List.of(),
         List.of());
   }
 

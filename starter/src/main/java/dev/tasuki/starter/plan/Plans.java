@@ -2,6 +2,7 @@ package dev.tasuki.starter.plan;
 
 import dev.tasuki.protocol.api.PlanAnswer;
 import dev.tasuki.protocol.plan.PlannedChanges;
+import dev.tasuki.protocol.plan.PlannedScripts;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.expression.Bindings;
 import dev.tasuki.runbook.parameter.ParameterValues;
@@ -72,7 +73,8 @@ public final class Plans {
         PlannedSteps.of(runbook, KnownText.withExpressions(bindings, language)),
         gates.of(runbook, KnownText.inWords(bindings, language)),
         open,
-        runbook.allSettings());
+        runbook.allSettings(),
+        PlannedScripts.of(changing, known));
   }
 
   /** Whether whoever executes it types the name of its target: in production a yes is too quick. */

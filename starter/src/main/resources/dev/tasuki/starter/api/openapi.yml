@@ -985,6 +985,15 @@ components:
                 properties:
                   kind: { type: string }
                   name: { type: string }
+        scripts:
+          type: array
+          items:
+            type: object
+            properties:
+              title: { type: string }
+              action: { type: string }
+              input: { type: object, additionalProperties: true }
+              facts: { type: object, additionalProperties: true }
     StartAnswer:
       type: object
       properties:

@@ -16,12 +16,15 @@ import dev.tasuki.runs.view.RunText;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.asked.AskedCard;
 import dev.tasuki.runs.view.asked.CardRow;
+import dev.tasuki.runs.view.asked.ShownScript;
+import dev.tasuki.runs.view.parts.CleanupStep;
 import dev.tasuki.runs.view.parts.CoveredStep;
 import dev.tasuki.runs.view.parts.ExcludedApprover;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.parts.OpenForm;
 import dev.tasuki.slack.blockkit.Block;
+import dev.tasuki.slack.blockkit.SlackMessage;
 import dev.tasuki.slack.run.ApprovalRequestMessage;
 import dev.tasuki.slack.run.Mentions;
 import dev.tasuki.slack.run.MessageContext;
@@ -48,6 +51,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -207,6 +211,92 @@ final class AskedCardLayoutsTest {
     assertThat(blocks.size() + above.split("\\\\n", -1).length - 1).isLessThanOrEqualTo(12);
   }
 
+  private static RunView askingForScript(String script, int hosts) {
+    List<CoveredStep> steps =
+        IntStream.range(0, hosts)
+            .mapToObj(
+                host ->
+                    new CoveredStep(
+                        "each." + host + "/restart",
+                        "script.run",
+                        Risk.DISRUPTIVE,
+                        new TreeMap<>(
+                            Map.of(
+                                "runner",
+                                "hosts",
+                                "script",
+                                script,
+                                "probe",
+                                "test -e done",
+                                "env",
+                                Map.of(
+                                    "LONG",
+                                    "v".repeat(600) + "-end",
+                                    "LATER",
+                                    ShownScript.pending("${steps.a.stdout}")))),
+                        new TreeMap<>(
+                            Map.of(
+                                "place", "app-" + host + ":22", "identity", "deploy (sudo root)")),
+                        List.of("runs a script"),
+                        "none",
+                        Fidelity.NONE,
+                        List.of(),
+                        Text.EMPTY))
+            .toList();
+    CleanupStep undo =
+        new CleanupStep(
+            "each.0/restart/undo/back",
+            "undo",
+            "script.run",
+            new TreeMap<>(Map.of("runner", "hosts", "script", "start-the-old-one")));
+    return waitingFor(
+        "questions",
+        new SampleRequest("gate-id", 1, REQUEST.digest(), "Restart?", "@sre", ASKED)
+            .with(OpenApproval.class, Map.of("steps", steps, "asides", List.of(undo))));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"en", "ja"})
+  void approversSeeAWholeScriptOnceWithEveryPlaceAndNothingInvisible(Locale language) {
+    String hiding = Character.toString(0x202E) + Character.toString(0x1B) + "\r";
+    RunView run =
+        askingForScript(
+            "echo 日本語 </pre> password=abc12345\n".repeat(100) + hiding + "last-line", 50);
+    Map<String, String> shown = new TreeMap<>(forUsers(run, language));
+    assertThat(shown.remove("Web UI")).contains("tasuki show");
+    shown.forEach(
+        (name, text) ->
+            assertThat(text.replace("&lt;", "<").replace("&gt;", ">"))
+                .as(name)
+                .containsOnlyOnce("<U+202E><U+001B><U+000D>last-line")
+                .contains(
+                    "<U+…>",
+                    "echo 日本語 </pre> password=abc12345",
+                    "test -e done",
+                    "v-end",
+                    "LATER=${steps.a.stdout}",
+                    "app-49:22",
+                    "deploy (sudo root)",
+                    "start-the-old-one"));
+  }
+
+  @Test
+  void theChannelShowsAScriptWholeOrSaysThatItDoesNot() {
+    for (int lines : List.of(3, 6_000)) {
+      RunView run = askingForScript("echo step\n".repeat(lines), 50);
+      List<Block> blocks =
+          new ApprovalRequestMessage(Locale.ENGLISH, SLACK)
+              .brief(run, run.open().approvals().getFirst());
+      String sent = Json.write(blocks);
+      assertThat(blocks).hasSizeLessThanOrEqualTo(50);
+      assertThat(sent)
+          .hasSizeLessThanOrEqualTo(SlackMessage.LONGEST_BLOCKS)
+          .contains("rich_text_preformatted");
+      assertThat(sent.contains("echo step")).isEqualTo(lines == 3);
+      assertThat(sent.contains("Read them before you decide")).isEqualTo(lines != 3);
+    }
+  }
+
   /** Each front end writes times in its own way, so of those only the label is looked for. */
   private static List<String> rowsOf(RunView run, Locale language) {
     AskedCard card = AskedCard.all(run, language, UnaryOperator.identity()).getFirst();
@@ -233,7 +323,7 @@ final class AskedCardLayoutsTest {
   private static List<Block> slack(RunView run, Locale language) {
     if (!run.open().approvals().isEmpty()) {
       return new ApprovalRequestMessage(language, SLACK)
-          .details(run, REQUEST).stream()
+          .details(run, run.open().approvals().getFirst()).stream()
               .filter(block -> !(block instanceof Block.Actions))
               .toList();
     }
@@ -261,7 +351,7 @@ final class AskedCardLayoutsTest {
                 "run",
                 run,
                 "question",
-                REQUEST,
+                run.open().approvals().stream().findFirst().orElse(REQUEST),
                 "form",
                 FORM,
                 "held",

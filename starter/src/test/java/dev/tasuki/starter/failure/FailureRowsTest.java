@@ -272,6 +272,7 @@ class FailureRowsTest {
             List.of(),
             List.of(gate),
             List.of(),
+            List.of(),
             List.of()),
         unasked);
   }

@@ -17,6 +17,7 @@ import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runbook.plan.KnownText;
 import dev.tasuki.runbook.plan.PlannedStep;
 import dev.tasuki.runbook.plan.PlannedSteps;
+import dev.tasuki.runs.view.asked.ScriptCard;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.yaml.SourceText;
 import java.util.List;
@@ -89,6 +90,27 @@ final class PlanCardsTest {
     assertThat(card(false).ruledOut())
         .isEqualTo("Not listed: 3 changes that these parameters rule out.");
     assertThat(plan(own(), own(), false).changes()).hasSize(6);
+  }
+
+  @Test
+  void aPlanShowsAReadingScriptWithTheValuesThatAreKnown() {
+    PinnedRunbook runbook =
+        pinned(
+            RUNBOOK
+                + """
+        - action: script.read
+          with:
+            runner: hosts
+            script: echo "${FORCE}"
+            env: { FORCE: "${params.force}", OK: "${steps.look.ok}" }
+      """);
+    PlanAnswer sent = Json.read(Json.write(plan(runbook, runbook, true)), PlanAnswer.class);
+    assertThat(PlanCard.of(sent, Locale.ENGLISH).scripts().items().getFirst().listings())
+        .extracting(ScriptCard.Listing::text)
+        .containsExactly(
+            "echo \"${FORCE}\"",
+            "runner: hosts",
+            "FORCE=\"true\"\nOK=${steps.look.ok} (known when it runs)");
   }
 
   @Test

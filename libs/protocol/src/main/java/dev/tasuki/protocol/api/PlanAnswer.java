@@ -3,6 +3,7 @@ package dev.tasuki.protocol.api;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.pinned.AppliedSetting;
 import dev.tasuki.runbook.plan.PlannedStep;
+import dev.tasuki.runs.view.asked.ShownScript;
 import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
@@ -23,6 +24,7 @@ import java.util.TreeMap;
  * @param gates the approval requests that may be asked, and who may answer them
  * @param open other open runs on the same target, one line for each
  * @param settings what tasuki.yml has changed of the runbook, and of those that it runs
+ * @param scripts the steps that run a script, with its whole text
  */
 public record PlanAnswer(
     String runbook,
@@ -34,7 +36,8 @@ public record PlanAnswer(
     List<PlannedStep> steps,
     List<PlannedGate> gates,
     List<String> open,
-    List<AppliedSetting> settings) {
+    List<AppliedSetting> settings,
+    List<ShownScript> scripts) {
   public PlanAnswer {
     parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
     changes = List.copyOf(changes);
@@ -42,6 +45,7 @@ public record PlanAnswer(
     gates = List.copyOf(gates);
     open = List.copyOf(open);
     settings = List.copyOf(settings);
+    scripts = List.copyOf(scripts);
   }
 
   /**

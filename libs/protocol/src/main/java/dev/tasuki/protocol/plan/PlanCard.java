@@ -6,6 +6,7 @@ import dev.tasuki.protocol.api.PlanAnswer.PlannedGate;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.customise.SettingLines;
 import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.asked.ScriptCard;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.DurationText;
@@ -37,6 +38,7 @@ public record PlanCard(
     SortedMap<String, String> parameters,
     ChangeList changes,
     String ruledOut,
+    Part<ScriptCard> scripts,
     Part<Approvers> approvers,
     Part<String> settings,
     Part<String> open) {
@@ -64,6 +66,8 @@ public record PlanCard(
         parameters,
         ChangeList.of(plan.changes(), plan.steps(), language),
         ruledOut == 0 ? "" : Text.of("planned.ruled-out", ruledOut).in(language),
+        new Part<>(
+            Text.of("asked.script.heading").in(language), ScriptCard.of(plan.scripts(), language)),
         new Part<>(Text.of("planned.approvers").in(language), approvers(plan, language)),
         new Part<>(settings.heading(), settings.of(plan.runbook(), plan.settings())),
         new Part<>(

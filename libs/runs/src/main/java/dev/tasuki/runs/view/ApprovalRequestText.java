@@ -38,8 +38,10 @@ final class ApprovalRequestText {
     card.changes().forEach(change -> lines.addAll(change(change)));
     for (ApprovalCard.Cleanup cleanup : card.cleanups()) {
       lines.add(INDENT + TerminalText.line(cleanup.title() + " · " + cleanup.step().action()));
-      lines.addAll(values(cleanup.step().input()).lines(INDENT.repeat(3), style.color()));
+      lines.addAll(values(cleanup.input()).lines(INDENT.repeat(3), style.color()));
     }
+    card.scripts().forEach(script -> script.lines().forEach(line -> lines.add(INDENT + line)));
+
     TextColumns table = WaitText.table(card.rows());
     String approve = NextCommand.approve(view, request);
     table.row(
@@ -68,7 +70,7 @@ final class ApprovalRequestText {
             + change.details().stream()
                 .map(row -> TerminalText.line(row.plain()))
                 .collect(Collectors.joining(" · ")));
-    TextColumns table = values(change.step().input());
+    TextColumns table = values(change.input());
     change
         .step()
         .facts()

@@ -67,7 +67,15 @@ public sealed interface Block {
     }
 
     public static RichText of(List<Part> parts) {
-      return new RichText(List.of(new Paragraph(parts)));
+      return new RichText(List.of(new Paragraph("rich_text_section", parts)));
+    }
+
+    /** A label above text in a fixed-width font. */
+    public static RichText listing(String label, String text) {
+      return new RichText(
+          List.of(
+              new Paragraph("rich_text_section", List.of(Part.text(label))),
+              new Paragraph("rich_text_preformatted", List.of(Part.text(text)))));
     }
 
     @Override
@@ -76,14 +84,9 @@ public sealed interface Block {
     }
 
     /** Parts in one flow of text. */
-    record Paragraph(List<Part> elements) {
+    record Paragraph(String type, List<Part> elements) {
       public Paragraph {
         elements = List.copyOf(elements);
-      }
-
-      @JsonProperty("type")
-      public String type() {
-        return "rich_text_section";
       }
     }
 

@@ -107,7 +107,12 @@ public final class ApprovalRequestMessage {
         (whole ? LONGEST_WINDOW : SlackMessage.LONGEST_BLOCKS)
             - SlackMessage.length(blocks)
             - SlackMessage.length(last);
-    blocks.addAll(steps(view, card, room - RESERVE, whole));
+    String elsewhere = open(view) + " · " + SlackText.code("tasuki show " + view.id(), LONGEST);
+    List<Block> scripts =
+        ScriptBlocks.of(card.scripts(), (room - 2 * RESERVE) * 2 / 3, elsewhere, language);
+    int left = room - RESERVE - SlackMessage.length(scripts);
+    blocks.addAll(steps(view, card, left, MOST_STEP_BLOCKS - scripts.size(), whole));
+    blocks.addAll(scripts);
     blocks.addAll(last);
     return blocks;
   }
@@ -116,12 +121,13 @@ public final class ApprovalRequestMessage {
    * As many steps as fit, in order. The riskiest get room first, because approvers must see them. A
    * note says where to find the rest.
    */
-  private List<Block> steps(RunView view, ApprovalCard card, int room, boolean whole) {
+  private List<Block> steps(
+      RunView view, ApprovalCard card, int room, int mostBlocks, boolean whole) {
     IdentityHashMap<AskedChange, List<Block>> shown = new IdentityHashMap<>();
     StepLines lines = new StepLines(language);
     List<AskedChange> ordered = card.riskiestFirst();
     int left = room;
-    int blocksLeft = MOST_STEP_BLOCKS;
+    int blocksLeft = mostBlocks;
     for (AskedChange step : ordered) {
       boolean worst = step.rank() == ordered.getFirst().rank();
       List<Block> own = Lines.sections(whole ? lines.whole(step) : lines.brief(step, worst));

@@ -2,7 +2,6 @@ package dev.tasuki.slack.run;
 
 import dev.tasuki.runs.view.asked.ApprovalCard;
 import dev.tasuki.runs.view.asked.AskedChange;
-import dev.tasuki.runs.view.parts.CleanupStep;
 import dev.tasuki.slack.blockkit.Lines;
 import dev.tasuki.slack.blockkit.SlackText;
 import dev.tasuki.values.message.Text;
@@ -27,7 +26,7 @@ record StepLines(Locale language) {
     List<String> all =
         card.cleanups().stream()
             .filter(cleanup -> whole || cleanup.always())
-            .map(cleanup -> "• " + safe(cleanup.title()) + (whole ? call(cleanup.step()) : ""))
+            .map(cleanup -> "• " + safe(cleanup.title()) + (whole ? call(cleanup) : ""))
             .toList();
     List<String> lines = new ArrayList<>(all.stream().limit(MOST_CLEANUPS).toList());
     if (all.size() > MOST_CLEANUPS) {
@@ -37,11 +36,11 @@ record StepLines(Locale language) {
     return lines;
   }
 
-  private String call(CleanupStep step) {
+  private String call(ApprovalCard.Cleanup cleanup) {
     return " · "
-        + SlackText.code(step.action(), 100)
+        + SlackText.code(cleanup.step().action(), 100)
         + " "
-        + new InputLines(language).brief(step.input());
+        + new InputLines(language).brief(cleanup.input());
   }
 
   /**
@@ -86,7 +85,7 @@ record StepLines(Locale language) {
     lines.addAll(CardLines.of(change.details()));
     InputLines values = new InputLines(language);
     values
-        .whole(change.step().input())
+        .whole(change.input())
         .forEach(line -> lines.add(Text.of("chat.step.input", line).in(language)));
     values
         .whole(change.step().facts())

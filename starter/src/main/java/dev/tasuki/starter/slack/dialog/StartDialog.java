@@ -11,13 +11,16 @@ import dev.tasuki.record.Target;
 import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.asked.ScriptCard;
 import dev.tasuki.slack.app.SlackApp;
 import dev.tasuki.slack.blockkit.Block;
 import dev.tasuki.slack.blockkit.InputElement;
 import dev.tasuki.slack.blockkit.Lines;
+import dev.tasuki.slack.blockkit.SlackMessage;
 import dev.tasuki.slack.blockkit.SlackText;
 import dev.tasuki.slack.run.FixReference;
 import dev.tasuki.slack.run.RunButtons;
+import dev.tasuki.slack.run.ScriptBlocks;
 import dev.tasuki.starter.failure.FixStarts;
 import dev.tasuki.starter.plan.Plans;
 import dev.tasuki.starter.text.ParameterText;
@@ -167,6 +170,12 @@ record StartDialog(
                 + "*",
             Block.Button.of(visit.text("dialog.plan.edit"), StartForm.FORM, "edit")));
     blocks.addAll(Lines.sections(words(visit, plan, asked.request())));
+    blocks.addAll(
+        ScriptBlocks.of(
+            ScriptCard.of(plan.scripts(), visit.language()),
+            SlackMessage.LONGEST_BLOCKS,
+            SlackText.code("tasuki plan " + plan.runbook(), 300),
+            visit.language()));
     if (executes(asked.request()) && Plans.needsTypedTarget(plan)) {
       blocks.add(
           Block.Input.of(

@@ -2,10 +2,13 @@ package dev.tasuki.workflows.interpreter.gates;
 
 import dev.tasuki.attempt.Look;
 import dev.tasuki.catalogue.Fidelity;
+import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.protocol.approval.ApprovalRequest;
 import dev.tasuki.protocol.approval.FactChange;
 import dev.tasuki.protocol.approval.GateStep;
 import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.script.WrittenScript;
+import dev.tasuki.runs.view.asked.ShownScript;
 import dev.tasuki.runs.view.parts.CoveredStep;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
@@ -17,6 +20,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.SortedMap;
@@ -59,7 +63,11 @@ final class Approvals {
           Optional<String> later = ahead.waitsFor(gate, node, tree);
           if (later.isPresent()) {
             deferred.put(name, Json.write(tree));
-            shown.put(name, "known after " + later.get());
+            shown.put(
+                name,
+                ScriptRules.applyTo(action.action()) && tree instanceof Map<?, ?> variables
+                    ? WrittenScript.shown(variables, template -> knownNow(gate, node, template))
+                    : "known after " + later.get());
           } else {
             ready.put(name, tree);
           }
@@ -73,6 +81,30 @@ final class Approvals {
         deferred,
         new TreeMap<>(),
         false);
+  }
+
+  private Optional<Object> knownNow(Node gate, Node node, String template) {
+    if (ahead.waitsFor(gate, node, template).isPresent()) {
+      return Optional.empty();
+    }
+    return run.scope.render(node, new TreeMap<>(Map.of("value", template))).values().stream()
+        .findFirst();
+  }
+
+  /** Of a script's variables that were only partly known, those that were shown are approved. */
+  private static List<Text> changedVariables(GateMemory.Part part, Map<String, Object> input) {
+    SortedMap<String, Object> then = new TreeMap<>();
+    SortedMap<String, Object> now = new TreeMap<>();
+    for (String name : part.deferred().keySet()) {
+      if (part.shown().input().get(name) instanceof Map<?, ?> shown
+          && input.get(name) instanceof Map<?, ?> given) {
+        shown.forEach((variable, value) -> then.put(variable.toString(), value));
+        given.forEach((variable, value) -> now.put(variable.toString(), value));
+      }
+    }
+    then.values().removeIf(value -> ShownScript.templateOf(value).isPresent());
+    now.keySet().retainAll(then.keySet());
+    return compare(part.path(), then, now);
   }
 
   CoveredStep planned(
@@ -167,6 +199,7 @@ final class Approvals {
     SortedMap<String, Object> checked = new TreeMap<>(input);
     checked.keySet().removeAll(part.deferred().keySet());
     List<Text> differences = new ArrayList<>(compare(node.path, part.input(), checked));
+    differences.addAll(changedVariables(part, input));
     if (look.isPresent() && part.looked()) {
       FactChange.between(part.facts(), approvalFacts(node, look.get()))
           .forEach(change -> differences.add(change.inWords(node.path + " ", 200)));

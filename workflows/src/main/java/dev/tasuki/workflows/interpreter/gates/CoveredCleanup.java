@@ -2,6 +2,7 @@ package dev.tasuki.workflows.interpreter.gates;
 
 import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.catalogue.Repeat;
+import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.approval.GateStep;
 import dev.tasuki.runbook.definition.Step;
@@ -11,6 +12,7 @@ import dev.tasuki.runbook.expression.Reference;
 import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.runbook.outline.Slot;
 import dev.tasuki.runbook.pinned.ActionFacts;
+import dev.tasuki.runbook.script.WrittenScript;
 import dev.tasuki.runs.view.parts.CleanupStep;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.workflows.interpreter.context.Frame;
@@ -230,7 +232,13 @@ final class CoveredCleanup {
 
   static CleanupStep shown(GateMemory.Aside aside) {
     SortedMap<String, Object> input = new TreeMap<>(aside.input());
-    aside.deferred().keySet().forEach(name -> input.put(name, LATER));
+    if (ScriptRules.applyTo(aside.action())) {
+      SortedMap<String, Object> written = new TreeMap<>();
+      aside.deferred().forEach((name, json) -> written.put(name, Json.read(json, Object.class)));
+      input.putAll(WrittenScript.shown(written, _ -> Optional.empty()));
+    } else {
+      aside.deferred().keySet().forEach(name -> input.put(name, LATER));
+    }
     return new CleanupStep(aside.path(), aside.role(), aside.action(), input);
   }
 }

@@ -48,19 +48,22 @@ record AskedMarkdown(RunView view, Locale language, ZoneId zone) {
     for (AskedChange change : card.changes()) {
       changes.add(item(0) + escape(change.title() + " · " + change.riskAndUndo()));
       change.effects().forEach(effect -> changes.add(item(1) + "→ " + escape(effect)));
-      changes.add(item(1) + inOneLine(change.details()) + input(change.step().input()));
+      changes.add(item(1) + inOneLine(change.details()) + input(change.input()));
     }
     for (ApprovalCard.Cleanup cleanup : card.cleanups()) {
       changes.add(
           item(0)
               + escape(cleanup.title() + " · " + cleanup.step().action())
-              + input(cleanup.step().input()));
+              + input(cleanup.input()));
     }
     String answered = view.id() + ' ' + approval.gate();
     return List.of(
         Text.of("temporal-ui.run.question", escape(card.headline())).in(language),
         rows(card),
         commands(List.of("tasuki approve " + answered, "tasuki deny " + answered + " --reason …")),
+        card.scripts().isEmpty()
+            ? ""
+            : Text.of("asked.script.incomplete", code("tasuki show " + view.id())).in(language),
         "**" + card.lead() + "**",
         String.join("\n", changes));
   }

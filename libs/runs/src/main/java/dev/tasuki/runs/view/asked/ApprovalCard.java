@@ -5,9 +5,11 @@ import static dev.tasuki.runs.view.asked.CardRow.Place.DETAIL;
 import static dev.tasuki.runs.view.asked.CardRow.Place.SUBJECT;
 import static dev.tasuki.runs.view.asked.CardRow.Place.WARNING;
 
+import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepHeading;
 import dev.tasuki.runs.view.parts.CleanupStep;
+import dev.tasuki.runs.view.parts.CoveredStep;
 import dev.tasuki.runs.view.parts.ExcludedApprover;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.run.StepTitles;
@@ -18,6 +20,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -32,6 +36,7 @@ public record ApprovalCard(
     String lead,
     List<AskedChange> changes,
     List<Cleanup> cleanups,
+    List<ScriptCard> scripts,
     List<CardRow> rows)
     implements AskedCard {
   private static final int CHIEF_EFFECTS = 3;
@@ -42,7 +47,12 @@ public record ApprovalCard(
    * @param always whether it runs in any case, and not only to undo a change
    * @param step for the technical details
    */
-  public record Cleanup(String title, boolean always, CleanupStep step) {}
+  public record Cleanup(String title, boolean always, CleanupStep step) {
+    /** Without what {@link ApprovalCard#scripts} shows. */
+    public SortedMap<String, Object> input() {
+      return ScriptCard.otherInputs(step.action(), step.input());
+    }
+  }
 
   /**
    * The card of one request.
@@ -66,7 +76,33 @@ public record ApprovalCard(
                         times))
             .toList(),
         request.asides().stream().map(aside -> cleanup(run, aside, language)).toList(),
+        scripts(run, request, language),
         rowsOf(run, request, language, times));
+  }
+
+  private static List<ScriptCard> scripts(RunView run, OpenApproval request, Locale language) {
+    List<ShownScript> steps = new ArrayList<>();
+    for (CoveredStep step : request.steps()) {
+      if (ScriptRules.applyTo(step.action())) {
+        steps.add(
+            new ShownScript(
+                title(run, step.path(), step.action(), language),
+                step.action(),
+                step.input(),
+                step.facts()));
+      }
+    }
+    for (CleanupStep step : request.asides()) {
+      if (ScriptRules.applyTo(step.action())) {
+        steps.add(
+            new ShownScript(
+                cleanup(run, step, language).title(),
+                step.action(),
+                step.input(),
+                new TreeMap<>()));
+      }
+    }
+    return ScriptCard.of(steps, language);
   }
 
   /** A new field of an approval request gets its row here. */

@@ -9,6 +9,7 @@ import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
@@ -63,7 +64,7 @@ public record AskedChange(
         summary.isEmpty()
             ? List.of(Text.of("asked.unforeseen.titled", title).in(language))
             : summary,
-        summary.isEmpty() ? step.input() : sentByCall(step),
+        summary.isEmpty() ? ScriptCard.otherInputs(step.action(), step.input()) : sentByCall(step),
         ChangeWords.risk(step.risk(), language),
         ChangeWords.riskTellsUndo(step.risk(), step.undoText())
             ? ""
@@ -72,6 +73,11 @@ public record AskedChange(
             ? ""
             : Text.of("asked.row.dry-run").in(language) + ": " + dryRun,
         details.list());
+  }
+
+  /** Without what {@link ApprovalCard#scripts} shows. */
+  public SortedMap<String, Object> input() {
+    return ScriptCard.otherInputs(step.action(), step.input());
   }
 
   /** Its risk, and whether it can be undone. */
