@@ -8,9 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
-/** What docs/write/testing-runbooks.md shows is what runs. */
+/** What the pages on tests and on scripts show is what runs. */
 final class DocumentedRunbookTestsTest {
   private static final Path DOCS = Path.of("..", "docs");
 
@@ -19,6 +22,57 @@ final class DocumentedRunbookTestsTest {
     Path example = DOCS.resolve("examples").resolve("node-drain.test.yaml");
     assertThat(Files.readString(DOCS.resolve("write/testing-runbooks.md")))
         .contains(Files.readString(example));
+    assertPasses(example);
+  }
+
+  @Test
+  void theRunbooksWithScriptsRunAsThePageSays(@TempDir Path folder) throws Exception {
+    Matcher block =
+        Pattern.compile("(?s)```yaml\n((runbook|test): (\\S+).*?)```")
+            .matcher(Files.readString(DOCS.resolve("write/scripts.md")));
+    while (block.find()) {
+      Files.writeString(
+          folder.resolve(block.group(3) + (block.group(2).equals("test") ? ".test.yaml" : ".yaml")),
+          block.group(1));
+    }
+    assertPasses(folder.resolve("free-disk.test.yaml"));
+    assertPasses(
+        Files.writeString(
+            folder.resolve("rotate-token.test.yaml"),
+            """
+            test: rotate-token
+            given:
+              answers:
+                fleet: { hosts: [a, b] }
+                make: { outputs: { serial: 7 } }
+                healthy: [{ exitCode: 3 }, { exitCode: 0 }]
+              responders: [{ at: rotate, by: hanako, approve: true }]
+            cases:
+              - name: one approval covers all waves, also if the worker dies
+                answers: { install: { crash: after } }
+                expect:
+                  outcome: done
+                  ran: [make, waves.0/hosts.0/install, waves.1/hosts.0/install]
+                  inputs:
+                    waves.1/hosts.0/install: { host: b, secrets: { TOKEN: "secret:run/token" } }
+              - name: a failed check stops the waves, and the host is reverted
+                answers: { healthy: { exitCode: 3 } }
+                more-responders: [{ at: waves.0/hosts.0/healthy, by: hanako, choose: abort, reason: it is down }]
+                expect:
+                  ran: [make, waves.0/hosts.0/install]
+                  undone: [waves.0/hosts.0/install]
+              - name: a failed script is retried
+                answers: { make: [{ exitCode: 1 }, { outputs: { serial: 8 } }] }
+                more-responders: [{ at: make, by: taro, choose: retry }]
+                expect: { outcome: done }
+              - name: a dry run runs no script
+                mode: dry-run
+                responders: []
+                expect: { ran: [], reads: [fleet] }
+            """));
+  }
+
+  private static void assertPasses(Path example) throws Exception {
     RunbookTestFile file = RunbookTestSuite.read(List.of(example), List.of()).getFirst();
     assertThat(file.problems()).isEmpty();
     RunbookTestText text = new RunbookTestText(Locale.ENGLISH, false);
