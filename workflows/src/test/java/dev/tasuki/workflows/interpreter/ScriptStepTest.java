@@ -17,6 +17,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.ProbeAnswer;
+import dev.tasuki.catalogue.ContractSchema;
+import dev.tasuki.catalogue.script.RunScript;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.activity.Execution;
 import dev.tasuki.protocol.activity.ExecutionReport;
@@ -376,5 +378,21 @@ final class ScriptStepTest {
             .endsWith(FOLLOW, new ExecutionReport.Running(Duration.ZERO))
             .pass(MINUTE);
     assertThat(activities(world)).containsExactly(RESERVE, SCRIPT, FOLLOW);
+  }
+
+  @Test
+  void aRetryOffersOnlyTheInputsThatAreNotConstant() {
+    List<ContractSchema.Input> inputs = ContractSchema.inputsOf(RunScript.Input.class);
+    Step.Action step = action("s", SCRIPT);
+    for (ContractSchema.Input input : inputs) {
+      step = with(step, input.name(), "x");
+    }
+
+    assertThat(of(step).reports(SCRIPT, FAILED).go().view().open().held().getFirst().changeable())
+        .containsExactlyInAnyOrderElementsOf(
+            inputs.stream()
+                .filter(input -> !input.constant())
+                .map(ContractSchema.Input::name)
+                .toList());
   }
 }

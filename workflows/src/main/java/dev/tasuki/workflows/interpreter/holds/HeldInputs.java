@@ -18,6 +18,10 @@ import java.util.TreeSet;
 
 /** What a person may change in a held step, or has to fill in for it. */
 final class HeldInputs {
+  /** The other inputs of a script are constant, since they decide what code runs and as whom. */
+  private static final List<String> OPEN_IN_SCRIPTS =
+      List.of("host", "namespace", "workload", "pod", "container", "env", "secrets");
+
   private final Run run;
 
   HeldInputs(Run run) {
@@ -56,6 +60,9 @@ final class HeldInputs {
     }
     TreeSet<String> names = new TreeSet<>(input(node).keySet());
     run.facts(node).chosenBy().forEach(names::remove);
+    if (run.tree.detached(node)) {
+      names.retainAll(OPEN_IN_SCRIPTS);
+    }
     return List.copyOf(names);
   }
 
