@@ -179,6 +179,24 @@ public final class Binder {
     return yaml.find(key).isPresent();
   }
 
+  /** Returns which of the keys is written, and refuses none or several. */
+  public Optional<String> exactlyOne(List<String> keys) {
+    List<String> written = keys.stream().filter(this::has).toList();
+    if (written.size() == 1) {
+      return Optional.of(written.getFirst());
+    }
+    Text hint = Text.of("write.one-of", String.join(", ", keys));
+    if (written.isEmpty()) {
+      refuse(yaml.place(), Text.of("runner.keys.none"), hint);
+    } else {
+      refuse(
+          written.getLast(),
+          Text.of("runner.keys.several", written.getFirst(), written.getLast()),
+          hint);
+    }
+    return Optional.empty();
+  }
+
   /** Refuses a list that is written and has no value in it. */
   public void refuseEmpty(String key, Text message, Text hint) {
     if (has(key) && texts(key).isEmpty()) {

@@ -30,8 +30,7 @@ final class ClusterRunnerReader {
 
   static RunnerPlace job(Binder in) {
     String namespace = in.required("namespace", NAMESPACE).orElse("");
-    boolean template =
-        RunnersReader.exactlyOne(in, List.of("image", "template")).equals(Optional.of("template"));
+    boolean template = in.exactlyOne(List.of("image", "template")).equals(Optional.of("template"));
     return new JobRunner(
         namespace,
         template
@@ -94,8 +93,7 @@ final class ClusterRunnerReader {
   private static RunnerVolume volume(Binder in) {
     String path = in.required("path", HostRunnerReader.DIRECTORY).orElse("");
     String key =
-        RunnersReader.exactlyOne(in, List.of("claim", "config-map", "secret", "empty-dir"))
-            .orElse("claim");
+        in.exactlyOne(List.of("claim", "config-map", "secret", "empty-dir")).orElse("claim");
     if (key.equals("empty-dir")) {
       var _ = in.value(key, ValueForms.like("true", "true"));
       return new RunnerVolume(path, RunnerVolume.Type.EMPTY_DIR, "", false);

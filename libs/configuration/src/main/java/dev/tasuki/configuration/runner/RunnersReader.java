@@ -85,7 +85,7 @@ public final class RunnersReader {
   }
 
   private static Optional<RunnerPlace> place(Binder in) {
-    return exactlyOne(in, PLACES)
+    return in.exactlyOne(PLACES)
         .flatMap(
             key ->
                 switch (key) {
@@ -94,24 +94,6 @@ public final class RunnersReader {
                   case "ssm" -> in.optional(key, HostRunnerReader::ssm);
                   default -> in.optional(key, HostRunnerReader::ssh);
                 });
-  }
-
-  /** Returns which of the keys is written, and refuses none or several. */
-  static Optional<String> exactlyOne(Binder in, List<String> keys) {
-    List<String> written = keys.stream().filter(in::has).toList();
-    if (written.size() == 1) {
-      return Optional.of(written.getFirst());
-    }
-    Text hint = Text.of("write.one-of", String.join(", ", keys));
-    if (written.isEmpty()) {
-      in.refuse(in.yaml().place(), Text.of("runner.keys.none"), hint);
-    } else {
-      in.refuse(
-          written.getLast(),
-          Text.of("runner.keys.several", written.getFirst(), written.getLast()),
-          hint);
-    }
-    return Optional.empty();
   }
 
   private SortedMap<String, RunnerIdentity> identities(
