@@ -8,6 +8,7 @@ import dev.tasuki.activities.kubernetes.access.ClusterCheckup;
 import dev.tasuki.activities.kubernetes.access.ConfiguredClusters;
 import dev.tasuki.activities.kubernetes.access.RunnerRolesCheckup;
 import dev.tasuki.activities.outbound.Systems;
+import dev.tasuki.activities.script.ssh.SshShells;
 import dev.tasuki.activities.shipped.SystemCheckup;
 import dev.tasuki.activities.slack.SlackApi;
 import dev.tasuki.activities.slack.SlackChannelCheckup;
@@ -23,6 +24,8 @@ import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.console.ConsoleLinks;
 import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.runner.Runner;
+import dev.tasuki.configuration.runner.RunnerIdentity;
+import dev.tasuki.configuration.runner.SshRunner;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.configuration.systems.NamedSystem;
 import dev.tasuki.configuration.targets.Account;
@@ -76,6 +79,7 @@ final class WorkerParts implements AutoCloseable {
   private final ConfiguredClusters clusters;
   private final Optional<SlackApi> slack;
   private final MonitoringApis systems;
+  private final SshShells shells;
 
   WorkerParts(TasukiConfiguration configuration, Secrets secrets, Locale language) {
     this.configuration = configuration;
@@ -91,6 +95,7 @@ final class WorkerParts implements AutoCloseable {
         new MonitoringApis(
             new Systems(configuration.systems(), secrets::find, outbound),
             system -> new SystemSigning(accounts, system)::headers);
+    this.shells = new SshShells(systems.systems().guard(), secrets::find);
     this.slack =
         configuration
             .slack()
@@ -198,6 +203,11 @@ final class WorkerParts implements AutoCloseable {
     for (Runner runner : runners) {
       List<Checkup> own = new ArrayList<>();
       own.add(new RunnerCheckup(configuration, runner, runbooks, secrets, language));
+      if (runner.place() instanceof SshRunner ssh) {
+        for (RunnerIdentity identity : runner.identities().values()) {
+          own.add(new SshLoginCheckup(runner.name(), ssh, identity, shells, language));
+        }
+      }
       own.forEach(checkup -> all.add(served(checkup.part(), poolOf(runner.targets()), checkup)));
     }
     for (ClusterSettings cluster : configuration.clusters().values()) {
@@ -277,6 +287,7 @@ final class WorkerParts implements AutoCloseable {
   @Override
   public void close() {
     slack.ifPresent(SlackApi::close);
+    shells.close();
     clusters.close();
     tokens.close();
     accounts.close();
