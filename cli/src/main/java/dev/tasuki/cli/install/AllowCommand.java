@@ -128,7 +128,10 @@ public final class AllowCommand extends LibraryCommand {
                 .forEach(
                     roles ->
                         showRole(
-                            roles.namespace() + "/" + ChangeIdentity.roleOf(runbook),
+                            text(
+                                "cli.allow.in-namespace",
+                                ChangeIdentity.roleOf(runbook),
+                                roles.namespace()),
                             roles.rules().change())));
     terminal().print("\n");
     byTargets.forEach(

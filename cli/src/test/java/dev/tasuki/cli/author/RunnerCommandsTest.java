@@ -234,7 +234,7 @@ final class RunnerCommandsTest {
   @Test
   void allowShowsTheRoleAndTheUngatedScriptsAndRefusesAnUnlistedCluster() {
     assertThat(run("allow", "tidy", "--cluster=lab").out)
-        .contains("shop/tasuki-change-tidy", "pods/exec", "the step free");
+        .contains("only in the namespace shop", "pods/exec", "the step free");
     assertThat(run("allow", "tidy", "--cluster=other").err).contains("runners.web.targets");
   }
 }
