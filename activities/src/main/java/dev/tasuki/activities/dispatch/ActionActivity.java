@@ -370,7 +370,10 @@ public final class ActionActivity implements DynamicActivity {
             call,
             proven,
             new TemporalHeartbeats(
-                context.getWorkflowClient(), call.run().workflowId(), info.getTaskToken()),
+                context.getWorkflowClient(),
+                call.run().workflowId(),
+                info.getTaskToken(),
+                call.execution().isPresent()),
             pass,
             new LineReports(line -> tell(call, line, context), System::nanoTime),
             info.getStartToCloseTimeout(),

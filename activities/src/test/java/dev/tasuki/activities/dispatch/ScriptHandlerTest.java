@@ -1,6 +1,7 @@
 package dev.tasuki.activities.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.tasuki.activities.script.PlaceDescription;
 import dev.tasuki.activity.SwitchedOff;
@@ -19,6 +20,8 @@ import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
+import io.temporal.client.WorkflowStub;
+import io.temporal.failure.CanceledFailure;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -26,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -122,6 +126,23 @@ final class ScriptHandlerTest {
     assertRefused(RUN, call, RunbookError.PAUSED);
     assertThat(follow(at(call, Execution.Stage.STOPPING)))
         .isInstanceOf(ExecutionReport.Stopped.class);
+  }
+
+  @Test
+  void aCancelledFollowEndsEarlyAndLeavesTheStopToTheRun() {
+    ActionCall call = start(script("sleep 120"));
+    CompletableFuture<Boolean> attached = new CompletableFuture<>();
+    worker.onOpen = () -> attached.complete(true);
+    WorkflowStub following = worker.temporal.start(FOLLOW, call);
+    attached.join();
+
+    following.cancel();
+
+    Throwable thrown = catchThrowable(() -> following.getResult(Object.class));
+    // An activity that misses the cancellation completes its workflow with a report.
+    assertThat(thrown).hasCauseInstanceOf(CanceledFailure.class);
+    assertThat(release(call)).as("cleaned up although it runs").isFalse();
+    assertThat(release(at(call, Execution.Stage.STOPPING))).isTrue();
   }
 
   @Test

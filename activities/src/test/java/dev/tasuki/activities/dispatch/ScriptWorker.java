@@ -30,6 +30,7 @@ final class ScriptWorker implements AutoCloseable {
 
   final RecordingCredentials credentials = new RecordingCredentials();
   final ThroughTemporal temporal;
+  volatile Runnable onOpen = () -> {};
   volatile Switches switches = _ -> {};
   volatile PlaceDescription description =
       new PlaceDescription("app-1", "deploy", Map.of("jump", "bastion"));
@@ -51,8 +52,10 @@ final class ScriptWorker implements AutoCloseable {
     ScriptServices services =
         new ScriptServices(
             new RunnerAccess(HandlersOfYaml.configuration(yaml)),
-            (_, _, _) ->
-                new ShellPlace(new FolderShell(folder), () -> description, Optional.of(state)),
+            (_, _, _) -> {
+              onOpen.run();
+              return new ShellPlace(new FolderShell(folder), () -> description, Optional.of(state));
+            },
             new ScriptSecrets(
                 Secrets.of(Map.of()),
                 SdkCalls.NONE,

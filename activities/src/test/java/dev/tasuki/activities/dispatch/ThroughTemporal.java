@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.protocol.activity.FailureDetails;
 import dev.tasuki.values.json.Json;
+import io.temporal.activity.ActivityCancellationType;
 import io.temporal.activity.ActivityOptions;
 import io.temporal.activity.DynamicActivity;
 import io.temporal.client.WorkflowClientOptions;
@@ -42,6 +43,7 @@ final class ThroughTemporal implements AutoCloseable {
               ActivityOptions.newBuilder()
                   .setStartToCloseTimeout(Duration.ofMinutes(5))
                   .setHeartbeatTimeout(Duration.ofSeconds(5))
+                  .setCancellationType(ActivityCancellationType.WAIT_CANCELLATION_COMPLETED)
                   .setRetryOptions(RetryOptions.newBuilder().setMaximumAttempts(1).build())
                   .build())
           .execute(activity, Object.class, neverReset(arguments.get(0, SortedMap.class)));
@@ -95,13 +97,17 @@ final class ThroughTemporal implements AutoCloseable {
 
   /** One attempt of the activity of that name. */
   <T> T call(String activity, Object argument, Class<T> answer) {
+    return start(activity, argument).getResult(answer);
+  }
+
+  WorkflowStub start(String activity, Object argument) {
     WorkflowStub workflow =
         temporal
             .getWorkflowClient()
             .newUntypedWorkflowStub(
                 activity, WorkflowOptions.newBuilder().setTaskQueue("tasuki").build());
     workflow.start(argument);
-    return workflow.getResult(answer);
+    return workflow;
   }
 
   FailureDetails failureOf(String activity, ActionCall call) {

@@ -16,9 +16,6 @@ import dev.tasuki.configuration.runner.RunnerGrant;
 import dev.tasuki.configuration.runner.SshRunner;
 import dev.tasuki.configuration.runner.SsmRunner;
 import dev.tasuki.configuration.secret.Secrets;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
-import dev.tasuki.values.message.Text;
 
 /** Opens the place that a runner declares. */
 public final class RunnerPlaces implements ScriptPlaces {
@@ -34,27 +31,11 @@ public final class RunnerPlaces implements ScriptPlaces {
 
   @Override
   public ScriptPlace open(RunnerGrant grant, ScriptInput input, Attempt attempt) {
-    switch (grant.runner().place()) {
-      case JobRunner runner -> {
-        return PodPlace.inJob(clusters, runner, grant, attempt);
-      }
-      case PodRunner runner -> {
-        return PodPlace.inWorkload(clusters, runner, grant, input.pod(), attempt);
-      }
-
-      case SsmRunner ssm -> {
-        return new SsmPlace(aws, attempt, grant, ssm);
-      }
-
-      case SshRunner runner -> {
-        return hosts.open(runner, grant, attempt);
-      }
-    }
-  }
-
-  private static RunbookException unwritten(RunnerGrant grant) {
-    return new RunbookException(
-        RunbookError.ACTION_WITHOUT_HAND,
-        Text.of("handler.unwritten", grant.runner().place().key()));
+    return switch (grant.runner().place()) {
+      case JobRunner runner -> PodPlace.inJob(clusters, runner, grant, attempt);
+      case PodRunner runner -> PodPlace.inWorkload(clusters, runner, grant, input.pod(), attempt);
+      case SsmRunner runner -> new SsmPlace(aws, attempt, grant, runner);
+      case SshRunner runner -> hosts.open(runner, grant, attempt);
+    };
   }
 }
