@@ -32,7 +32,7 @@ public record SystemSigning(ConfiguredAccounts accounts, NamedSystem system) {
   public Map<String, String> headers(
       String method, URI url, byte[] body, Optional<Attempt> change) {
     Account account = accounts.named(system.required("account"));
-    SigningScope scope = SigningScope.of(system, account);
+    SigningScope scope = SigningScope.of(system, account.regions().getFirst());
     AwsCredentialsIdentity identity = identity(account, scope, change);
     SdkHttpRequest request =
         SdkHttpRequest.builder().method(SdkHttpMethod.fromValue(method)).uri(url).build();

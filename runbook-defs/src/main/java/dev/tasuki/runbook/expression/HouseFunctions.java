@@ -23,8 +23,8 @@ import java.util.regex.Pattern;
  * What the language adds to CEL: {@code quantity("512Mi")} → double, {@code chunks(list, [1, 5])} →
  * waves of which the last size repeats, {@code json(text)}, {@code toJson(value)}, {@code
  * uuid(text)}, {@code tier("Tier 1")} → {@code "1"}, {@code listed(names, "none")}, {@link
- * CountedFunction}, {@link CompactFunction}, {@link MergeFunction}, {@link FixChoiceFunction}, and
- * those of {@link ListFunctions}, {@link TimeFunctions} and {@link WordFunctions}.
+ * CountedFunction}, {@link RecordFunctions}, {@link FixChoiceFunction}, and those of {@link
+ * ListFunctions}, {@link TimeFunctions} and {@link WordFunctions}.
  */
 final class HouseFunctions {
   private static final Pattern QUANTITY =
@@ -53,8 +53,7 @@ final class HouseFunctions {
     TypeParamType item = TypeParamType.create("T");
     List<CelFunctionDecl> all = new ArrayList<>(ListFunctions.declarations());
     all.addAll(WordFunctions.declarations());
-    all.add(CompactFunction.declaration());
-    all.add(MergeFunction.declaration());
+    all.addAll(RecordFunctions.declarations());
     all.add(CountedFunction.declaration());
     all.addAll(TimeFunctions.declarations());
     all.add(FixChoiceFunction.declaration());
@@ -105,8 +104,7 @@ final class HouseFunctions {
   static List<CelFunctionBinding> bindings() {
     List<CelFunctionBinding> bindings = new ArrayList<>(ListFunctions.bindings());
     bindings.addAll(WordFunctions.bindings());
-    bindings.addAll(CompactFunction.bindings());
-    bindings.addAll(MergeFunction.bindings());
+    bindings.addAll(RecordFunctions.bindings());
     bindings.addAll(CountedFunction.bindings());
     bindings.addAll(TimeFunctions.bindings());
     bindings.addAll(FixChoiceFunction.bindings());

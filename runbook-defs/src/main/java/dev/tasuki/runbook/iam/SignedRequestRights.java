@@ -19,7 +19,7 @@ record SignedRequestRights(Account account, NamedSystem system, DeclaredRequest 
   }
 
   private void allow(IdentityRights rights, String method, String written, String runbook) {
-    SigningScope scope = SigningScope.of(system, account);
+    SigningScope scope = SigningScope.of(system, account.regions().getFirst());
     String arn =
         "arn:%s:%s:%s:%s:"
             .formatted(account.partition(), scope.service(), scope.region(), account.id());

@@ -1,6 +1,5 @@
 package dev.tasuki.configuration.systems;
 
-import dev.tasuki.configuration.targets.Account;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -10,10 +9,9 @@ public record SigningScope(String service, String region) {
   private static final Pattern REGION = Pattern.compile("(?<=\\.)[a-z]{2}(-[a-z]+)+-\\d+(?=\\.)");
 
   /** What an HTTP system does not set is taken from its host name, if that is one of AWS's. */
-  public static SigningScope of(NamedSystem system, Account account) {
-    String usual = account.regions().getFirst();
+  public static SigningScope of(NamedSystem system, String usualRegion) {
     if (system.kind() != SystemKind.HTTP) {
-      return new SigningScope("aps", system.setting("region").orElse(usual));
+      return new SigningScope("aps", system.setting("region").orElse(usualRegion));
     }
     String host = system.required("url").split("/", -1)[2];
     return new SigningScope(
@@ -21,7 +19,7 @@ public record SigningScope(String service, String region) {
         system
             .setting("region")
             .or(() -> REGION.matcher(host).results().map(MatchResult::group).findFirst())
-            .orElse(usual));
+            .orElse(usualRegion));
   }
 
   private static String serviceOf(String host) {
