@@ -2,6 +2,7 @@ package dev.tasuki.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.yaml.YamlSettings;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,7 +16,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /** The contexts of the user's kubeconfig files, merged as kubectl merges them. */
@@ -97,7 +97,8 @@ public record KubeContexts(List<Path> files, List<KubeContext> all, Optional<Str
 
   private static JsonNode tree(Path file, TerminalCommand command) {
     try (InputStream in = Files.newInputStream(file)) {
-      Object read = new Load(LoadSettings.builder().build()).loadFromInputStream(in);
+      Object read =
+          new Load(YamlSettings.forLength(Files.size(file)).build()).loadFromInputStream(in);
       return Json.mapper().valueToTree(Objects.requireNonNullElse(read, Map.of()));
     } catch (IOException | YamlEngineException mayQuoteAToken) {
       throw command.wrongUsage("cli.kubeconfig.unreadable", file);

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.yaml.YamlSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,7 +12,6 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.common.FlowStyle;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
@@ -236,12 +236,14 @@ public record EditedYaml(String text) {
   }
 
   private Optional<Node> root() {
-    return new Compose(LoadSettings.builder().build()).composeString(text);
+    return new Compose(YamlSettings.forLength(text.length()).build()).composeString(text);
   }
 
   public ObjectNode tree() {
     JsonNode tree =
-        Json.mapper().valueToTree(new Load(LoadSettings.builder().build()).loadFromString(text));
+        Json.mapper()
+            .valueToTree(
+                new Load(YamlSettings.forLength(text.length()).build()).loadFromString(text));
     return tree instanceof ObjectNode mapping ? mapping : Json.mapper().createObjectNode();
   }
 }

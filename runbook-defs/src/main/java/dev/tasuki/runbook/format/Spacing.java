@@ -1,6 +1,7 @@
 package dev.tasuki.runbook.format;
 
 import dev.tasuki.values.yaml.SourceText;
+import dev.tasuki.values.yaml.YamlSettings;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -53,10 +54,8 @@ final class Spacing {
 
   private static List<Event> events(SourceText source) {
     LoadSettings settings =
-        LoadSettings.builder()
+        YamlSettings.forLength(source.content().length())
             .setUseMarks(true)
-            // The parser fails if a surrogate pair straddles the end of its buffer.
-            .setBufferSize(source.content().length() + 1)
             .setCodePointLimit(2 * SourceText.MAXIMUM_BYTES)
             .build();
     List<Event> events = new ArrayList<>();

@@ -1,6 +1,7 @@
 package dev.tasuki.runbook.library;
 
 import com.google.common.collect.Streams;
+import dev.tasuki.values.yaml.YamlSettings;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.FileVisitOption;
@@ -10,7 +11,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /** A folder of Backstage's {@code catalog-info.yaml} files, which starter and worker read. */
 public final class ServiceFolder {
@@ -32,7 +32,8 @@ public final class ServiceFolder {
   /** Reads the file's non-empty YAML documents. Parser exceptions propagate. */
   public static List<Object> documents(Path file) throws IOException {
     try (InputStream in = Files.newInputStream(file)) {
-      return Streams.stream(new Load(LoadSettings.builder().build()).loadAllFromInputStream(in))
+      return Streams.stream(
+              new Load(YamlSettings.forLength(Files.size(file)).build()).loadAllFromInputStream(in))
           .filter(Objects::nonNull)
           .toList();
     }

@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.common.base.CharMatcher;
 import dev.tasuki.activities.git.edit.SourceNode.Child;
+import dev.tasuki.values.yaml.YamlSettings;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -72,10 +73,7 @@ public final class SourceParser {
    * text.
    */
   public static LoadSettings settings(String text) {
-    return LoadSettings.builder()
-        .setAllowDuplicateKeys(true)
-        .setBufferSize(text.length() + 1)
-        .build();
+    return YamlSettings.forLength(text.length()).setAllowDuplicateKeys(true).build();
   }
 
   /** The documents that are maps or lists; absent if the text is not YAML or exceeds the limits. */

@@ -8,6 +8,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.WholeMatch;
+import dev.tasuki.values.yaml.YamlSettings;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,7 +18,6 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /**
  * Evaluates the routes of an Alertmanager, to find the alerts that a time interval mutes.
@@ -44,7 +44,10 @@ record RoutingTree(JsonNode root, Map<String, TimeIntervals> intervals) {
     JsonNode config =
         Json.mapper()
             .valueToTree(
-                new Load(LoadSettings.builder().setCodePointLimit(Integer.MAX_VALUE).build())
+                new Load(
+                        YamlSettings.forLength(text.length())
+                            .setCodePointLimit(Integer.MAX_VALUE)
+                            .build())
                     .loadFromString(text));
     Map<String, TimeIntervals> intervals = new HashMap<>();
     for (String section : List.of("mute_time_intervals", "time_intervals")) {

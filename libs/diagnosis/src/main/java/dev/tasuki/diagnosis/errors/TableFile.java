@@ -8,11 +8,11 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.yaml.YamlSettings;
 import java.io.IOException;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /** Reads a YAML file of a table that teams can add rows to, and says where it is wrong. */
@@ -27,7 +27,7 @@ public final class TableFile {
   public static <T> T parse(String yaml, Class<T> type) {
     try {
       Object tree =
-          new Load(LoadSettings.builder().setMaxAliasesForCollections(0).build())
+          new Load(YamlSettings.forLength(yaml.length()).setMaxAliasesForCollections(0).build())
               .loadFromString(yaml);
       if (!(tree instanceof Map<?, ?>)) {
         throw invalid(Text.of("diagnosis.rows-none"));

@@ -28,11 +28,9 @@ public final class YamlReader {
     int[] characters = source.content().codePoints().toArray();
     try {
       LoadSettings settings =
-          LoadSettings.builder()
+          YamlSettings.forLength(source.content().length())
               .setLabel(source.file())
               .setUseMarks(true)
-              // The parser fails if a surrogate pair straddles the end of its buffer.
-              .setBufferSize(source.content().length() + 1)
               .setCodePointLimit(SourceText.MAXIMUM_BYTES)
               .build();
       Iterator<Event> events = new Parse(settings).parseString(source.content()).iterator();

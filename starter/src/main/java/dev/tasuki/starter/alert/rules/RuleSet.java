@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Streams;
+import dev.tasuki.values.yaml.YamlSettings;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.http.HttpClient;
@@ -88,7 +89,7 @@ public final class RuleSet {
 
   static List<JsonNode> documents(String text) {
     LoadSettings settings =
-        LoadSettings.builder()
+        YamlSettings.forLength(text.length())
             .setCodePointLimit(LONGEST)
             .setMaxAliasesForCollections(Integer.MAX_VALUE)
             .setAllowDuplicateKeys(true)
