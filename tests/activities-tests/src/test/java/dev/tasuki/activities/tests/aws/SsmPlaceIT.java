@@ -216,6 +216,8 @@ class SsmPlaceIT {
   void motoAcceptsTheRequestsAndItsEmptySuccessIsNotBelieved() throws IOException {
     shop.close();
     shop = new AccountUnderTest(FakeAwsSetup.beforeMoto(), home, AccountUnderTest.ROLES);
+    // moto loads a service at its first request, which can take longer than a change may.
+    shop.aws.call("ssm:ListCommands", "{}");
 
     assertFails(
         () -> place(WEB, true).reserve("step", LONG), RunbookError.TARGET_TRANSIENT, "incomplete");
