@@ -111,6 +111,10 @@ public final class Values {
   private static Optional<Object> fromCel(List<?> list) {
     List<Object> values = new ArrayList<>();
     for (Object item : list) {
+      // Expressions have no null, so it is left out, as it is in a map.
+      if (item == null) {
+        continue;
+      }
       Optional<Object> value = fromCel(item);
       if (value.isEmpty()) {
         return Optional.empty();

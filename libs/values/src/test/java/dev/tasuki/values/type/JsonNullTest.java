@@ -1,0 +1,18 @@
+package dev.tasuki.values.type;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tasuki.values.json.Json;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+final class JsonNullTest {
+  @Test
+  void nullIsLeftOutOfListsAndMaps() {
+    Object json = Json.read("{\"rules\": [[\"*\", null]], \"none\": null}", Object.class);
+
+    assertThat(Values.toJson(Values.fromJson(json, new ValueType.Dyn())))
+        .isEqualTo(Map.of("rules", List.of(List.of("*"))));
+  }
+}
