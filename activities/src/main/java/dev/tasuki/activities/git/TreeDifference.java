@@ -27,7 +27,7 @@ import org.eclipse.jgit.lib.ObjectId;
  * @param digest of all removed and added lines; it stays the same when other lines of their files
  *     change
  * @param lines one for each changed place, without secrets
- * @param partial whether {@link #shown} leaves out lines or parts of them
+ * @param partial whether {@link #shown} cuts lines short, or masks a part of the new ones
  */
 public record TreeDifference(String digest, List<Text> lines, boolean partial) {
   /** An approval request has room for 20 lines, and says more than the difference. */
@@ -77,7 +77,7 @@ public record TreeDifference(String digest, List<Text> lines, boolean partial) {
                 " → ",
                 now.shown(edit.getBeginB(), edit.getEndB())));
       }
-      cut |= old.cut || now.cut;
+      cut |= old.cut || now.cut || now.hidden;
     }
     return new TreeDifference(Json.digest(whole), lines, cut || lines.size() > SHOWN);
   }
@@ -102,6 +102,7 @@ public record TreeDifference(String digest, List<Text> lines, boolean partial) {
     private final List<YamlValue> values;
     private final MaskedFile masked;
     private boolean cut;
+    private boolean hidden;
 
     Side(String content, MaskedFile masked) {
       this.masked = masked;
@@ -126,6 +127,7 @@ public record TreeDifference(String digest, List<Text> lines, boolean partial) {
               .mapToObj(masked::line)
               .collect(Collectors.joining(" ↵ "));
       String line = OutsideText.line(joined, WIDEST);
+      hidden |= joined.contains(Masks.MARK);
       cut |= joined.length() > WIDEST;
       return joined.length() > WIDEST
           ? Text.of("git.diff-cut", line, end - begin)

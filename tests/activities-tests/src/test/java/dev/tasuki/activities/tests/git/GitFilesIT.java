@@ -68,6 +68,8 @@ final class GitFilesIT {
 
   @Test
   void approversAreToldIfTheDifferenceIsNotWhole() {
+    assertThat(on.edit(Map.of("file", API, "op", "set", "field", "env.A", "value", "b")).approve())
+        .anyMatch(line -> line.contains("read the input \"edits\""));
     assertThat(
             on.edit(Map.of("file", API, "op", "append", "text", "# Long.\n".repeat(50))).approve())
         .anyMatch(line -> line.contains("read the input \"edits\""));
