@@ -2,12 +2,14 @@ package dev.tasuki.sandbox.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.sandbox.testing.result.CaseResult;
 import dev.tasuki.sandbox.testing.result.RunbookTestText;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -72,8 +74,20 @@ final class DocumentedRunbookTestsTest {
             """));
   }
 
+  @Test
+  void theTenExamplesPassTheirTests() {
+    Path folder = DOCS.resolve("examples/scripts");
+    var settings = ConfigurationReader.read(folder.resolve("tasuki.yml"), new TreeMap<>());
+    assertThat(RunbookTestSuite.read(List.of(folder), List.of(), settings.configuration()))
+        .hasSize(10)
+        .allSatisfy(DocumentedRunbookTestsTest::assertCasesPass);
+  }
+
   private static void assertPasses(Path example) throws Exception {
-    RunbookTestFile file = RunbookTestSuite.read(List.of(example), List.of()).getFirst();
+    assertCasesPass(RunbookTestSuite.read(List.of(example), List.of()).getFirst());
+  }
+
+  private static void assertCasesPass(RunbookTestFile file) {
     assertThat(file.problems()).isEmpty();
     RunbookTestText text = new RunbookTestText(Locale.ENGLISH, false);
     try (RunbookTestRunner runner = new RunbookTestRunner()) {

@@ -3,6 +3,7 @@ package dev.tasuki.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.runbook.library.Library;
 import dev.tasuki.runbook.library.SingleFiles;
 import dev.tasuki.values.yaml.SourceText;
@@ -10,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,21 +23,26 @@ final class DocumentsTest {
 
   @Test
   void theExamplesCheckWithoutAnyProblem() {
-    Library library = Library.load(List.of(EXAMPLES), StandardCatalogue.get());
+    var settings =
+        ConfigurationReader.read(EXAMPLES.resolve("scripts/tasuki.yml"), new TreeMap<>());
+    assertThat(settings.problems()).isEmpty();
+    Library library =
+        Library.withSettings(List.of(EXAMPLES), StandardCatalogue.get(), settings.configuration());
     assertThat(library.problems()).isEmpty();
     assertThat(library.find("node-drain")).isPresent();
   }
 
-  @Test
-  void theFilesThatTheLanguagePageShowsCheckWithoutAnyProblem() throws Exception {
-    String page = Files.readString(SharedSandbox.home().resolve("docs/reference/language.md"));
+  @ParameterizedTest
+  @ValueSource(strings = {"docs/reference/language.md", "docs/write/git.md"})
+  void theFilesThatAPageShowsCheckWithoutAnyProblem(String path) throws Exception {
+    String page = Files.readString(SharedSandbox.home().resolve(path));
     List<SourceText> files =
         Pattern.compile("```yaml\\n(runbook: (\\S+)\\n.*?)```", Pattern.DOTALL)
             .matcher(page)
             .results()
             .map(file -> new SourceText(file.group(2) + ".yaml", file.group(1)))
             .toList();
-    assertThat(files).hasSizeGreaterThan(1);
+    assertThat(files).isNotEmpty();
     assertThat(SingleFiles.check(files, List.of(), StandardCatalogue.get(), Optional.empty()))
         .isEmpty();
   }
