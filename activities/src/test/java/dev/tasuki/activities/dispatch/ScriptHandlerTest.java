@@ -133,14 +133,16 @@ final class ScriptHandlerTest {
     ActionCall call = start(script("sleep 120"));
     CompletableFuture<Boolean> attached = new CompletableFuture<>();
     worker.onOpen = () -> attached.complete(true);
+    long began = System.nanoTime();
     WorkflowStub following = worker.temporal.start(FOLLOW, call);
     attached.join();
 
     following.cancel();
 
     Throwable thrown = catchThrowable(() -> following.getResult(Object.class));
-    // An activity that misses the cancellation completes its workflow with a report.
     assertThat(thrown).hasCauseInstanceOf(CanceledFailure.class);
+    // An activity that misses the cancellation watches for a whole minute.
+    assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(Duration.ofMinutes(1));
     assertThat(release(call)).as("cleaned up although it runs").isFalse();
     assertThat(release(at(call, Execution.Stage.STOPPING))).isTrue();
   }
