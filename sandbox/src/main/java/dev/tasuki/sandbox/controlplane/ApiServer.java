@@ -177,7 +177,8 @@ public final class ApiServer {
     }
   }
 
-  private static SSLContext trusting(String authority) {
+  /** Returns a context that trusts only these certificates, which are in PEM. */
+  public static SSLContext trusting(String authority) {
     try {
       KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
       trusted.load(null, null);

@@ -1,0 +1,161 @@
+package dev.tasuki.e2e.pods;
+
+import dev.tasuki.configuration.ConfigurationReader;
+import dev.tasuki.configuration.runner.Runner;
+import dev.tasuki.e2e.containers.NeedsContainers;
+import dev.tasuki.runbook.runner.RunnerRoles;
+import dev.tasuki.runs.signature.HistoryKey;
+import dev.tasuki.sandbox.Sandbox;
+import dev.tasuki.sandbox.containers.ContainerCluster;
+import dev.tasuki.sandbox.containers.ImageRegistry;
+import dev.tasuki.sandbox.containers.Kubectl;
+import dev.tasuki.sandbox.controlplane.ApiAccess;
+import dev.tasuki.sandbox.controlplane.ApiServer;
+import dev.tasuki.sandbox.controlplane.Logins;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.ResourceText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Collection;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Tasuki beside real nodes, with the runners of {@code runners.yaml}. Their namespace enforces the
+ * restricted Pod Security Standard, and the worker has only the roles of {@code tasuki
+ * permissions}.
+ */
+final class ScriptCluster implements AutoCloseable {
+  static final String NAMESPACE = "ops";
+  static final String PASSWORD = "plums-ripen-in-early-june";
+
+  final Sandbox sandbox;
+  final ExecRelay relay;
+  final Kubectl kubectl;
+  private final ContainerCluster cluster;
+  private final String node;
+
+  ScriptCluster(Path folder) throws IOException {
+    sandbox = Sandbox.prepare(NeedsContainers.sandboxOptions(folder));
+    cluster = ContainerCluster.of(sandbox.kubernetes());
+    kubectl = cluster.kubectl();
+    relay = new ExecRelay(cluster.admin());
+    node = sandbox.kubernetes().nodes().getFirst().at("/metadata/name").asText();
+  }
+
+  void start() throws IOException {
+    kubectl.run("delete", "namespace", "shop", "--wait=false");
+    kubectl.run("label", "node", node, "ledger=here");
+    onNode("mkdir -m 777 /var/lib/ledger");
+    kubectl.apply(NAMESPACE, resource("objects"));
+    kubectl.run("label", "namespace", NAMESPACE, "pod-security.kubernetes.io/enforce=restricted");
+    Collection<Runner> runners = declareRunners();
+    RunnerRoles roles = RunnerRoles.of(runners, sandbox.clusterName()).getFirst();
+    Files.writeString(
+        sandbox.kubeconfig(),
+        new Logins(
+                login("worker", roles.readRole("worker")),
+                login("worker-changes", roles.changeRole("worker-changes").orElseThrow()))
+            .kubeconfig(sandbox.clusterName()));
+    sandbox.startApplications();
+  }
+
+  /** Runs kubectl in the namespace. */
+  String kubectl(String... arguments) {
+    return kubectl.run(
+        Stream.concat(Stream.of("--namespace=" + NAMESPACE), Stream.of(arguments))
+            .toArray(String[]::new));
+  }
+
+  /** Returns a file of the volume that all scripts write to; empty if there is none. */
+  String ledger(String file) {
+    return onNode("cd /var/lib/ledger; [ ! -e %1$s ] || cat %1$s".formatted(file));
+  }
+
+  void evict(String pod) {
+    new ApiServer(cluster.admin())
+        .create(
+            "/api/v1/namespaces/" + NAMESPACE + "/pods/" + pod + "/eviction",
+            Map.of("apiVersion", "policy/v1", "kind", "Eviction", "metadata", Map.of("name", pod)));
+  }
+
+  String onNode(String command) {
+    return cluster.node(node).run("sh", "-ec", command).ofSuccess();
+  }
+
+  private Collection<Runner> declareRunners() throws IOException {
+    Path runbooks = Files.createDirectory(sandbox.folder().resolve("script-runbooks"));
+    secret("script-password", PASSWORD);
+    secret("history-key", HistoryKey.newText());
+    sandbox.configure(
+        yaml ->
+            yaml.replace(
+                "\nkeys:\n",
+                "\nkeys:\n  history: { current: one, known: [{ id: one, key: 'file:history-key' }] }\n"));
+    String declared =
+        resource("runners")
+            .replace(
+                "TOOLS", ImageRegistry.ADDRESS + "/tools@" + cluster.registry().digest("tools:1"))
+            .replace("ROOT", ImageRegistry.ADDRESS + "/app@" + cluster.registry().digest("app:v1"))
+            .replace("ABSENT", ImageRegistry.ADDRESS + "/app@sha256:" + "0".repeat(64));
+    sandbox.configure(
+        yaml ->
+            yaml.replace("runbooks: []", "runbooks: [" + Json.write(runbooks.toString()) + "]")
+                + declared);
+    var loaded =
+        ConfigurationReader.read(
+            sandbox.configuration(),
+            Files.readString(sandbox.configuration()),
+            new TreeMap<>(),
+            _ -> {});
+    Collection<Runner> runners =
+        loaded
+            .configuration()
+            .orElseThrow(() -> new AssertionError(loaded.text()))
+            .runners()
+            .values();
+    for (Runner runner : runners) {
+      for (String id : runner.runbooks()) {
+        Files.writeString(
+            runbooks.resolve(id + ".yaml"),
+            resource(id.substring(0, id.indexOf('-')))
+                .replace("RUNNER", runner.name())
+                .replace("PADDING", "it's long ".repeat(4_000)));
+      }
+    }
+    return runners;
+  }
+
+  private void secret(String name, String value) throws IOException {
+    Files.setPosixFilePermissions(
+        Files.writeString(sandbox.configuration().resolveSibling(name), value),
+        PosixFilePermissions.fromString("rw-------"));
+  }
+
+  private ApiAccess login(String name, Map<String, Object> role) {
+    kubectl.apply(NAMESPACE, Json.write(role));
+    kubectl("create", "serviceaccount", name);
+    kubectl(
+        "create",
+        "rolebinding",
+        name,
+        "--role=" + name,
+        "--serviceaccount=" + NAMESPACE + ":" + name);
+    return new ApiAccess(
+        relay.url(), "", kubectl("create", "token", name, "--duration=4h").strip());
+  }
+
+  private static String resource(String name) {
+    return ResourceText.of(ScriptCluster.class, name + ".yaml");
+  }
+
+  @Override
+  public void close() throws IOException {
+    try (sandbox) {
+      relay.close();
+    }
+  }
+}

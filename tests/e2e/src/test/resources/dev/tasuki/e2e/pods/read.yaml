@@ -1,0 +1,16 @@
+runbook: read-RUNNER
+title: Look around
+category: communication
+owner: "@sre-oncall"
+target: cluster
+steps:
+  - id: look
+    action: script.read
+    with:
+      runner: RUNNER
+      script: |
+        id -u
+        cut -d . -f 2 /var/run/secrets/kubernetes.io/serviceaccount/token | base64 -d | grep -o 'ops:[a-z]*'
+        for folder in / /ledger "$HOME"; do touch "$folder/read" && echo "$folder"; done
+outputs:
+  stdout: steps.look.stdout
