@@ -84,8 +84,10 @@ record ExecShell(ScriptNamespace namespace, ContainerInstance instance) implemen
           RunbookError.TARGET_INVALID, Text.of("command.no-program", "sh", reason));
     }
     if (!ended.known() || ended.exitCode() < 0) {
+      Text cut = Text.of("script-pod.cut", instance.pod());
       throw new RunbookException(
-          RunbookError.OUTCOME_UNKNOWN, Text.of("script-pod.cut", instance.pod(), reason));
+          RunbookError.OUTCOME_UNKNOWN,
+          reason.isEmpty() ? cut : Text.join(": ", cut, Text.literal(reason)));
     }
     return new ShellResult(
         Math.toIntExact(ended.exitCode()), ended.output().text(), ended.errors().text());
