@@ -48,7 +48,8 @@ public final class OutputFile {
       return;
     }
     String text = new String(content, UTF_8);
-    if (text.contains("\0") || !Arrays.equals(text.getBytes(UTF_8), content)) {
+    // A place may have replaced invalid bytes already.
+    if (text.contains("\0") || text.contains("\uFFFD")) {
       problems.add(Text.of("script-output.not-text"));
     }
     parse(List.of(text.split("\n", -1)));

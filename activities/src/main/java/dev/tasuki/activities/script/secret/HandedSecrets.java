@@ -1,5 +1,6 @@
 package dev.tasuki.activities.script.secret;
 
+import dev.tasuki.configuration.runner.RunnerSecret;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.tasuki.activity.Attempt;
@@ -24,7 +25,7 @@ import java.util.SortedMap;
 public record HandedSecrets(Optional<PayloadStore> payloads, Optional<HistoryKeys> keys) {
   public static final HandedSecrets NONE = new HandedSecrets(Optional.empty(), Optional.empty());
 
-  static final String PREFIX = "secret:run/";
+  static final String PREFIX = RunnerSecret.OUTPUT_PREFIX;
 
   /**
    * Checks that secrets can be stored and read.

@@ -118,7 +118,17 @@ public final class SecretMask {
                         .chars()
                         .mapToObj("\\\\u%04x"::formatted)
                         .collect(Collectors.joining())),
+        asBashEscapes(value),
         HexFormat.of().formatHex(value.getBytes(UTF_8)));
+  }
+
+  /** What bash traces between {@code $'} and {@code '} on a host without a UTF-8 locale. */
+  private static String asBashEscapes(String value) {
+    StringBuilder text = new StringBuilder();
+    for (byte one : value.replaceAll("['\\\\]", "\\\\$0").replace("\t", "\\t").getBytes(UTF_8)) {
+      text.append(one < 0 ? "\\" + Integer.toOctalString(one & 0xff) : Character.toString(one));
+    }
+    return text.toString();
   }
 
   /** Encoders differ in what they leave alone, and in the case of their digits. */

@@ -64,6 +64,7 @@ final class OutputFileTest {
     String largest = "a=" + " ".repeat(OutputFile.LARGEST_BYTES - 2);
     assertThat(read(largest, Map.of())).containsKey("a");
     assertThatThrownBy(() -> read(largest + " ", Map.of())).hasMessageContaining("32 KiB");
+    assertThatThrownBy(() -> read("a=\uFFFD", Map.of())).hasMessageContaining("not UTF-8 text");
     assertThatThrownBy(() -> read("a=\0", Map.of())).hasMessageContaining("not UTF-8 text");
   }
 
