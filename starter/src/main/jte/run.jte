@@ -24,8 +24,8 @@
       <div id="finding" class="stack" data-live>@template.run.finding(visit = visit, page = page, told = told)</div>
       <p id="outdated" class="banner waiting" role="alert" hidden><span>${words.text("web.outdated")} <a href="${visit.address()}">${words.text("web.outdated.show")}</a></span></p>
       <div id="asked" class="stack" data-live data-shown="${page.shown()}">@template.run.asked(visit = visit, page = page)</div>
-      <div id="output" data-live>@template.run.output(words = words, page = page)</div>
       <div id="record" class="stack" data-live>@template.run.record(words = words, run = run, told = told)</div>
+      <div id="output" data-live>@template.run.output(words = words, page = page)</div>
       <div id="steps" data-live>@template.run.steps(words = words, page = page, told = told)</div>
     </div>
     <aside class="stack">

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 /** The {@code tasuki} command as somebody of the sandbox types it. */
 public record Cli(Sandbox sandbox, String person) {
   /** What it prints; its exit code tells how the run stands. */
-  String say(String... arguments) {
+  public String say(String... arguments) {
     List<String> all = new ArrayList<>(List.of(arguments));
     all.addAll(
         List.of(

@@ -55,6 +55,19 @@ public final class SecretSearch {
     return places;
   }
 
+  /** The activities of a run that are under way, with their last heartbeats. */
+  public static String pendingActivities(Sandbox sandbox, String run) {
+    try (Frontend temporal = new Frontend(sandbox)) {
+      return temporal
+          .client()
+          .newUntypedWorkflowStub(run)
+          .describe()
+          .getRawDescription()
+          .getPendingActivitiesList()
+          .toString();
+    }
+  }
+
   /** The files of the journal, and the unpacked bundle of every run. */
   private static Map<String, String> journal(Sandbox sandbox) throws IOException {
     JournalStore store = new JournalFolder(sandbox.folder().resolve("journal"));

@@ -1,10 +1,10 @@
 package dev.tasuki.activities.script.secret;
 
-import dev.tasuki.configuration.runner.RunnerSecret;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.attempt.RunReference;
+import dev.tasuki.configuration.runner.RunnerSecret;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.payload.PayloadStore;

@@ -38,7 +38,8 @@ final class SecretMaskTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "p@ss \\351\\215\\265/!", "p%40ss+%E9%8D%B5%2F%21",
+        "p@ss \\351\\215\\265/!",
+        "p%40ss+%E9%8D%B5%2F%21",
         "p%40ss%20%E9%8D%B5/%21",
         "p%40ss%20%e9%8d%b5%2f!",
         "p@ss \\u9375/!"

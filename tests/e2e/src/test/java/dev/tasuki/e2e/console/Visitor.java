@@ -118,7 +118,7 @@ public final class Visitor {
   }
 
   /** One who has signed in by such a link. */
-  static Visitor signedIn(String starter, DemoPerson member) {
+  public static Visitor signedIn(String starter, DemoPerson member) {
     Visitor visitor = new Visitor(starter);
     assertThat(visitor.post(withoutOrigin(link(starter, member)), "").status()).isEqualTo(303);
     return visitor;
