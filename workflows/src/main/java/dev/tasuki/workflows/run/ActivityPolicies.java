@@ -30,6 +30,10 @@ final class ActivityPolicies {
           .setMaximumInterval(Duration.ofSeconds(30))
           .build();
 
+  /** The run's end waits for a release, so an unreachable place is given up soon. */
+  private static final RetryOptions A_FEW_TIMES =
+      WHILE_IT_PASSES.toBuilder().setMaximumAttempts(6).build();
+
   private ActivityPolicies() {}
 
   /** By which a call is made. Policy stands in the memory of each worker, beside the run. */
@@ -62,6 +66,7 @@ final class ActivityPolicies {
       case PROBE, RELEASE ->
           passing(call.attempt(), call.total(), call.summary()).toBuilder()
               .setTaskQueue(queue(call))
+              .setRetryOptions(call.kind() == CallKind.RELEASE ? A_FEW_TIMES : WHILE_IT_PASSES)
               .setHeartbeatTimeout(call.heartbeat())
               .build();
       case READ, LOOK, POLICY, PLACE, LOCK, EVIDENCE, PAGE, REVIEW, CANCELLER, SWITCHES ->

@@ -55,6 +55,15 @@ final class ActivityPoliciesTest {
   }
 
   @Test
+  void aPlaceThatCannotBeCleanedUpIsGivenUp() {
+    assertThat(
+            ActivityPolicies.of(call(CallKind.RELEASE, on(Optional.empty())))
+                .getRetryOptions()
+                .getMaximumAttempts())
+        .isBetween(2, 10);
+  }
+
+  @Test
   void whatTouchesNoPlaceStaysWhereTheRunsAre() {
     assertThat(ActivityPolicies.of(call(CallKind.PLACE, new TargetRequest("a"))).getTaskQueue())
         .isEqualTo("tasuki");

@@ -23,9 +23,9 @@ final class ExecutionCalls {
   private static final Duration RESERVE = Duration.ofMinutes(11);
   private static final Duration FOLLOW = Duration.ofMinutes(5);
 
-  /** The run's end waits for a release, so an unreachable place is given up soon. */
+  /** A release waits for a worker to come back. Its attempts are limited instead of its time. */
   private static final Outbox.Timeouts RELEASE =
-      new Outbox.Timeouts(Duration.ofMinutes(1), HEARTBEAT, Duration.ofMinutes(1));
+      new Outbox.Timeouts(Duration.ofMinutes(1), HEARTBEAT, Duration.ofDays(1));
 
   private final Run run;
 
