@@ -346,19 +346,6 @@ final class ScriptStepTest {
   }
 
   @Test
-  void aPlaceThatWasNotKnownIsApprovedOnceItIs() {
-    World world =
-        of(gatedGroup(
-                "g", action("c", "cordon"), with(action("s", SCRIPT), "node", "${steps.c.name}")))
-            .says("cordon", "name", "x")
-            .seesUid(SCRIPT, "approved")
-            .go();
-
-    world.approve(World.HANAKO).hasRan("c");
-    world.approve(World.HANAKO).hasRan("c", "s").ended(RunState.DONE);
-  }
-
-  @Test
   void aCleanUpWaitsForAWorkerThatIsAwayForHours() {
     assertThat(script().go().made)
         .filteredOn(call -> call.activity().equals(RELEASE))

@@ -200,21 +200,11 @@ final class Approvals {
     checked.keySet().removeAll(part.deferred().keySet());
     List<Text> differences = new ArrayList<>(compare(node.path, part.input(), checked));
     differences.addAll(changedVariables(part, input));
-    if (run.tree.detached(node) && !part.looked() && isPlaceKnown(gateNode, node)) {
-      differences.add(Text.of("execution.place-known", node.path));
-    }
     if (look.isPresent() && part.looked()) {
       FactChange.between(part.facts(), approvalFacts(node, look.get()))
           .forEach(change -> differences.add(change.inWords(node.path + " ", 200)));
     }
     return differences;
-  }
-
-  /** Approvers must see where a script runs and as whom, so an expression is not enough. */
-  private boolean isPlaceKnown(Node gate, Node node) {
-    SortedMap<String, Object> place = new TreeMap<>(node.action().with());
-    place.keySet().retainAll(run.facts(node).targetFields());
-    return ahead.waitsFor(gate, node, place).isEmpty();
   }
 
   /** Absent where the step's inputs were not known when approvers were asked. */

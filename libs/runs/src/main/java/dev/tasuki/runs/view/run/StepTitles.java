@@ -36,7 +36,6 @@ public final class StepTitles {
           Map.entry("lock.name-lost", List.of(0)),
           Map.entry("dry-run.needs-output", List.of(0)),
           Map.entry("approval.not-covered", List.of(0)),
-          Map.entry("execution.place-known", List.of(0)),
           Map.entry("by-hand.no-fields", List.of(0)),
           Map.entry("now.runs", List.of(0)),
           Map.entry("now.undoes", List.of(0)),
