@@ -3,6 +3,7 @@ package dev.tasuki.activities.script;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
+
 /**
  * A place and an identity, as approvers see them. If any part changes, they are asked again.
  *

@@ -1,10 +1,11 @@
 package dev.tasuki.activities.script;
 
-import java.util.Collections;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+
 /**
  * A script with all that it needs to start.
  *

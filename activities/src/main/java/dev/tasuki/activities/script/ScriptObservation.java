@@ -1,6 +1,7 @@
 package dev.tasuki.activities.script;
 
 import java.util.List;
+
 /**
  * The state of a script and its new output, which the place bounds. An observation of a script that
  * is over has all the remaining output that the place has kept.

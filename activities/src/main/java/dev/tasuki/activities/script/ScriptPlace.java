@@ -2,6 +2,7 @@ package dev.tasuki.activities.script;
 
 import java.time.Duration;
 import java.util.List;
+
 /**
  * Where a script runs, under one identity. A place is opened for one activity, and connects when it
  * is first used. Each method may be called by another worker than the one before, and may be called

@@ -1,6 +1,7 @@
 package dev.tasuki.activities.script;
 
 import dev.tasuki.values.message.Text;
+
 /** What a place knows of a script that it has a reservation for. */
 public sealed interface ScriptState {
   /** The reservation was unused and is now revoked: the script has not begun, and never will. */

@@ -38,8 +38,7 @@ public final class SshHosts implements AutoCloseable {
   public SshHosts(Path folder) throws IOException {
     this.folder = folder.toAbsolutePath();
     this.programs =
-        TestTools.fetchOpenssh(
-            new ToolsCache(home, System.getenv(), _ -> {}, Locale.ENGLISH));
+        TestTools.fetchOpenssh(new ToolsCache(home, System.getenv(), _ -> {}, Locale.ENGLISH));
     Files.createDirectories(folder.resolve("sockets"));
     Files.createDirectories(folder.resolve("keys"));
     Files.writeString(knownHosts(), "");
