@@ -1,6 +1,7 @@
 package dev.tasuki.activities.script.ssh;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -27,7 +28,7 @@ final class IdleSessions {
   private record Idle(SshRoute route, StrictSession session, long since) {}
 
   Optional<StrictSession> take(SshRoute route) {
-    for (Idle one : idle) {
+    for (Idle one : List.copyOf(idle)) {
       if (one.route().equals(route) && idle.remove(one) && one.session().isOpen()) {
         return Optional.of(one.session());
       }
