@@ -33,6 +33,9 @@ spec:
         values: [Pending]
       - key: '(.metadata.annotations["tasuki.dev/crashes"] // "never") as $at | select($at == "always" or $at == .spec.containers[0].resources.limits.memory) | $at'
         operator: DoesNotExist
+      # kwok can play a stage twice, which would overwrite a status that a test has just written.
+      - key: '.metadata.annotations["tasuki.dev/own-status"]'
+        operator: DoesNotExist
       # A pod that was given a failed pull is Pending too, and stays so.
       - key: '.status.containerStatuses.[].state.waiting.reason'
         operator: NotIn

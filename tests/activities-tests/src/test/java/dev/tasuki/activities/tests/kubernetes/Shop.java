@@ -184,8 +184,7 @@ final class Shop
 
   /** A pod of no controller that has come to an end, such as {@code pod/evicted}. */
   void endedPod(String name, String status) {
-    barePod(name, 1, "", "");
-    await(() -> runs(pod(name).get()));
+    barePod(name, 1, ", annotations: { tasuki.dev/own-status: ended }", "");
     give(pod(name), RecordedStatus.named(status));
   }
 
