@@ -39,20 +39,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Careless scripts print their secrets on a real host, and the worker is killed meanwhile. */
 final class ScriptOutputIT {
   private static final String ADMIN = "Zq7Wx9Kj2Vb5Zq7Wx9";
-  private static final String SETTINGS =
-      """
-      console: { enabled: true }
-      runners:
-        vault:
-          ssh: { hosts: ["%s"], known-hosts: "%s" }
-          identities:
-            deploy: { user: deploy, key: "file:%s" }
-            look: { user: look, key: "file:%s", reads: true }
-          secrets: { admin: "file:%s" }
-          runbooks: [hand-on, take-over]
-          targets: [prod-a]
-          trust-runbook-authors: true
-      """;
 
   @TempDir private Path folder;
 
@@ -68,12 +54,25 @@ final class ScriptOutputIT {
         Files.writeString(runbooks.resolve(name), ResourceText.of(getClass(), name));
       }
       String settings =
-          SETTINGS.formatted(
-              host.address(),
-              hosts.knownHosts(),
-              hosts.key("deploy"),
-              hosts.key("look"),
-              secret("admin", ADMIN));
+          """
+      console: { enabled: true }
+      runners:
+        vault:
+          ssh: { hosts: ["%s"], known-hosts: "%s" }
+          identities:
+            deploy: { user: deploy, key: "file:%s" }
+            look: { user: look, key: "file:%s", reads: true }
+          secrets: { admin: "file:%s" }
+          runbooks: [hand-on, take-over]
+          targets: [prod-a]
+          trust-runbook-authors: true
+      """
+              .formatted(
+                  host.address(),
+                  hosts.knownHosts(),
+                  hosts.key("deploy"),
+                  hosts.key("look"),
+                  secret("admin", ADMIN));
       String keys =
           "\nkeys:\n  history: { current: h, known: [{ id: h, key: 'file:%s' }] }\n"
               .formatted(secret("history", HistoryKey.newText()));

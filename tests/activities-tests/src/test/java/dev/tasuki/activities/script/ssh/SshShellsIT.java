@@ -61,13 +61,20 @@ final class SshShellsIT {
   private static SshHost web;
   private static SshHost bastion;
 
-  private final HostLink link = hosts.newLink(web);
+  private HostLink link;
   private SshShells shells = SHELLS;
-  private Path knownHosts = hosts.knownHosts();
-  private SshEndpoint host = endpoint("web", link.port());
+  private Path knownHosts;
+  private SshEndpoint host;
   private Optional<SshRunner.Jump> jump = Optional.empty();
   private SshRunner.Login login = login("deploy", "deploy", "", "");
   private Optional<String> sudo = Optional.empty();
+
+  @BeforeEach
+  void openLink() {
+    link = hosts.newLink(web);
+    knownHosts = hosts.knownHosts();
+    host = endpoint("web", link.port());
+  }
 
   @BeforeAll
   static void start() throws IOException {
