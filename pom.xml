@@ -17,6 +17,8 @@
   </licenses>
 
   <modules>
+    <module>sdk</module>
+    <module>libs/bundled-actions</module>
     <module>libs/texts</module>
     <module>libs/values</module>
     <module>tests/testing</module>
@@ -157,6 +159,16 @@
         <version>${micronaut.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>dev.tasuki</groupId>
+        <artifactId>tasuki-sdk</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.tasuki</groupId>
+        <artifactId>bundled-actions</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.tasuki</groupId>

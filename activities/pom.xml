@@ -18,6 +18,10 @@
   <dependencies>
     <dependency>
       <groupId>dev.tasuki</groupId>
+      <artifactId>tasuki-sdk</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.tasuki</groupId>
       <artifactId>diagnosis</artifactId>
     </dependency>
     <dependency>

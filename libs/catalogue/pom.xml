@@ -15,6 +15,11 @@
   <dependencies>
     <dependency>
       <groupId>dev.tasuki</groupId>
+      <artifactId>bundled-actions</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.tasuki</groupId>
       <artifactId>values</artifactId>
     </dependency>
     <dependency>

@@ -1,0 +1,21 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>dev.tasuki</groupId>
+    <artifactId>tasuki</artifactId>
+    <version>0.4.0</version>
+    <relativePath>../..</relativePath>
+  </parent>
+
+  <artifactId>bundled-actions</artifactId>
+  <description>Shipped actions that use nothing but the SDK, as a plug-in does.</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>dev.tasuki</groupId>
+      <artifactId>tasuki-sdk</artifactId>
+    </dependency>
+  </dependencies>
+</project>
