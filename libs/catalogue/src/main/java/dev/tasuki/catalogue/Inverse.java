@@ -1,5 +1,6 @@
 package dev.tasuki.catalogue;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.tasuki.catalogue.value.DottedPaths;
@@ -23,17 +24,23 @@ public sealed interface Inverse {
    * @param constants input of that action → its value, whatever this one ran with; paths likewise
    * @param asked whether unwinding holds there and asks a person, because taking this back may do
    *     harm itself
+   * @param fromOutput input of that action → name of the output of this one that it takes. It is
+   *     not stored if empty, so that the digests of pinned runbooks stay the same
    */
   record ByAction(
       String action,
       SortedMap<String, String> with,
       SortedMap<String, Object> constants,
-      boolean asked)
-      implements Inverse {
+      boolean asked,
+@JsonInclude(JsonInclude.Include.NON_EMPTY) SortedMap<String, String> fromOutput) implements Inverse {
     public ByAction {
       with = Collections.unmodifiableSortedMap(new TreeMap<>(with));
       constants = Collections.unmodifiableSortedMap(new TreeMap<>(constants));
-    }
+fromOutput = Collections.unmodifiableSortedMap(new TreeMap<>(fromOutput)); }
+
+/** An inverse that takes nothing from the output. */
+public ByAction(String action, SortedMap<String, String> with, SortedMap<String, Object> constants, boolean asked) {
+this(action, with, constants, asked, new TreeMap<>()); }
 
     /** That does not have to be asked for and takes nothing but inputs of this one. */
     public ByAction(String action, SortedMap<String, String> with) {
@@ -53,23 +60,34 @@ public sealed interface Inverse {
     public ByAction setting(String input, Object value) {
       SortedMap<String, Object> more = new TreeMap<>(constants);
       more.put(input, value);
-      return new ByAction(action, with, more, asked);
-    }
+      return new ByAction(action, with, more, asked, fromOutput); }
+
+/** Returns a copy in which an input of that action takes this output of the change. */
+public ByAction takingOutput(String input, String output) {
+SortedMap<String, String> more = new TreeMap<>(fromOutput);
+more.put(input, output);
+return new ByAction(action, with, constants, asked, more); }
 
     /** With each of these two inputs in the place of the other. */
     public ByAction swapping(String one, String other) {
       SortedMap<String, String> more = new TreeMap<>(with);
       more.put(one, other);
       more.put(other, one);
-      return new ByAction(action, more, constants, asked);
+      return new ByAction(action, more, constants, asked, fromOutput);
     }
 
     /** To be asked for. */
     public ByAction askedFor() {
-      return new ByAction(action, with, constants, true);
+      return new ByAction(action, with, constants, true, fromOutput);
     }
 
-    /** The inputs of that action, where this one ran with these. */
+    /** The inputs of that action after this one has run with these inputs and given this output. */
+public SortedMap<String, Object> inputs(SortedMap<String, Object> ran, SortedMap<String, Object> output) {
+SortedMap<String, Object> inputs = inputs(ran);
+fromOutput.forEach((input, from) -> inputs.compute(input, (_, _) -> output.get(from)));
+return inputs; }
+
+/** The inputs of that action that are known before this one has run with these. */
     public SortedMap<String, Object> inputs(SortedMap<String, Object> ran) {
       SortedMap<String, Object> inputs = new TreeMap<>();
       constants.forEach((path, value) -> DottedPaths.put(inputs, path, value));
