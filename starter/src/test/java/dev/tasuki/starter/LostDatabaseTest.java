@@ -187,6 +187,7 @@ final class LostDatabaseTest {
         it.console(),
         it.maskedPatterns(),
         it.telemetry(),
-        it.databases());
+        it.databases(),
+        it.ownActions());
   }
 }

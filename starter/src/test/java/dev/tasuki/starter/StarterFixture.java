@@ -12,6 +12,7 @@ import dev.tasuki.configuration.incident.IncidentSettings;
 import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.configuration.keys.Keys;
 import dev.tasuki.configuration.outbound.OutboundSettings;
+import dev.tasuki.configuration.plugin.OwnActions;
 import dev.tasuki.configuration.policy.Allowance;
 import dev.tasuki.configuration.policy.ApiSettings;
 import dev.tasuki.configuration.policy.Group;
@@ -372,7 +373,8 @@ final class StarterFixture implements AutoCloseable {
         Optional.empty(),
         List.of(),
         TelemetrySettings.NONE,
-        new TreeMap<>());
+        new TreeMap<>(),
+        OwnActions.NONE);
   }
 
   static Keys keys() {

@@ -23,7 +23,7 @@ class ReferencePagesTest {
   private static final Set<String> WITHOUT_EXAMPLE =
       Set.of(
           "TSK111", "TSK113", "TSK114", "TSK115", "TSK116", "TSK219", "TSK220", "TSK221", "TSK223",
-          "TSK230", "TSK231", "TSK232", "TSK233");
+          "TSK230", "TSK231", "TSK232", "TSK233", "TSK234");
 
   @Test
   void theActionsPageSaysWhatTheContractsSay() throws IOException {

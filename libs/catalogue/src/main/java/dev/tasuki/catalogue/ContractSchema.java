@@ -168,7 +168,11 @@ public record ContractSchema(List<Input> inputs, ValueType output, List<Output> 
    */
   public static ContractSchema of(ActionContract<?, ?> contract) {
     Variants variants = contract.variants();
-    ContractSchema read = SchemaReader.read(contract.input(), contract.output());
+    ContractSchema read =
+        variants
+            .source()
+            .schema()
+            .orElseGet(() -> SchemaReader.read(contract.input(), contract.output()));
     List<Input> inputs =
         read.inputs().stream()
             .map(

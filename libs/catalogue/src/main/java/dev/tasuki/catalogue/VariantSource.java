@@ -10,6 +10,11 @@ public interface VariantSource {
   /** Those that pages and tests go through. */
   List<Variant> listed();
 
+  /** The schema of a contract that is declared as data, and has no records to derive it from. */
+  default Optional<ContractSchema> schema() {
+    return Optional.empty();
+  }
+
   /** The values that an input may have beside these. */
   default List<String> values(String input, SortedMap<String, String> beside) {
     return listed().stream()

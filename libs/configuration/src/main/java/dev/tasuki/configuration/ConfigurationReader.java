@@ -16,6 +16,7 @@ import dev.tasuki.configuration.keys.Keys;
 import dev.tasuki.configuration.keys.KeysReader;
 import dev.tasuki.configuration.outbound.OutboundReader;
 import dev.tasuki.configuration.outbound.OutboundSettings;
+import dev.tasuki.configuration.plugin.OwnActions;
 import dev.tasuki.configuration.policy.ApiReader;
 import dev.tasuki.configuration.policy.ChannelsReader;
 import dev.tasuki.configuration.policy.EarlierAllowRules;
@@ -291,7 +292,8 @@ public final class ConfigurationReader {
                 "databases",
                 Text.of("noun.database"),
                 name -> Text.of("subject.database", name),
-                DeclaredDatabase::read));
+                DeclaredDatabase::read),
+            OwnActions.read(in, List.of()));
 
     OnCallScheduleReader.checkSystems(people, read.systems(), in);
     if (read.bundle().isPresent() && read.keys().reviewing().isEmpty()) {

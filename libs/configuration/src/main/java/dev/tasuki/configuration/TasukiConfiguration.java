@@ -1,5 +1,7 @@
 package dev.tasuki.configuration;
 
+import dev.tasuki.catalogue.Catalogue;
+import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.configuration.alert.Integration;
 import dev.tasuki.configuration.binding.SortedMaps;
 import dev.tasuki.configuration.customise.FixSetting;
@@ -7,6 +9,7 @@ import dev.tasuki.configuration.customise.RunbookSettings;
 import dev.tasuki.configuration.incident.IncidentSettings;
 import dev.tasuki.configuration.keys.Keys;
 import dev.tasuki.configuration.outbound.OutboundSettings;
+import dev.tasuki.configuration.plugin.OwnActions;
 import dev.tasuki.configuration.policy.ApiSettings;
 import dev.tasuki.configuration.policy.Freeze;
 import dev.tasuki.configuration.policy.People;
@@ -73,7 +76,8 @@ public record TasukiConfiguration(
     Optional<ConsoleSettings> console,
     List<String> maskedPatterns,
     TelemetrySettings telemetry,
-    SortedMap<String, DeclaredDatabase> databases) {
+    SortedMap<String, DeclaredDatabase> databases,
+    OwnActions ownActions) {
   public TasukiConfiguration {
     runbooks = List.copyOf(runbooks);
     maskedPatterns = List.copyOf(maskedPatterns);
@@ -82,6 +86,14 @@ public record TasukiConfiguration(
     rings = SortedMaps.copyOf(rings);
     databases = SortedMaps.copyOf(databases);
     freezes = SortedMaps.copyOf(freezes);
+  }
+
+  /**
+   * The actions that runbooks may call here: the shipped ones, the declared requests, and those of
+   * plug-ins and workflows. {@link OwnActions#problems} says what was left out.
+   */
+  public Catalogue catalogue() {
+    return ownActions.declaredIn(systems.declaredIn(StandardCatalogue.get()));
   }
 
   public People people() {

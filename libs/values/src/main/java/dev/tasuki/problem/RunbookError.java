@@ -89,6 +89,7 @@ public enum RunbookError {
       "TSK233",
       AUTHOR,
       "An identity for a cluster can escalate its permissions or impersonate others."),
+  OWN_ACTION_INVALID("TSK234", AUTHOR, "A plug-in or a declared workflow cannot be used."),
   // Requests and decisions.
   USAGE_WRONG("TSK301", USAGE, "A command or request is malformed."),
   RUNBOOK_UNKNOWN("TSK302", USAGE, "No runbook of this name is loaded."),

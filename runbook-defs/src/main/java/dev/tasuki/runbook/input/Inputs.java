@@ -4,6 +4,7 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.ContractSchema;
 import dev.tasuki.catalogue.ContractSchema.Input;
+import dev.tasuki.catalogue.declared.DeclaredAction;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.json.Json;
@@ -63,7 +64,11 @@ public final class Inputs {
       throw invalid(action, Text.sentences(ShortList.ofTexts(complaints, MOST_COMPLAINTS)));
     }
     try {
-      return Json.convert(complete, contract.input());
+      return Json.convert(
+          DeclaredAction.of(contract)
+              .map(declared -> declared.completedInput(complete))
+              .orElse(complete),
+          contract.input());
     } catch (IllegalArgumentException e) {
       throw new RunbookException(
           RunbookError.INPUT_INVALID, Text.of("input.wrong-type", action), e);

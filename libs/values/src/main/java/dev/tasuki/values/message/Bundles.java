@@ -29,6 +29,7 @@ final class Bundles {
           "accounts",
           "callers",
           "customise",
+          "declared",
           "error-parts",
           "errors",
           "files",
