@@ -675,7 +675,7 @@
                 name = project.getArtifactId();
                 wanted = selected.isEmpty();
                 for (one : selected.toArray()) {
-                  wanted = wanted || one.matches("(.*[:/])?" + name + "/?");
+                  wanted = wanted || one.matches("(.*[:/])?(" + name + "|" + project.getBasedir().getName() + ")/?");
                 }
                 if (!wanted) {
                   // activities-tests needs the compiled fixtures of sandbox.

@@ -36,8 +36,8 @@ public interface Context {
 
   /**
    * Returns a client that uses Tasuki's proxy and certificate authorities, and follows no redirect.
-   * It limits each request to {@link Action#requestTimeout}. In {@link Change#apply}, it calls
-   * {@link #fence} before each request other than GET, HEAD and OPTIONS.
+   * It limits each request to {@link Action#requestTimeout}, and has no WebSockets. In {@link
+   * Change#apply}, it calls {@link #fence} before each request other than GET, HEAD and OPTIONS.
    */
   HttpClient http();
 

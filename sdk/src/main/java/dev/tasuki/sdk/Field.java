@@ -64,8 +64,9 @@ public @interface Field {
   boolean target() default false;
 
   /**
-   * Whether the input is a string that refers to a secret, as in {@code secret:provider/name}. The
-   * action receives the reference, and passes it to {@link Context#secret}.
+   * Whether the input is a string that refers to one of the plug-in's secrets, as in {@code
+   * secret:flags/token}. The action receives the reference, and passes it to {@link
+   * Context#secret}.
    */
   boolean secret() default false;
 }

@@ -10,15 +10,9 @@ import java.util.regex.Pattern;
 /** Parses durations as runbooks write them, such as {@code 1h30m}. */
 public final class DurationSyntax {
   private static final Pattern FORM =
-      Pattern.compile(
-          "(?:(\\d{1,9})d)?(?:(\\d{1,9})h)?(?:(\\d{1,9})m)?(?:(\\d{1,9})s)?(?:(\\d{1,9})ms)?");
+      Pattern.compile("(?:(\\d{1,6})d)?(?:(\\d{1,7})h)?(?:(\\d{1,8})m)?(?:(\\d{1,9})s)?");
   private static final List<ChronoUnit> UNITS =
-      List.of(
-          ChronoUnit.DAYS,
-          ChronoUnit.HOURS,
-          ChronoUnit.MINUTES,
-          ChronoUnit.SECONDS,
-          ChronoUnit.MILLIS);
+      List.of(ChronoUnit.DAYS, ChronoUnit.HOURS, ChronoUnit.MINUTES, ChronoUnit.SECONDS);
 
   private DurationSyntax() {}
 
