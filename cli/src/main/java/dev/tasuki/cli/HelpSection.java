@@ -14,6 +14,7 @@ import dev.tasuki.cli.admin.UpCommand;
 import dev.tasuki.cli.admin.WorkerCommand;
 import dev.tasuki.cli.audit.AuditCommand;
 import dev.tasuki.cli.audit.EvidenceCommand;
+import dev.tasuki.cli.author.ActionsCommand;
 import dev.tasuki.cli.author.AlertsCommand;
 import dev.tasuki.cli.author.BundleCommand;
 import dev.tasuki.cli.author.CheckCommand;
@@ -24,6 +25,7 @@ import dev.tasuki.cli.author.ImportCommand;
 import dev.tasuki.cli.author.NewCommand;
 import dev.tasuki.cli.author.OperationsCommand;
 import dev.tasuki.cli.author.RunbooksCommand;
+import dev.tasuki.cli.author.SchemaCommand;
 import dev.tasuki.cli.author.TestCommand;
 import dev.tasuki.cli.incident.DrillGroup;
 import dev.tasuki.cli.incident.IncidentGroup;
@@ -105,7 +107,9 @@ public enum HelpSection {
       TestCommand.class,
       FmtCommand.class,
       DiffCommand.class,
+      ActionsCommand.class,
       OperationsCommand.class,
+      SchemaCommand.class,
       BundleCommand.class),
   OPERATOR(
       InitCommand.class,

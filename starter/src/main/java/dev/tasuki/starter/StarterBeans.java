@@ -151,8 +151,18 @@ final class StarterBeans {
       Signer signer,
       Allowances allowances,
       Audit audit,
-      Clock clock) {
-    return new Decisions(temporal, occasions, absences, restore, signer, allowances, audit, clock);
+      Clock clock,
+      TasukiConfiguration configuration) {
+    return new Decisions(
+        temporal,
+        occasions,
+        absences,
+        restore,
+        signer,
+        allowances,
+        audit,
+        clock,
+        configuration::catalogue);
   }
 
   @Singleton

@@ -27,7 +27,6 @@ import dev.tasuki.activities.slack.SlackApi;
 import dev.tasuki.activities.systems.mail.SendMailHandler;
 import dev.tasuki.activities.systems.phone.CallPhoneHandler;
 import dev.tasuki.activity.ActionHandler;
-import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.catalogue.kubernetes.fixes.TeamRow;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.customise.FixSetting;
@@ -74,7 +73,7 @@ public record InstallationHandlers(
           List.of(),
           Secrets.of(Map.of()),
           Addressees.NOBODY,
-          () -> Library.load(List.of(), StandardCatalogue.get()),
+          () -> Library.shipped(),
           List::of,
           List::of,
           _ -> Target.none(),
@@ -101,7 +100,7 @@ public record InstallationHandlers(
         List.copyOf(configuration.clusters().keySet()),
         secrets,
         new Addressees(configuration::people, configuration.language(), InstantSource.system()),
-        () -> Library.load(configuration, StandardCatalogue.get()),
+        () -> Library.load(configuration),
         () -> configuration.fixes().stream().map(FixSetting::row).toList(),
         freezes,
         places,

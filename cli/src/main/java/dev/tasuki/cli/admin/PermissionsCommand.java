@@ -2,7 +2,6 @@ package dev.tasuki.cli.admin;
 
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.Permission;
-import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.catalogue.permission.ClusterRoles;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.Output;
@@ -120,8 +119,7 @@ public final class PermissionsCommand extends LibraryCommand {
       return Map.of();
     }
     terminal().complain(text("cli.permissions.left-out"));
-    Map<String, CheckedRunbook> shipped =
-        new TreeMap<>(Library.load(List.of(), StandardCatalogue.get()).runbooks());
+    Map<String, CheckedRunbook> shipped = new TreeMap<>(Library.shipped().runbooks());
     shipped.keySet().retainAll(leftOut);
     return shipped;
   }

@@ -1,6 +1,5 @@
 package dev.tasuki.cli.author;
 
-import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.cli.Checkout;
 import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ExitCode;
@@ -110,8 +109,7 @@ public final class BundleCommand extends LibraryCommand {
     Problems problems = new Problems();
     BundledFiles packing = BundledFiles.of(folders, problems);
     List<SourceText> sources = List.copyOf(packing.files().values());
-    problems.addAll(
-        SingleFiles.check(sources, List.of(), StandardCatalogue.get(), configuration()));
+    problems.addAll(SingleFiles.check(sources, List.of(), configuration()));
     List<Problem> all = problems.sorted();
     long errors = all.stream().filter(p -> p.severity() == Severity.ERROR).count();
     if (!all.isEmpty()) {

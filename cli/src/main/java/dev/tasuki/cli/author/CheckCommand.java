@@ -1,6 +1,5 @@
 package dev.tasuki.cli.author;
 
-import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.Output;
@@ -73,7 +72,7 @@ public final class CheckCommand extends OutputCommand {
     if (checksWholeConfiguration()) {
       around.ifPresent(this::addFilesOf);
     }
-    problems.addAll(SingleFiles.check(files, folders, StandardCatalogue.get(), around));
+    problems.addAll(SingleFiles.check(files, folders, around));
     for (SourceText file : files) {
       if (!file.file().startsWith(Bundle.PLACE)) {
         problems.addAll(CopyCheck.warnings(Path.of(file.file())));
@@ -129,6 +128,7 @@ public final class CheckCommand extends OutputCommand {
     Loaded loaded = ConfigurationReader.read(file, terminal().environment());
     loaded.source().ifPresent(source -> sources.put(source.file(), source));
     problems.addAll(loaded.problems());
+    loaded.configuration().ifPresent(read -> problems.addAll(read.ownActions().problems()));
     loaded.configuration().ifPresent(read -> problems.addAll(ServiceTiers.check(read.systems())));
     loaded
         .configuration()

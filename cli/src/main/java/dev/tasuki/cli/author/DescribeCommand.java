@@ -1,6 +1,5 @@
 package dev.tasuki.cli.author;
 
-import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.Output;
@@ -24,7 +23,7 @@ import picocli.CommandLine.Parameters;
 public final class DescribeCommand extends LibraryCommand {
   private static final String ANY_TARGET = "TARGET";
 
-  @Parameters(paramLabel = "RUNBOOK", description = "Id of the runbook.")
+  @Parameters(paramLabel = "RUNBOOK", description = "Id of the runbook, or name of an action.")
   String runbook = "";
 
   @Option(
@@ -51,6 +50,11 @@ public final class DescribeCommand extends LibraryCommand {
 
   @Override
   public ExitCode execute() {
+    // The id of a runbook has no dot, and the name of an action always has one.
+    if (!manual && runbook.contains(".") && !runbook.matches(".*\\.ya?ml")) {
+      terminal().print(new ActionText(this).described(runbook));
+      return ExitCode.DONE;
+    }
     CheckedRunbook found = onTarget(known(library(), runbook));
     if (manual) {
       terminal().print(manual(found));
@@ -92,7 +96,7 @@ public final class DescribeCommand extends LibraryCommand {
           ExitCode.WRONG_USAGE, complaints.stream().collect(Collectors.joining("\n  ")));
     }
     return new ManualLines(
-            StandardCatalogue.get(),
+            catalogue(),
             found.pin(),
             ParameterValues.bind(definition, checked.values()),
             target,

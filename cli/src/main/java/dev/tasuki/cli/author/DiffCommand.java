@@ -1,7 +1,6 @@
 package dev.tasuki.cli.author;
 
 import dev.tasuki.catalogue.Catalogue;
-import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.Output;
@@ -9,7 +8,6 @@ import dev.tasuki.cli.customise.CopyDifferences;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.copy.Origin;
 import dev.tasuki.runbook.format.Differences;
-import dev.tasuki.runbook.library.Library;
 import dev.tasuki.runbook.library.SingleFiles;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
@@ -104,7 +102,7 @@ public final class DiffCommand extends LibraryCommand {
 
   private CheckedRunbook find(String name) {
     Path file = Path.of(name);
-    Catalogue catalogue = Library.withRequests(StandardCatalogue.get(), configuration());
+    Catalogue catalogue = catalogue();
     Optional<CheckedRunbook> found =
         Files.isRegularFile(file)
             ? SourceText.read(file, new Problems())

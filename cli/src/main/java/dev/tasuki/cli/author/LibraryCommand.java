@@ -1,16 +1,18 @@
 package dev.tasuki.cli.author;
 
-import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.catalogue.Catalogue;
 import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.OutputCommand;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.protocol.doctor.RunbooksCheckup;
 import dev.tasuki.runbook.check.CheckedRunbook;
+import dev.tasuki.runbook.library.LeftOutRunbooks;
 import dev.tasuki.runbook.library.Library;
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
+import dev.tasuki.values.problem.Problem;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -24,20 +26,29 @@ public abstract class LibraryCommand extends OutputCommand {
       names = "--config",
       paramLabel = "FILE",
       description =
-          "The tasuki.yml that names your runbooks. Default: TASUKI_CONFIG, then ./tasuki.yml,"
+          "The tasuki.yml that names your runbooks and actions. Default: TASUKI_CONFIG, then ./tasuki.yml,"
               + " then only the shipped runbooks.")
   @Nullable Path config;
 
+  private @Nullable TasukiConfiguration read;
+
   /** Loads the library. Files with errors are reported and skipped. */
   public final Library library() {
-    Optional<TasukiConfiguration> configuration = configuration();
-    Library library =
-        configuration
-            .map(named -> Library.load(named, StandardCatalogue.get()))
-            .orElseGet(() -> Library.load(List.of(), StandardCatalogue.get()));
+    Library library = configuration().map(Library::load).orElseGet(Library::shipped);
     RunbooksCheckup.findings(library, terminal().language())
         .forEach(file -> terminal().complain(TerminalText.line(file.line())));
     return library;
+  }
+
+  /** Warns of plug-ins and workflows that {@link #catalogue} leaves out. */
+  final void reportUnusableActions() {
+    for (Problem problem : catalogue().refused().problems()) {
+      terminal()
+          .complain(
+              problem.place().file()
+                  + ": "
+                  + problem.text().then(problem.hintText()).in(language()));
+    }
   }
 
   /** The runbook of that id; else the command ends, naming the nearest one. */
@@ -45,6 +56,11 @@ public abstract class LibraryCommand extends OutputCommand {
     if (library.unlisted().contains(runbook)) {
       throw new CliException(
           ExitCode.WRONG_USAGE, Text.of("runbook.unlisted", runbook).in(terminal().language()));
+    }
+    Problem cause = library.unsound().get(runbook);
+    if (cause != null) {
+      throw new CliException(
+          ExitCode.WRONG_USAGE, LeftOutRunbooks.why(runbook, cause).in(language()));
     }
     return library
         .find(runbook)
@@ -64,7 +80,15 @@ public abstract class LibraryCommand extends OutputCommand {
 
   /** The tasuki.yml that is meant; empty where there is none. */
   public final Optional<TasukiConfiguration> configuration() {
-    return configurationFile().map(terminal()::configuration);
+    if (read == null) {
+      read = configurationFile().map(terminal()::configuration).orElse(null);
+    }
+    return Optional.ofNullable(read);
+  }
+
+  /** The shipped actions, and the plug-ins and workflows of the configuration. */
+  public final Catalogue catalogue() {
+    return Library.catalogueOf(configuration());
   }
 
   public final Optional<Path> configurationFile() {

@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -80,10 +79,10 @@ public final class TestCommand extends LibraryCommand {
     if (watch) {
       arguments.add("--watch");
     }
-    terminal()
-        .configurationFile(Optional.ofNullable(config))
-        .filter(_ -> !noSettings)
-        .ifPresent(file -> arguments.addAll(List.of("--settings", file.toString())));
+    configurationFile().ifPresent(file -> arguments.addAll(List.of("--settings", file.toString())));
+    if (noSettings) {
+      arguments.add("--only-actions");
+    }
     arguments.add("--");
     paths.forEach(path -> arguments.add(path.toString()));
     return ApplicationCommand.exit(work(Program.RUNBOOK_TESTS, "256m", arguments));

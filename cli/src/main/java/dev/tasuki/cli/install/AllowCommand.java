@@ -1,8 +1,9 @@
 package dev.tasuki.cli.install;
 
+import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Permission;
-import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.catalogue.TargetKind;
+import dev.tasuki.catalogue.declared.DeclaredAction;
 import dev.tasuki.catalogue.permission.ClusterRoles;
 import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ExitCode;
@@ -262,8 +263,10 @@ public final class AllowCommand extends LibraryCommand {
   }
 
   private String inWords(Step.Action step) {
-    String summary = StandardCatalogue.get().find(step.action()).orElseThrow().summary();
-    return step.awsOperation().orElseGet(() -> Text.ofContract(summary).in(terminal().language()))
+    ActionContract<?, ?> contract = catalogue().find(step.action()).orElseThrow();
+    return step.awsOperation()
+            .orElseGet(
+                () -> DeclaredAction.text(contract, contract.summary()).in(terminal().language()))
         + " ("
         + step.action()
         + ")";

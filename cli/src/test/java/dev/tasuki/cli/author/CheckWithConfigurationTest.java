@@ -2,7 +2,6 @@ package dev.tasuki.cli.author;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.cli.CommandRun;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.runbook.library.Library;
@@ -148,6 +147,6 @@ final class CheckWithConfigurationTest {
     assertThat(check.code).isEqualTo(1);
     var configuration =
         ConfigurationReader.read(Path.of(file), new TreeMap<>()).configuration().orElseThrow();
-    assertThat(Library.load(configuration, StandardCatalogue.get()).find("tidy")).isPresent();
+    assertThat(Library.load(configuration).find("tidy")).isPresent();
   }
 }

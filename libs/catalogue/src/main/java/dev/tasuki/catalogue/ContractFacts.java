@@ -49,6 +49,11 @@ public record ContractFacts(
     return risk.changes() || !approvalFacts.isEmpty();
   }
 
+  /** Whether the action is a team's own, and not one that Tasuki ships. */
+  public boolean own() {
+    return StandardCatalogue.get().find(action).isEmpty();
+  }
+
   /** The name of the facts of an action with these constant inputs. */
   public static String key(String action, SortedMap<String, String> constants) {
     StringBuilder key = new StringBuilder(action);

@@ -236,6 +236,7 @@ public final class ConfigurationReader {
     OutboundReader.Section outbound =
         in.section("outbound", section -> OutboundReader.outbound(section, variables));
     Links links = in.section("links", section -> links(section, starter));
+    OwnActions own = OwnActions.read(in, List.of());
     TasukiConfiguration read =
         new TasukiConfiguration(
             in.section("temporal", section -> TemporalReader.temporal(section, variables)),
@@ -247,7 +248,7 @@ public final class ConfigurationReader {
             new LiveSettings(
                 new LiveSettings.Sections(
                     people,
-                    in.optional("policy", PolicyReader::policy)
+                    in.optional("policy", section -> PolicyReader.policy(section, own))
                         .map(new EarlierAllowRules(clusters, accounts)::narrowed)
                         .orElse(PolicyReader.SHIPPED),
                     in.section("api", ApiReader::api),
@@ -293,7 +294,7 @@ public final class ConfigurationReader {
                 Text.of("noun.database"),
                 name -> Text.of("subject.database", name),
                 DeclaredDatabase::read),
-            OwnActions.read(in, List.of()));
+            own);
 
     OnCallScheduleReader.checkSystems(people, read.systems(), in);
     if (read.bundle().isPresent() && read.keys().reviewing().isEmpty()) {

@@ -5,6 +5,7 @@ import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.http.HttpRequest;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.input.UnknownActions;
 import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.runbook.parse.FileKind;
 import dev.tasuki.values.message.Text;
@@ -45,13 +46,11 @@ final class ActionsKnown implements Rule {
     Place place = subject.sources().place(node.step(), path);
     Optional<ActionContract<?, ?>> contract = subject.catalogue().find(name);
     if (contract.isEmpty()) {
-      subject.unknown(
+      subject.error(
           RunbookError.ACTION_UNKNOWN,
           place,
           Text.of("action.unknown", name),
-          name,
-          subject.catalogue().all().stream().map(ActionContract::name).toList(),
-          Text.of("known.actions"));
+          UnknownActions.hint(name, subject.catalogue()));
       return;
     }
     TargetKind needed = contract.get().place();

@@ -123,6 +123,11 @@ public final class CheckedRunbook {
     return defaults == 1 ? parameter : parameter.asOptional();
   }
 
+  /** The actions that it was checked against. */
+  public Catalogue catalogue() {
+    return catalogue;
+  }
+
   /** The file it was read from. */
   public SourceText source() {
     return source;

@@ -32,7 +32,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -46,12 +45,15 @@ public final class FilesChecker {
    * What came of it.
    *
    * @param runbooks without errors in them or in what they use, by id
+   * @param unsound the other runbooks by id, each with its first error, which may be in a file that
+   *     it uses
    * @param problems errors and warnings of all files, by file, line and column
    * @param asked the runbooks, blocks and guards of the first layer, as they were parsed
    * @param files of all layers, as they were read, with skeletons filled in
    */
   public record Checked(
       SortedMap<String, CheckedRunbook> runbooks,
+      SortedMap<String, Problem> unsound,
       List<Problem> problems,
       List<ParsedRunbook> asked,
       List<List<YamlFile>> files,
@@ -60,6 +62,7 @@ public final class FilesChecker {
     public Checked {
       runbooks = Collections.unmodifiableSortedMap(new TreeMap<>(runbooks));
       problems = List.copyOf(problems);
+      unsound = Collections.unmodifiableSortedMap(new TreeMap<>(unsound));
       asked = List.copyOf(asked);
       files = List.copyOf(files);
     }
@@ -86,8 +89,8 @@ public final class FilesChecker {
 
   /** A file whose meaning has been checked. */
   record Judged(SourceText source, Linked linked, List<Problem> problems) {
-    boolean sound() {
-      return problems.stream().noneMatch(problem -> problem.severity() == Severity.ERROR);
+    Optional<Problem> firstError() {
+      return problems.stream().filter(problem -> problem.severity() == Severity.ERROR).findFirst();
     }
   }
 
@@ -167,22 +170,30 @@ public final class FilesChecker {
                       : seenIn(file, problem))
           .forEach(problems::add);
     }
-    SortedSet<Linked.Use> unsound = new Soundness(judged).unsound(problems);
+    SortedMap<Linked.Use, Problem> unsound = new Soundness(judged).unsound(problems);
     Translations translations = Translations.of(texts(read), linker.directory(), problems);
     SortedMap<String, CheckedRunbook> sound = new TreeMap<>();
     for (Judged file : judged) {
       Linked linked = file.linked();
       if (linked.kind() == FileKind.RUNBOOK
           && !linked.hidden()
-          && !unsound.contains(linked.asUse())) {
+          && !unsound.containsKey(linked.asUse())) {
         sound.put(
             linked.asUse().id(),
             new CheckedRunbook(file.source(), linked, translations, limits, catalogue));
       }
     }
+    SortedMap<String, Problem> causes = new TreeMap<>();
+    unsound.forEach(
+        (use, cause) -> {
+          if (use.kind() == FileKind.RUNBOOK) {
+            causes.put(use.id(), cause);
+          }
+        });
     SourceTexts sources = new SourceTexts(read.stream().map(Read::source).toList());
     return new Checked(
         sound,
+        causes,
         Misreadings.named(problems.sorted(), sources),
         bodies.getFirst(),
         files,

@@ -8,7 +8,6 @@ import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.Problems;
 import java.util.List;
-import java.util.NavigableSet;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -25,29 +24,24 @@ final class Soundness {
   }
 
   /**
-   * These files, by what others name them.
+   * These files, by what others name them, each with the error that is the cause.
    *
    * @param problems takes one problem for each place that names a file with errors
    */
-  SortedSet<Linked.Use> unsound(Problems problems) {
-    SortedSet<Linked.Use> unsound = new TreeSet<>();
-    files.forEach(
-        (use, file) -> {
-          if (!file.sound()) {
-            unsound.add(use);
-          }
-        });
+  SortedMap<Linked.Use, Problem> unsound(Problems problems) {
+    SortedMap<Linked.Use, Problem> unsound = new TreeMap<>();
+    files.forEach((use, file) -> file.firstError().ifPresent(error -> unsound.put(use, error)));
     boolean grew = true;
     while (grew) {
-      NavigableSet<Linked.Use> more = new TreeSet<>();
+      SortedMap<Linked.Use, Problem> more = new TreeMap<>();
       files.forEach(
           (own, file) -> {
-            if (!unsound.contains(own)) {
+            if (!unsound.containsKey(own)) {
               SortedSet<String> told = new TreeSet<>();
               for (Linked.Use use : file.linked().uses()) {
-                if (unsound.contains(use)) {
+                if (unsound.containsKey(use)) {
                   Place place = Uses.place(file.linked(), use);
-                  more.add(own);
+                  more.putIfAbsent(own, unsound.get(use));
                   if (told.add(place.line() + ":" + place.column())) {
                     problems.add(problem(place, use));
                   }
@@ -55,7 +49,8 @@ final class Soundness {
               }
             }
           });
-      grew = unsound.addAll(more);
+      unsound.putAll(more);
+      grew = !more.isEmpty();
     }
     return unsound;
   }

@@ -2,7 +2,9 @@ package dev.tasuki.runbook.check;
 
 import dev.tasuki.catalogue.Catalogue;
 import dev.tasuki.catalogue.ContractFacts;
+import dev.tasuki.catalogue.ContractSchema;
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.catalogue.declared.DeclaredAction;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.check.expression.AnswersRead;
 import dev.tasuki.runbook.check.expression.StepScopes;
@@ -69,6 +71,17 @@ public final class Subject {
 
   public Catalogue catalogue() {
     return program.catalogue();
+  }
+
+  /** The description of an input, or its type if the action gives no description. */
+  public Text description(String action, ContractSchema.Input input) {
+    if (input.description().isEmpty()) {
+      return Text.literal(input.type().word());
+    }
+    return catalogue()
+        .find(action)
+        .map(contract -> DeclaredAction.text(contract, input.description()))
+        .orElseGet(() -> Text.ofContract(input.description()));
   }
 
   public Outline outline() {

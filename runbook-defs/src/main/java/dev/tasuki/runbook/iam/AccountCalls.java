@@ -1,18 +1,23 @@
 package dev.tasuki.runbook.iam;
 
+import dev.tasuki.catalogue.ActionContract;
+import dev.tasuki.catalogue.Catalogue;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.catalogue.TargetKind;
+import dev.tasuki.catalogue.http.HttpRequest;
 import dev.tasuki.catalogue.value.DottedPaths;
 import dev.tasuki.configuration.targets.Account;
 import dev.tasuki.configuration.targets.ClusterSettings;
 import dev.tasuki.configuration.targets.Wildcards;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.definition.GuardDefinition;
 import dev.tasuki.runbook.definition.GuardUse;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.expression.TemplateText;
+import dev.tasuki.runbook.input.UnknownActions;
 import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
@@ -40,23 +45,29 @@ final class AccountCalls {
   record WrittenCall(ContractFacts facts, SortedMap<String, Object> inputs, boolean here) {}
 
   private final PinnedRunbook pinned;
+  private final Catalogue catalogue;
   private final Set<String> targets;
   private final List<WrittenCall> calls = new ArrayList<>();
   private final Set<String> seen = new TreeSet<>();
 
-  private AccountCalls(PinnedRunbook pinned, Set<String> targets) {
+  private AccountCalls(PinnedRunbook pinned, Catalogue catalogue, Set<String> targets) {
+    // The starter that pinned the runbook may declare other requests than this process does.
+    this.catalogue = catalogue.with(HttpRequest.CONTRACT);
     this.pinned = pinned;
     this.targets = targets;
   }
 
   /** Those of its steps, probes, undos, guards and children. */
   static List<WrittenCall> of(
-      PinnedRunbook pinned, Account account, Collection<ClusterSettings> clusters) {
+      PinnedRunbook pinned,
+      Catalogue catalogue,
+      Account account,
+      Collection<ClusterSettings> clusters) {
     Set<String> targets = new TreeSet<>(Set.of(account.name()));
     clusters.stream()
         .filter(cluster -> cluster.account().equals(account.name()))
         .forEach(cluster -> targets.add(cluster.name()));
-    AccountCalls found = new AccountCalls(pinned, targets);
+    AccountCalls found = new AccountCalls(pinned, catalogue, targets);
     TargetKind kind = pinned.definition().target();
     found.runbook(
         pinned.definition(),
@@ -65,8 +76,8 @@ final class AccountCalls {
   }
 
   /** The same in whichever account. */
-  static List<WrittenCall> anywhere(PinnedRunbook pinned) {
-    AccountCalls found = new AccountCalls(pinned, Set.of());
+  static List<WrittenCall> anywhere(PinnedRunbook pinned, Catalogue catalogue) {
+    AccountCalls found = new AccountCalls(pinned, catalogue, Set.of());
     found.runbook(pinned.definition(), false);
     return found.calls;
   }
@@ -112,7 +123,14 @@ final class AccountCalls {
   }
 
   private ContractFacts add(String action, SortedMap<String, Object> with, boolean here) {
-    ContractFacts facts = StandardCatalogue.get().find(action).orElseThrow().facts(with);
+    ActionContract<?, ?> contract =
+        catalogue
+            .find(action)
+            .orElseThrow(
+                () ->
+                    new RunbookException(
+                        RunbookError.ACTION_UNKNOWN, UnknownActions.explained(action, catalogue)));
+    ContractFacts facts = contract.facts(with);
     calls.add(new WrittenCall(facts, Json.tree(patterns(with, Map.of())), here));
     return facts;
   }

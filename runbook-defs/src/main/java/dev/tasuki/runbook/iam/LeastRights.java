@@ -58,7 +58,8 @@ public final class LeastRights {
           && !configuration.incidents().forDrills(account.name())) {
         continue;
       }
-      for (WrittenCall call : AccountCalls.of(runbook, account, clusters)) {
+      for (WrittenCall call :
+          AccountCalls.of(runbook, configuration.catalogue(), account, clusters)) {
         systems.add(call, runbook.definition().id());
         if (call.here()) {
           add(call, runbook.definition().id());
@@ -149,7 +150,9 @@ public final class LeastRights {
     List<RequestText> texts = RequestText.in(call.inputs());
     for (String name : actions) {
       IamAction action = known(name);
-      if (name.startsWith("kms:")
+      if (call.facts().own()) {
+        allowDeclared(acting, action, runbook);
+      } else if (name.startsWith("kms:")
           || (call.facts().action().startsWith("aws.athena.") && !name.startsWith("athena:"))) {
         acting.allowByService(name);
       } else if (name.equals(PASS_ROLE) && actions.contains("scheduler:UpdateSchedule")) {
@@ -165,6 +168,22 @@ public final class LeastRights {
           allow(acting, action, texts, runbook);
         }
       }
+    }
+  }
+
+  /**
+   * Grants what a plug-in declares. Only its code knows what its inputs mean, so they narrow no
+   * resource. Its preview and probe use the identity that reads.
+   */
+  private void allowDeclared(IdentityRights acting, IamAction action, String runbook) {
+    allow(acting, action, List.of(), runbook);
+    boolean reads =
+        action
+            .access()
+            .map(access -> access.matches("List|Read"))
+            .orElseGet(() -> action.action().matches(".*:(Describe|Get|List).*"));
+    if (reads) {
+      allow(read, action, List.of(), runbook);
     }
   }
 

@@ -28,7 +28,7 @@ public final class MissingJars {
     if (missing.isEmpty()) {
       return List.of();
     }
-    List<WrittenCall> calls = AccountCalls.anywhere(runbook.pin());
+    List<WrittenCall> calls = AccountCalls.anywhere(runbook.pin(), runbook.catalogue());
     return missing.stream()
         .filter(service -> calls.stream().anyMatch(call -> reaches(call, service)))
         .map(service -> jars.ofService(service.name()))

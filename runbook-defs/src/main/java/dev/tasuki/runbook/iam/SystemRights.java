@@ -163,7 +163,7 @@ public record SystemRights(
 
   /** The secrets that {@code tasuki.yml} allows and that the call's inputs may refer to. */
   private Stream<String> secrets(WrittenCall call) {
-    boolean probe = call.facts().action().endsWith(".probe");
+    boolean probe = !call.facts().own() && call.facts().action().endsWith(".probe");
     Stream<String> allowed =
         probe
             ? configuration.probes().allow().stream()

@@ -6,6 +6,8 @@ import dev.tasuki.runbook.definition.ChildMode;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.outline.Outline;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.Problems;
 import dev.tasuki.values.yaml.SourceText;
 import java.util.List;
@@ -13,11 +15,18 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The shipped runbooks that an installation needs, and that are not loaded. */
+/** The runbooks that an installation needs, and that are not loaded. */
 public final class LeftOutRunbooks {
   private LeftOutRunbooks() {}
 
-  /** The sorted ids of those that it asks for, and that could not be loaded. */
+  /** Explains an entry of {@link Library#unsound} to a user who asks for that runbook. */
+  public static Text why(String id, Problem cause) {
+    return Text.of(
+            "runbook.unsound", id, cause.place().file() + ":" + cause.place().line(), cause.text())
+        .then(cause.hintText());
+  }
+
+  /** The sorted ids of the shipped ones that it asks for, and that could not be loaded. */
   public static List<String> of(Library library, Optional<TasukiConfiguration> configuration) {
     return ShippedFiles.chosen(configuration, new Problems()).stream()
         .filter(id -> library.find(id).isEmpty())

@@ -11,6 +11,7 @@ import dev.tasuki.runbook.customise.Customised;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runbook.testing.TestedRunbooks;
 import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.Problems;
 import dev.tasuki.values.problem.Severity;
@@ -21,6 +22,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -39,6 +41,7 @@ public final class Library {
   private final List<Problem> problems;
   private final SortedMap<String, List<Problem>> ofSettings;
   private final List<Problem> ofFixes;
+  private final SortedMap<String, Problem> unsound;
   private final SourceTexts sources;
   private final Set<String> chosen;
 
@@ -49,6 +52,7 @@ public final class Library {
       List<Problem> problems,
       SortedMap<String, List<Problem>> ofSettings,
       List<Problem> ofFixes,
+      SortedMap<String, Problem> unsound,
       SourceTexts sources,
       Set<String> chosen,
       Optional<BundleOrigin> bundle) {
@@ -56,6 +60,7 @@ public final class Library {
     this.bundle = bundle;
     this.ofSettings = ofSettings;
     this.ofFixes = ofFixes;
+    this.unsound = unsound;
     this.runbooks = Collections.unmodifiableSortedMap(runbooks);
     this.problems = List.copyOf(problems);
     this.sources = sources;
@@ -67,14 +72,12 @@ public final class Library {
    */
   public static Library load(List<Path> folders, Catalogue catalogue) {
     return folders.isEmpty() && catalogue.equals(StandardCatalogue.get())
-        ? onlyShipped()
+        ? shipped()
         : load(folders, catalogue, Optional.empty());
   }
 
-  /**
-   * Without folders and settings, nothing that a library depends on changes while a process runs.
-   */
-  private static Library onlyShipped() {
+  /** The shipped runbooks without any settings. They do not change while a process runs. */
+  public static Library shipped() {
     Library library = onlyShipped.get();
     if (library == null) {
       library = load(List.of(), StandardCatalogue.get(), Optional.empty());
@@ -90,12 +93,17 @@ public final class Library {
    * @param configuration under whose policy approvers must be able to pass the gates
    * @throws RunbookException {@code BUNDLE_REFUSED}
    */
-  public static Library load(TasukiConfiguration configuration, Catalogue catalogue) {
+  public static Library load(TasukiConfiguration configuration) {
     return configuration
         .bundle()
         .map(file -> BundleFile.read(file, configuration.keys().reviewing()))
-        .map(signed -> load(signed, catalogue, configuration))
-        .orElseGet(() -> load(configuration.runbooks(), catalogue, Optional.of(configuration)));
+        .map(signed -> load(signed, configuration))
+        .orElseGet(
+            () ->
+                load(
+                    configuration.runbooks(),
+                    configuration.catalogue(),
+                    Optional.of(configuration)));
   }
 
   /**
@@ -103,12 +111,11 @@ public final class Library {
    *
    * @param verified by {@link BundleFile#read(Path, SortedMap)}
    */
-  public static Library load(
-      Signed<Bundle> verified, Catalogue catalogue, TasukiConfiguration configuration) {
+  public static Library load(Signed<Bundle> verified, TasukiConfiguration configuration) {
     return of(
         verified.body().sources(),
         new Problems(),
-        catalogue,
+        configuration.catalogue(),
         Optional.of(configuration),
         Optional.of(configuration),
         Optional.of(verified.body().origin(BundleFile.signer(verified))));
@@ -145,11 +152,11 @@ public final class Library {
   private static Library of(
       List<SourceText> own,
       Problems problems,
-      Catalogue given,
+      Catalogue catalogue,
       Optional<TasukiConfiguration> configuration,
       Optional<TasukiConfiguration> settings,
       Optional<BundleOrigin> bundle) {
-    Catalogue catalogue = withRequests(given, settings);
+
     Set<String> chosen = ShippedFiles.chosen(configuration, problems);
     List<SourceText> shipped =
         ShippedFiles.needed(
@@ -182,15 +189,15 @@ public final class Library {
         problems.sorted(),
         customised.problems(),
         ofFixes,
+        checked.unsound(),
         new SourceTexts(all),
         chosen,
         bundle);
   }
 
-  /** The catalogue in which {@code http.request} may send what a configuration declares. */
-  public static Catalogue withRequests(
-      Catalogue catalogue, Optional<TasukiConfiguration> configuration) {
-    return configuration.map(known -> known.systems().declaredIn(catalogue)).orElse(catalogue);
+  /** The actions of a configuration, or only the shipped ones if there is no configuration. */
+  public static Catalogue catalogueOf(Optional<TasukiConfiguration> configuration) {
+    return configuration.map(TasukiConfiguration::catalogue).orElseGet(StandardCatalogue::get);
   }
 
   /** Whether a file of this name is one that Tasuki ships. */
@@ -225,12 +232,18 @@ public final class Library {
         .collect(Collectors.toUnmodifiableSet());
   }
 
-  /** These runbooks, for tests that name them. */
-  public TestedRunbooks tested() {
-    return tested(runbooks);
+  /** See {@link FilesChecker.Checked#unsound}. */
+  public SortedMap<String, Problem> unsound() {
+    return unsound;
   }
 
-  static TestedRunbooks tested(SortedMap<String, CheckedRunbook> runbooks) {
+  /** These runbooks, for tests that name them. */
+  public TestedRunbooks tested() {
+    return tested(runbooks, unsound);
+  }
+
+  static TestedRunbooks tested(
+      SortedMap<String, CheckedRunbook> runbooks, Map<String, Problem> unsound) {
     return new TestedRunbooks() {
       @Override
       public Optional<PinnedRunbook> find(String id) {
@@ -240,6 +253,11 @@ public final class Library {
       @Override
       public Optional<PinnedRunbook> find(String id, Target target) {
         return Optional.ofNullable(runbooks.get(id)).map(runbook -> runbook.on(target).pin());
+      }
+
+      @Override
+      public Optional<Text> whyLeftOut(String id) {
+        return Optional.ofNullable(unsound.get(id)).map(cause -> LeftOutRunbooks.why(id, cause));
       }
 
       @Override

@@ -40,11 +40,9 @@ public final class SingleFiles {
    * @return all that is wrong with the files themselves, and with the settings of runbooks
    */
   public static List<Problem> check(
-      List<SourceText> files,
-      List<Path> folders,
-      Catalogue given,
-      Optional<TasukiConfiguration> configuration) {
-    Catalogue catalogue = Library.withRequests(given, configuration);
+      List<SourceText> files, List<Path> folders, Optional<TasukiConfiguration> configuration) {
+
+    Catalogue catalogue = Library.catalogueOf(configuration);
     SortedSet<String> names = new TreeSet<>();
     files.forEach(file -> names.add(file.file()));
     List<SourceText> others =
@@ -93,7 +91,7 @@ public final class SingleFiles {
                     .forEach(runbook -> problems.addAll(missing.warnings(runbook))));
     EachFile.map(
             files.stream().filter(file -> file.file().endsWith(TEST)).toList(),
-            file -> problemsOfTest(file, Library.tested(customised.runbooks())))
+            file -> problemsOfTest(file, Library.tested(customised.runbooks(), checked.unsound())))
         .stream()
         .flatMap(List::stream)
         .filter(problem -> !checked.problems().contains(problem))

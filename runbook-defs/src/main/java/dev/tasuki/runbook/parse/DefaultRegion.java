@@ -1,11 +1,15 @@
 package dev.tasuki.runbook.parse;
 
+import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Catalogue;
+import dev.tasuki.catalogue.ContractSchema;
+import dev.tasuki.catalogue.declared.DeclaredAction;
 import dev.tasuki.values.yaml.YamlNode;
 import dev.tasuki.values.yaml.YamlNode.Entry;
 import dev.tasuki.values.yaml.YamlNode.Listing;
 import dev.tasuki.values.yaml.YamlNode.Mapping;
 import dev.tasuki.values.yaml.YamlNode.Scalar;
+import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -128,8 +132,16 @@ public final class DefaultRegion {
   private boolean takesRegion(Mapping step) {
     return runnableTakesIt.getOrDefault(text(step, "run") + text(step, "next"), false)
         || catalogue.find(text(step, "action")).stream()
-            .flatMap(contract -> Stream.of(contract.input().getRecordComponents()))
-            .anyMatch(input -> input.getName().equals(KEY));
+            .flatMap(DefaultRegion::inputNames)
+            .anyMatch(KEY::equals);
+  }
+
+  /** Avoids the whole schema of a shipped action, which is slow to read. */
+  private static Stream<String> inputNames(ActionContract<?, ?> contract) {
+    return DeclaredAction.of(contract)
+        .map(declared -> declared.inputs().stream().map(ContractSchema.Input::name))
+        .orElseGet(
+            () -> Stream.of(contract.input().getRecordComponents()).map(RecordComponent::getName));
   }
 
   private static YamlNode with(YamlNode inputs, Entry region) {

@@ -23,7 +23,8 @@ import java.util.stream.Stream;
 
 /** The words and keys of the language. */
 public final class Keywords {
-  static final SortedMap<String, TargetKind> TARGETS = of(TargetKind.values(), TargetKind::word);
+  public static final SortedMap<String, TargetKind> TARGETS =
+      of(TargetKind.values(), TargetKind::word);
   public static final SortedMap<String, OnFailure> ON_FAILURE =
       of(OnFailure.values(), OnFailure::word);
   public static final SortedMap<String, OnTimeout> ON_TIMEOUT =
@@ -31,11 +32,11 @@ public final class Keywords {
   public static final SortedMap<String, OnDenied> ON_DENIED = of(OnDenied.values(), OnDenied::word);
   public static final SortedMap<String, FinishOutcome> OUTCOMES =
       of(FinishOutcome.values(), FinishOutcome::word);
-  static final SortedMap<String, TriggerStart> STARTS =
+  public static final SortedMap<String, TriggerStart> STARTS =
       of(TriggerStart.values(), TriggerStart::word);
-  static final SortedMap<String, ParameterType> TYPES =
+  public static final SortedMap<String, ParameterType> TYPES =
       of(ParameterType.values(), ParameterType::word);
-  static final List<PhaseName> PHASES =
+  public static final List<PhaseName> PHASES =
       List.of(
           PhaseName.PREFLIGHT,
           PhaseName.DECIDE,
@@ -44,11 +45,12 @@ public final class Keywords {
           PhaseName.VERIFY);
   public static final SortedMap<String, ChildMode> CHILD_MODES =
       of(ChildMode.values(), ChildMode::word);
-  static final SortedMap<String, String> REPLACED = of(new String[] {"shipped"}, word -> word);
+  public static final SortedMap<String, String> REPLACED =
+      of(new String[] {"shipped"}, word -> word);
   public static final SortedMap<String, Risk> RISKS = of(Risk.values(), Risk::word);
 
   /** The source that no alert comes from. */
-  static final SortedMap<String, Schedule.Overlap> OVERLAPS =
+  public static final SortedMap<String, Schedule.Overlap> OVERLAPS =
       of(Schedule.Overlap.values(), Schedule.Overlap::word);
 
   public static final String SCHEDULE = "schedule";

@@ -29,7 +29,7 @@ public enum StepKind {
   ASSERT("assert", "Goes on only if the expression holds."),
   FINISH("finish", "Ends the run with an outcome.");
 
-  static final List<StepKind> ALL = List.of(values());
+  public static final List<StepKind> ALL = List.of(values());
 
   private static final List<String> WORDS =
       ALL.stream().filter(kind -> kind != LOOP).map(StepKind::word).toList();

@@ -72,7 +72,11 @@ public final class RunbookTestParser {
               id.get().place(),
               Text.of("test.runbook-unknown", id.get().text()));
       problems.add(
-          NearestName.hint(id.get().text(), runbooks.ids(), Text.of("known.runbooks"))
+          runbooks
+              .whyLeftOut(id.get().text())
+              .or(
+                  () ->
+                      NearestName.hint(id.get().text(), runbooks.ids(), Text.of("known.runbooks")))
               .map(problem::withHint)
               .orElse(problem));
       return Optional.empty();

@@ -2,6 +2,7 @@ package dev.tasuki.runbook.testing;
 
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,6 +14,11 @@ public interface TestedRunbooks {
   /** The same with the settings that hold for this target. */
   default Optional<PinnedRunbook> find(String id, Target target) {
     return find(id);
+  }
+
+  /** Why {@link #find} does not find a runbook that is there. */
+  default Optional<Text> whyLeftOut(String id) {
+    return Optional.empty();
   }
 
   /** All that {@link #find} finds. */

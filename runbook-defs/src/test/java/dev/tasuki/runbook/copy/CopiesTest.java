@@ -2,7 +2,6 @@ package dev.tasuki.runbook.copy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.runbook.library.ShippedFiles;
 import dev.tasuki.runbook.library.SingleFiles;
 import dev.tasuki.values.problem.Problem;
@@ -30,8 +29,7 @@ final class CopiesTest {
           .forEach((name, text) -> files.add(new SourceText(name, text)));
     }
 
-    assertThat(SingleFiles.check(files, List.of(), StandardCatalogue.get(), Optional.empty()))
-        .isEmpty();
+    assertThat(SingleFiles.check(files, List.of(), Optional.empty())).isEmpty();
   }
 
   /** A copy of an earlier release, whose runbook had this text in place of today's. */

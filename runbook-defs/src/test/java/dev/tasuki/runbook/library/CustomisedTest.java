@@ -2,7 +2,6 @@ package dev.tasuki.runbook.library;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
 import dev.tasuki.record.Target;
@@ -66,7 +65,7 @@ final class CustomisedTest {
 
   private Library load(String settings) throws IOException {
     Files.writeString(folder.resolve("parent.yaml"), PARENT);
-    return Library.load(read(settings).configuration().orElseThrow(), StandardCatalogue.get());
+    return Library.load(read(settings).configuration().orElseThrow());
   }
 
   private static Target cluster(String name) {
@@ -107,9 +106,7 @@ final class CustomisedTest {
             folder.resolve("tasuki.yml"),
             INSTALLATION.replace("node-replace, node-retire", runbook) + settings);
     Library library =
-        Library.load(
-            ConfigurationReader.read(file, new TreeMap<>()).configuration().orElseThrow(),
-            StandardCatalogue.get());
+        Library.load(ConfigurationReader.read(file, new TreeMap<>()).configuration().orElseThrow());
 
     assertThat(Json.write(library.find(runbook).orElseThrow().definition())).contains(condition);
   }

@@ -2,7 +2,6 @@ package dev.tasuki.runbook.library;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.catalogue.kubernetes.fixes.TeamRow;
 import dev.tasuki.configuration.ConfigurationReader;
@@ -65,7 +64,7 @@ final class FixSettingsTest {
     List<Problem> problems =
         loaded
             .configuration()
-            .map(it -> Library.load(it, StandardCatalogue.get()).problemsOfFixes())
+            .map(it -> Library.load(it).problemsOfFixes())
             .orElse(loaded.problems());
 
     assertThat(problems)

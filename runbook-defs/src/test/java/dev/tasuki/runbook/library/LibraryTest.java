@@ -197,10 +197,7 @@ final class LibraryTest {
   private static List<Problem> checked(String body) {
     String head = "runbook: a\ntitle: A\ncategory: c\nowner: '@sre'\ntarget: cluster\n";
     return SingleFiles.check(
-        List.of(new SourceText("a.yaml", head + body)),
-        List.of(),
-        StandardCatalogue.get(),
-        Optional.empty());
+        List.of(new SourceText("a.yaml", head + body)), List.of(), Optional.empty());
   }
 
   @Test

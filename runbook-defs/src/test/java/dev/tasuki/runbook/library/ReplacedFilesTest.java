@@ -2,7 +2,6 @@ package dev.tasuki.runbook.library;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.Severity;
@@ -26,10 +25,7 @@ final class ReplacedFilesTest {
 
   private static List<Problem> check(String content) {
     return SingleFiles.check(
-        List.of(new SourceText("own.yaml", content)),
-        List.of(),
-        StandardCatalogue.get(),
-        Optional.empty());
+        List.of(new SourceText("own.yaml", content)), List.of(), Optional.empty());
   }
 
   private static String warning(String content) {
@@ -43,8 +39,7 @@ final class ReplacedFilesTest {
     Path file =
         Files.writeString(folder.resolve("tasuki.yml"), "runbooks: [.]\nshipped: " + shipped);
     return Library.load(
-        ConfigurationReader.read(file, new TreeMap<>()).configuration().orElseThrow(),
-        StandardCatalogue.get());
+        ConfigurationReader.read(file, new TreeMap<>()).configuration().orElseThrow());
   }
 
   @Test

@@ -168,8 +168,7 @@ final class ShippedFilesTest {
   private static Library configured(Path folder, String yaml) throws IOException {
     Path file = Files.writeString(folder.resolve("tasuki.yml"), yaml);
     return Library.load(
-        ConfigurationReader.read(file, new TreeMap<>()).configuration().orElseThrow(),
-        StandardCatalogue.get());
+        ConfigurationReader.read(file, new TreeMap<>()).configuration().orElseThrow());
   }
 
   @Test
@@ -219,8 +218,7 @@ final class ShippedFilesTest {
     SourceText file =
         new SourceText("a.yaml", "runbook: a\n" + HEAD + "steps: [{ run: node-replac }]");
 
-    assertThat(
-            SingleFiles.check(List.of(file), List.of(), StandardCatalogue.get(), Optional.empty()))
+    assertThat(SingleFiles.check(List.of(file), List.of(), Optional.empty()))
         .extracting(Problem::hint)
         .contains(Optional.of("did you mean \"node-replace\"?"));
   }

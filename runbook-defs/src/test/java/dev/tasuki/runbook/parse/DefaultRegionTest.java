@@ -85,12 +85,7 @@ final class DefaultRegionTest {
   @ParameterizedTest
   @ValueSource(strings = {"region: ${params.regoin}", "region: [eu-west-1]"})
   void aMistakeIsReportedAtTheTop(String top) {
-    assertThat(
-            SingleFiles.check(
-                List.of(runbook(top, "", "")),
-                List.of(),
-                StandardCatalogue.get(),
-                Optional.empty()))
+    assertThat(SingleFiles.check(List.of(runbook(top, "", "")), List.of(), Optional.empty()))
         .filteredOn(problem -> problem.severity() == Severity.ERROR)
         .isNotEmpty()
         .allMatch(problem -> problem.place().line() == 6);

@@ -9,6 +9,7 @@ import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.runbook.schema.LanguageSchema;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.problem.Problems;
 import dev.tasuki.values.yaml.SourceText;
@@ -43,7 +44,7 @@ final class LanguageSchemaTest {
       Files.writeString(PAGE, TEXT);
     }
     assertThat(Files.exists(PAGE) ? Files.readString(PAGE) : "")
-        .as("%s is stale; its $comment names the command that writes it anew", PAGE)
+        .as("%s is stale; run this test with -Dtasuki.write-docs=true", PAGE)
         .isEqualTo(TEXT);
   }
 

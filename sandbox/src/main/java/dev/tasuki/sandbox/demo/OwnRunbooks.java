@@ -1,8 +1,9 @@
 package dev.tasuki.sandbox.demo;
 
-import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.catalogue.declared.DeclaredAction;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
+import dev.tasuki.configuration.plugin.OwnActions;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.library.FileWatch;
@@ -87,15 +88,21 @@ final class OwnRunbooks {
       throw new RunbookException(
           RunbookError.CONFIGURATION_INVALID, Text.literal("\n" + loaded.text(screen.language())));
     }
+    OwnActions own = loaded.configuration().get().ownActions();
     if (wanted.isPresent() && !wanted.equals(inForce)) {
       apply(wanted.get());
+      List<String> actions = own.all().stream().map(DeclaredAction::name).toList();
+      if (!actions.isEmpty()) {
+        screen.line(
+            Text.of("demo.up.settings.actions", String.join(", ", actions)).in(screen.language()));
+      }
     }
     if (folders.isEmpty() && settings.isEmpty()) {
       return;
     }
     List<Problem> problems = new ArrayList<>(unreadable.sorted());
-    problems.addAll(
-        SingleFiles.check(files, List.of(), StandardCatalogue.get(), loaded.configuration()));
+    problems.addAll(own.problems());
+    problems.addAll(SingleFiles.check(files, List.of(), loaded.configuration()));
     SourceTexts sources =
         new SourceTexts(Stream.concat(files.stream(), loaded.source().stream()).toList());
     screen.out().print(ProblemRenderer.text(problems, sources, screen.language()));

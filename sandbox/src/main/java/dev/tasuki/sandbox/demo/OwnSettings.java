@@ -2,6 +2,7 @@ package dev.tasuki.sandbox.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.tasuki.configuration.LiveSettings;
 import dev.tasuki.configuration.Loaded;
 import dev.tasuki.problem.RunbookError;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The file passed to {@code up --settings}, which may be a team's complete tasuki.yml. */
 final class OwnSettings {
@@ -26,19 +28,32 @@ final class OwnSettings {
    * and targets, which must stay fakes.
    */
   private static final List<String> TAKEN =
-      List.of("fixes", "masking", "outbound", "probes", "runbook-settings", "systems");
+      List.of(
+          "fixes",
+          "masking",
+          "outbound",
+          "plugins",
+          "probes",
+          "runbook-settings",
+          "systems",
+          "workflows");
 
+  private static final String FILE = "file:";
   private static final List<String> PATHS = List.of("certificate-authority", "folder");
 
   private final Path file;
   private Optional<String> seen = Optional.empty();
+  private Optional<Path> plugins = Optional.empty();
+  private List<String> jarsRead = List.of();
+  private List<String> jarsSeen = List.of();
 
   /**
    * What the sandbox takes of the file.
    *
    * @param ignored the names of its other sections
+   * @param jars the name, size and time of each plug-in
    */
-  record Sections(ObjectNode taken, List<String> ignored) {
+  record Sections(ObjectNode taken, List<String> ignored, List<String> jars) {
     /** An entry of a section, such as one system, replaces the sandbox's entry of that name. */
     ObjectNode over(ObjectNode all) {
       for (Map.Entry<String, JsonNode> section : taken.deepCopy().properties()) {
@@ -52,8 +67,8 @@ final class OwnSettings {
     }
 
     /** Those that a running worker or starter does not reload. */
-    JsonNode needingARestart() {
-      return taken.deepCopy().without(LiveSettings.RELOADED);
+    List<Object> needingARestart() {
+      return List.of(taken.deepCopy().<JsonNode>without(LiveSettings.RELOADED), jars);
     }
 
     List<String> systems() {
@@ -69,8 +84,23 @@ final class OwnSettings {
     return file;
   }
 
+  /** A changed jar counts once it looks the same twice, since a build may still be writing it. */
   boolean hasChanged() {
-    return !SourceText.read(file, new Problems()).map(SourceText::content).equals(seen);
+    List<String> before = jarsSeen;
+    jarsSeen = jars();
+    return (jarsSeen.equals(before) && !jarsSeen.equals(jarsRead))
+        || !SourceText.read(file, new Problems()).map(SourceText::content).equals(seen);
+  }
+
+  /** Whoever loads the plug-ins reports a folder that cannot be listed. */
+  private List<String> jars() {
+    return plugins
+        .map(folder -> folder.toFile().listFiles((_, name) -> name.endsWith(".jar")))
+        .stream()
+        .flatMap(Stream::of)
+        .map(jar -> jar.getName() + " " + jar.length() + " " + jar.lastModified())
+        .sorted()
+        .toList();
   }
 
   /** Throws {@code CONFIGURATION_INVALID} unless the file is a mapping in YAML. */
@@ -78,6 +108,7 @@ final class OwnSettings {
     Problems problems = new Problems();
     Optional<SourceText> text = SourceText.read(file, problems);
     seen = text.map(SourceText::content);
+    jarsRead = jars();
     ObjectNode all =
         (ObjectNode)
             text.flatMap(it -> YamlReader.read(it, problems))
@@ -102,7 +133,25 @@ final class OwnSettings {
     all.path("systems").forEach(this::resolvePaths);
     resolvePaths(all.path("outbound"));
     all.path("probes").findParents("certificate-authority").forEach(this::resolvePaths);
-    return new Sections(all.retain(TAKEN), ignored);
+    resolvePaths(all.path("plugins"));
+    all.path("plugins").forEach(plugin -> resolveSecrets(plugin.path("secrets")));
+    all.path("systems").forEach(this::resolveSecrets);
+    all.path("workflows").forEach(this::resolveSecrets);
+
+    plugins = Optional.ofNullable(all.at("/plugins/folder").textValue()).map(Path::of);
+    jarsRead = jars();
+    return new Sections(all.retain(TAKEN), ignored, jarsRead);
+  }
+
+  private void resolveSecrets(JsonNode settings) {
+    for (Map.Entry<String, JsonNode> entry : settings.properties()) {
+      String value = entry.getValue().asText();
+      if (value.startsWith(FILE)) {
+        entry.setValue(
+            TextNode.valueOf(FILE + file.resolveSibling(value.substring(FILE.length()))));
+      }
+      resolveSecrets(entry.getValue());
+    }
   }
 
   /** Resolves paths against the user's settings file instead of the sandbox's. */

@@ -3,7 +3,6 @@ package dev.tasuki.sandbox.scenario;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Suppliers;
-import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.catalogue.permission.ClusterRoles;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.library.Library;
@@ -204,6 +203,6 @@ public final class ScenarioSandbox implements AutoCloseable {
   }
 
   private static Collection<CheckedRunbook> shipped() {
-    return Library.load(List.of(), StandardCatalogue.get()).runbooks().values();
+    return Library.shipped().runbooks().values();
   }
 }

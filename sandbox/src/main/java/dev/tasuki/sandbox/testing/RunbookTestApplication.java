@@ -1,11 +1,14 @@
 package dev.tasuki.sandbox.testing;
 
+import dev.tasuki.catalogue.Catalogue;
+import dev.tasuki.catalogue.http.HttpRequest;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.installation.InternalErrors;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.library.FileWatch;
+import dev.tasuki.runbook.library.Library;
 import dev.tasuki.sandbox.testing.result.CaseResult;
 import dev.tasuki.sandbox.testing.result.Coverage;
 import dev.tasuki.sandbox.testing.result.FileResult;
@@ -112,8 +115,14 @@ public final class RunbookTestApplication {
 
   private int once(RunbookTestRunners runners) throws IOException {
     long begin = System.nanoTime();
+    Optional<TasukiConfiguration> settings = settings();
+    Catalogue catalogue = Library.catalogueOf(settings);
+    if (options.onlyActions()) {
+      settings = Optional.empty();
+      catalogue = catalogue.with(HttpRequest.CONTRACT);
+    }
     List<RunbookTestFile> files =
-        RunbookTestSuite.read(options.paths(), options.folders(), settings());
+        RunbookTestSuite.read(options.paths(), options.folders(), catalogue, settings);
     checkNames(files);
     List<RunbookTestFile> wanted =
         files.stream()
@@ -128,7 +137,7 @@ public final class RunbookTestApplication {
     for (int i = 0; i < wanted.size(); i++) {
       // One file ahead, so that no core idles while the last case of a file ends.
       while (playing.size() < Math.min(i + 2, wanted.size())) {
-        playing.add(begin(wanted.get(playing.size()), runners));
+        playing.add(begin(wanted.get(playing.size()), catalogue, runners));
       }
       results.add(report(wanted.get(i), playing.get(i)));
     }
@@ -182,9 +191,9 @@ public final class RunbookTestApplication {
   }
 
   private List<CompletableFuture<CaseResult>> begin(
-      RunbookTestFile file, RunbookTestRunners runners) {
+      RunbookTestFile file, Catalogue catalogue, RunbookTestRunners runners) {
     return file.cases(options.cases()).stream()
-        .map(test -> runners.play(file.runbookOf(test), test))
+        .map(test -> runners.play(file.runbookOf(test), test, catalogue))
         .toList();
   }
 

@@ -13,7 +13,8 @@ import java.util.Optional;
  * @param cases names; all if empty
  * @param report folder for JUnit XML
  * @param leastCoverage in percent; 0 for any
- * @param settings the {@code tasuki.yml} whose {@code runbook-settings} are applied
+ * @param settings the {@code tasuki.yml} whose actions and {@code runbook-settings} are used
+ * @param onlyActions whether only the plug-ins and workflows of that file are used
  */
 record RunbookTestOptions(
     List<Path> paths,
@@ -23,7 +24,8 @@ record RunbookTestOptions(
     int leastCoverage,
     boolean json,
     boolean watch,
-    Optional<Path> settings) {
+    Optional<Path> settings,
+    boolean onlyActions) {
 
   /** Reads arguments; empty if they are not formed as they should be. */
   static Optional<RunbookTestOptions> of(List<String> arguments) {
@@ -34,6 +36,7 @@ record RunbookTestOptions(
     int least = 0;
     boolean json = false;
     boolean watch = false;
+    boolean onlyActions = false;
     Optional<Path> settings = Optional.empty();
     for (int i = 0; i < arguments.size(); i++) {
       String word = arguments.get(i);
@@ -42,6 +45,8 @@ record RunbookTestOptions(
         break;
       } else if (word.equals("--watch")) {
         watch = true;
+      } else if (word.equals("--only-actions")) {
+        onlyActions = true;
       } else if (!word.startsWith("--")) {
         paths.add(Path.of(word));
       } else if (i + 1 == arguments.size()) {
@@ -71,6 +76,7 @@ record RunbookTestOptions(
       paths.add(Path.of(""));
     }
     return Optional.of(
-        new RunbookTestOptions(paths, folders, cases, report, least, json, watch, settings));
+        new RunbookTestOptions(
+            paths, folders, cases, report, least, json, watch, settings, onlyActions));
   }
 }

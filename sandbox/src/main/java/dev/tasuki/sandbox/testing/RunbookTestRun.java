@@ -1,6 +1,7 @@
 package dev.tasuki.sandbox.testing;
 
 import com.google.common.base.Throwables;
+import dev.tasuki.catalogue.Catalogue;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runbook.testing.PersonAct;
 import dev.tasuki.runbook.testing.RunbookTestCase;
@@ -71,12 +72,13 @@ final class RunbookTestRun {
       Optional<RunOutcome> outcome,
       List<WorkflowExecutionHistory> histories) {}
 
-  Left run(RunbookTestServer testServer) {
+  Left run(RunbookTestServer testServer, Catalogue catalogue) {
     TestWorkflowEnvironment server = testServer.server();
     WorkflowClient client = server.getWorkflowClient();
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       Runnable stop = () -> stop(client.newUntypedWorkflowStub(id));
-      SimulatedHandlers handlers = new SimulatedHandlers(runbook, test, runs, ledger, stop);
+      SimulatedHandlers handlers =
+          new SimulatedHandlers(runbook, catalogue, test, runs, ledger, stop);
       RunsOfCase spokenTo = new RunsOfCase(client, RunbookTestServer.KEYS.signer(), threads);
       RunbookTestClock clock =
           new RunbookTestClock(server.getWorkflowServiceStubs().getRawChannel());
@@ -84,7 +86,7 @@ final class RunbookTestRun {
       SimulatedResponders played =
           new SimulatedResponders(
               test.people().stream().map(this::afterPremise).toList(),
-              new SimulatedAnswers(groups(), spokenTo, handlers, ledger, stop),
+              new SimulatedAnswers(groups(), catalogue, spokenTo, handlers, ledger, stop),
               clock,
               runs,
               ledger,

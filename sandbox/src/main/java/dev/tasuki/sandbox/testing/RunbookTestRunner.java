@@ -1,5 +1,7 @@
 package dev.tasuki.sandbox.testing;
 
+import dev.tasuki.catalogue.Catalogue;
+import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runbook.testing.RunbookTestCase;
 import dev.tasuki.sandbox.testing.result.CaseComparison;
@@ -35,7 +37,12 @@ public final class RunbookTestRunner implements AutoCloseable {
     RunbookWorkflow.warmUp();
   }
 
+  /** Runs a case of a runbook that calls only shipped actions. */
   public CaseResult play(PinnedRunbook runbook, RunbookTestCase test) {
+    return play(runbook, test, StandardCatalogue.get());
+  }
+
+  CaseResult play(PinnedRunbook runbook, RunbookTestCase test, Catalogue catalogue) {
     if (test.alert().isPresent()) {
       long begin = System.nanoTime();
       List<Finding> findings =
@@ -45,7 +52,7 @@ public final class RunbookTestRunner implements AutoCloseable {
     }
     long begin = System.nanoTime();
     PinnedRunbook played = SimulatedGuards.in(runbook, test);
-    RunbookTestRun.Left left = run(played, test);
+    RunbookTestRun.Left left = run(played, test, catalogue);
     List<Text> failures = new ArrayList<>();
     boolean ended = left.view().filter(view -> view.state().ended()).isPresent();
     if (ended) {
@@ -64,9 +71,10 @@ public final class RunbookTestRunner implements AutoCloseable {
   }
 
   /** A run that its server broke says nothing of the runbook, and is run again. */
-  private RunbookTestRun.Left run(PinnedRunbook runbook, RunbookTestCase test) {
+  private RunbookTestRun.Left run(
+      PinnedRunbook runbook, RunbookTestCase test, Catalogue catalogue) {
     for (int attempt = 1; ; attempt++) {
-      RunbookTestRun.Left left = runOnce(runbook, test);
+      RunbookTestRun.Left left = runOnce(runbook, test, catalogue);
       if (!left.ledger().stoodStill()) {
         return left;
       }
@@ -77,13 +85,14 @@ public final class RunbookTestRunner implements AutoCloseable {
     }
   }
 
-  private RunbookTestRun.Left runOnce(PinnedRunbook runbook, RunbookTestCase test) {
+  private RunbookTestRun.Left runOnce(
+      PinnedRunbook runbook, RunbookTestCase test, Catalogue catalogue) {
     if (testServer == null) {
       testServer = new RunbookTestServer(test.begins());
     }
     boolean clean = false;
     try {
-      RunbookTestRun.Left left = new RunbookTestRun(runbook, test).run(testServer);
+      RunbookTestRun.Left left = new RunbookTestRun(runbook, test).run(testServer, catalogue);
       // What went wrong may have left its locks and its clock behind.
       clean = !left.ledger().stoodStill() && left.ledger().failures().isEmpty();
       return left;

@@ -1,5 +1,6 @@
 package dev.tasuki.sandbox.testing;
 
+import dev.tasuki.catalogue.Catalogue;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runbook.testing.RunbookTestCase;
 import dev.tasuki.sandbox.testing.result.CaseResult;
@@ -18,13 +19,14 @@ final class RunbookTestRunners implements AutoCloseable {
   private final ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE);
   private final Queue<RunbookTestRunner> idle = new ConcurrentLinkedQueue<>();
 
-  CompletableFuture<CaseResult> play(PinnedRunbook runbook, RunbookTestCase test) {
+  CompletableFuture<CaseResult> play(
+      PinnedRunbook runbook, RunbookTestCase test, Catalogue catalogue) {
     return CompletableFuture.supplyAsync(
         () -> {
           RunbookTestRunner runner =
               Objects.requireNonNullElseGet(idle.poll(), RunbookTestRunner::new);
           try {
-            return runner.play(runbook, test);
+            return runner.play(runbook, test, catalogue);
           } finally {
             idle.add(runner);
           }

@@ -1,7 +1,7 @@
 package dev.tasuki.sandbox.testing;
 
 import com.google.common.base.Suppliers;
-import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.catalogue.Catalogue;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -36,14 +36,16 @@ public final class RunbookTestSuite {
    * @throws RunbookException with {@code FILE_UNREADABLE} when a path leads nowhere
    */
   public static List<RunbookTestFile> read(List<Path> paths, List<Path> folders) {
-    return read(paths, folders, Optional.empty());
+    return read(paths, folders, Library.catalogueOf(Optional.empty()), Optional.empty());
   }
 
-  /** The same with the settings of runbooks that a configuration has. */
+  /** The same with the actions and the settings of runbooks that a configuration has. */
   static List<RunbookTestFile> read(
-      List<Path> paths, List<Path> folders, Optional<TasukiConfiguration> settings) {
-    Library library =
-        Library.withSettings(folders(paths, folders), StandardCatalogue.get(), settings);
+      List<Path> paths,
+      List<Path> folders,
+      Catalogue catalogue,
+      Optional<TasukiConfiguration> settings) {
+    Library library = Library.withSettings(folders(paths, folders), catalogue, settings);
     List<RunbookTestFile> files = new ArrayList<>();
     for (SourceText source : sources(paths)) {
       files.add(RunbookTestFile.read(source, library));

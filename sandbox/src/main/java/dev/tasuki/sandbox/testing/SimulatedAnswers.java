@@ -1,6 +1,6 @@
 package dev.tasuki.sandbox.testing;
 
-import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.catalogue.Catalogue;
 import dev.tasuki.runbook.input.ChangedInputs;
 import dev.tasuki.runbook.testing.PersonAct;
 import dev.tasuki.runbook.testing.PersonAct.Deed;
@@ -31,7 +31,7 @@ import java.util.stream.IntStream;
  * Sends what the responders of a case do to its runs, as the records that the starter would sign.
  */
 final class SimulatedAnswers {
-  private static final ChangedInputs INPUTS = new ChangedInputs(StandardCatalogue.get());
+  private final ChangedInputs inputs;
 
   private final List<String> groups;
   private final RunsOfCase spokenTo;
@@ -48,11 +48,13 @@ final class SimulatedAnswers {
    */
   SimulatedAnswers(
       List<String> groups,
+      Catalogue catalogue,
       RunsOfCase spokenTo,
       SimulatedHandlers handlers,
       CaseLog ledger,
       Runnable stop) {
     this.groups = groups;
+    this.inputs = new ChangedInputs(catalogue);
     this.spokenTo = spokenTo;
     this.handlers = handlers;
     this.ledger = ledger;
@@ -172,7 +174,7 @@ final class SimulatedAnswers {
             click(),
             Instant.EPOCH,
             way == WayOn.RETRY
-                ? INPUTS.typed(held.action(), held.input(), choose.fields())
+                ? inputs.typed(held.action(), held.input(), choose.fields())
                 : choose.fields(),
             choose.proof());
     if (choose.way().equals("done")) {

@@ -4,10 +4,10 @@ import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.Look;
 import dev.tasuki.attempt.ProbeAnswer;
+import dev.tasuki.catalogue.Catalogue;
 import dev.tasuki.catalogue.Choice;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.catalogue.answer.ScriptedAnswer;
 import dev.tasuki.catalogue.aws.state.ComposedRead;
 import dev.tasuki.catalogue.script.ScriptRules;
@@ -54,9 +54,9 @@ import java.util.TreeMap;
 /** The one activity of a case: answers as the test says, and fails as real handlers fail. */
 final class SimulatedHandlers implements DynamicActivity {
   private static final String CHANGED = "changed";
-  private static final GivenInputs INPUTS = new GivenInputs(StandardCatalogue.get());
 
   private final PinnedRunbook runbook;
+  private final Catalogue catalogue;
   private final Target target;
   private final StepPaths paths;
   private final OutputsRead read;
@@ -75,8 +75,14 @@ final class SimulatedHandlers implements DynamicActivity {
    * @param stop ends the run at once, since the case has failed
    */
   SimulatedHandlers(
-      PinnedRunbook runbook, RunbookTestCase test, RunPaths runs, CaseLog ledger, Runnable stop) {
+      PinnedRunbook runbook,
+      Catalogue catalogue,
+      RunbookTestCase test,
+      RunPaths runs,
+      CaseLog ledger,
+      Runnable stop) {
     this.runbook = runbook;
+    this.catalogue = catalogue;
     this.runs = runs;
     this.target = test.target();
     this.paths = StepPaths.of(runbook);
@@ -132,7 +138,7 @@ final class SimulatedHandlers implements DynamicActivity {
 
   private Object action(String name, ActionCall call) {
     ActionFacts facts = runbook.facts(ActivityNames.actionOf(name), call.input());
-    List<Text> refused = INPUTS.complaints(facts.name(), call.input());
+    List<Text> refused = new GivenInputs(catalogue).complaints(facts.name(), call.input());
     if (!refused.isEmpty()) {
       throw failure(
           facts,
@@ -224,7 +230,7 @@ final class SimulatedHandlers implements DynamicActivity {
   private Map<String, Object> asOfAWorker(
       String path, ActionCall call, ActionFacts facts, SortedMap<String, Object> output) {
     Optional<Choice> known =
-        StandardCatalogue.get().find(facts.name()).map(contract -> contract.choose(call.input()));
+        catalogue.find(facts.name()).map(contract -> contract.choose(call.input()));
     if (!(known.orElse(null) instanceof ContractFacts contract)) {
       return output;
     }

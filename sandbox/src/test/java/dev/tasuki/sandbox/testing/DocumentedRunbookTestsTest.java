@@ -3,6 +3,7 @@ package dev.tasuki.sandbox.testing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.configuration.ConfigurationReader;
+import dev.tasuki.runbook.library.Library;
 import dev.tasuki.sandbox.testing.result.CaseResult;
 import dev.tasuki.sandbox.testing.result.RunbookTestText;
 import java.nio.file.Files;
@@ -78,7 +79,12 @@ final class DocumentedRunbookTestsTest {
   void theTenExamplesPassTheirTests() {
     Path folder = DOCS.resolve("examples/scripts");
     var settings = ConfigurationReader.read(folder.resolve("tasuki.yml"), new TreeMap<>());
-    assertThat(RunbookTestSuite.read(List.of(folder), List.of(), settings.configuration()))
+    assertThat(
+            RunbookTestSuite.read(
+                List.of(folder),
+                List.of(),
+                Library.catalogueOf(settings.configuration()),
+                settings.configuration()))
         .hasSize(10)
         .allSatisfy(DocumentedRunbookTestsTest::assertCasesPass);
   }

@@ -1,5 +1,6 @@
 package dev.tasuki.starter.decision;
 
+import dev.tasuki.catalogue.Catalogue;
 import dev.tasuki.configuration.policy.Verb;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -39,6 +40,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
@@ -61,6 +63,7 @@ public final class Decisions {
   private final Allowances allowances;
   private final Audit audit;
   private final Clock clock;
+  private final Supplier<Catalogue> catalogue;
 
   public Decisions(
       TemporalRuns temporal,
@@ -70,7 +73,8 @@ public final class Decisions {
       Signer signer,
       Allowances allowances,
       Audit audit,
-      Clock clock) {
+      Clock clock,
+      Supplier<Catalogue> catalogue) {
     this.temporal = temporal;
     this.occasions = occasions;
     this.absences = absences;
@@ -79,6 +83,7 @@ public final class Decisions {
     this.allowances = allowances;
     this.audit = audit;
     this.clock = clock;
+    this.catalogue = catalogue;
   }
 
   /**
@@ -135,7 +140,7 @@ public final class Decisions {
               reason(request.reason()),
               request.clickId(),
               clock.instant().truncatedTo(ChronoUnit.MILLIS),
-              FilledIn.of(request, () -> temporal.view(run)),
+              FilledIn.of(request, catalogue.get(), () -> temporal.view(run)),
               request.proof().strip());
       return temporal.update(run, RunOperations.COMMAND, request.clickId(), signer.sign(record));
     } catch (RunbookException e) {

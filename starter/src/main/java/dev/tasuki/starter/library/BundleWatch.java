@@ -1,6 +1,5 @@
 package dev.tasuki.starter.library;
 
-import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -98,7 +97,7 @@ final class BundleWatch {
       refused = Optional.empty();
       return Optional.empty();
     }
-    Library library = Library.load(next, StandardCatalogue.get(), configuration);
+    Library library = Library.load(next, configuration);
     List<Problem> errors = library.bundleErrors();
     if (!errors.isEmpty()) {
       throw new RunbookException(

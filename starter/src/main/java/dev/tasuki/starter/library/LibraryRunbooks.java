@@ -1,6 +1,5 @@
 package dev.tasuki.starter.library;
 
-import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.configuration.LiveSettings;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.targets.Account;
@@ -97,7 +96,7 @@ public final class LibraryRunbooks implements Runbooks, AutoCloseable {
     if (configuration.bundle().isEmpty()) {
       warnUnreviewed(configuration);
       return new LibraryRunbooks(
-          () -> Library.load(configuration, StandardCatalogue.get()),
+          () -> Library.load(configuration),
           configuration,
           Optional.empty(),
           Optional.empty(),
@@ -107,7 +106,7 @@ public final class LibraryRunbooks implements Runbooks, AutoCloseable {
     BundleWatch watch = BundleWatch.begin(file, configuration);
 
     return new LibraryRunbooks(
-        () -> Library.load(watch.inForce(), StandardCatalogue.get(), configuration),
+        () -> Library.load(watch.inForce(), configuration),
         configuration,
         Optional.of(watch),
         Optional.empty(),
@@ -121,7 +120,7 @@ public final class LibraryRunbooks implements Runbooks, AutoCloseable {
   public static LibraryRunbooks following(TasukiConfiguration configuration) {
     try {
       return new LibraryRunbooks(
-          () -> Library.load(configuration, StandardCatalogue.get()),
+          () -> Library.load(configuration),
           configuration,
           Optional.empty(),
           Optional.of(new FileWatch(configuration.runbooks())),
@@ -179,6 +178,11 @@ public final class LibraryRunbooks implements Runbooks, AutoCloseable {
   @Override
   public List<Diagnosis> leftOut() {
     return loaded() ? current().leftOut() : List.of();
+  }
+
+  @Override
+  public Optional<Problem> errorOf(String id) {
+    return Optional.ofNullable(current().unsound().get(id));
   }
 
   @Override

@@ -1,5 +1,9 @@
 package dev.tasuki.starter.library;
 
+import dev.tasuki.catalogue.declared.ActionOrigin;
+import dev.tasuki.catalogue.declared.DeclaredAction;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.plugin.OwnActions;
 import dev.tasuki.configuration.systems.NamedSystems;
 import dev.tasuki.configuration.systems.SystemKind;
 import dev.tasuki.problem.RunbookError;
@@ -28,6 +32,7 @@ import java.util.function.Function;
  */
 public final class NeededSystems {
   private final NamedSystems systems;
+  private final OwnActions own;
   private final PinnedRunbook runbook;
   private final Function<String, Optional<Target>> targets;
 
@@ -39,8 +44,11 @@ public final class NeededSystems {
   private record Need(String key, List<SystemKind> kinds) {}
 
   public NeededSystems(
-      NamedSystems systems, PinnedRunbook runbook, Function<String, Optional<Target>> targets) {
-    this.systems = systems;
+      TasukiConfiguration configuration,
+      PinnedRunbook runbook,
+      Function<String, Optional<Target>> targets) {
+    this.systems = configuration.systems();
+    this.own = configuration.ownActions();
     this.runbook = runbook;
     this.targets = targets;
   }
@@ -93,6 +101,8 @@ public final class NeededSystems {
   }
 
   private void call(Step step, String action, Map<String, Object> with, Optional<Target> target) {
+    target.ifPresent(known -> checkPlugin(step, action, known));
+
     Need need = need(action, with);
     SystemKind[] kinds = need.kinds().toArray(SystemKind[]::new);
     String name = String.valueOf(with.getOrDefault("system", ""));
@@ -110,6 +120,22 @@ public final class NeededSystems {
           RunbookError.SYSTEM_MISSING,
           Text.of("start.refused", step.name(), action, CauseText.message(e)),
           e);
+    }
+  }
+
+  private void checkPlugin(Step step, String action, Target target) {
+    for (DeclaredAction declared : own.all()) {
+      if (declared.name().equals(action)
+          && declared.origin() instanceof ActionOrigin.PluginJar
+          && !own.settings(declared.plugin()).serves(target)) {
+        throw new RunbookException(
+            RunbookError.SYSTEM_MISSING,
+            Text.of(
+                "start.refused",
+                step.name(),
+                action,
+                Text.of("action.plugin-not-here", declared.plugin(), target.name())));
+      }
     }
   }
 

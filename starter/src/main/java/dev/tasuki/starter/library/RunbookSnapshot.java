@@ -19,6 +19,7 @@ import dev.tasuki.starter.library.StartableRunbook.Fitted;
 import dev.tasuki.starter.library.StartableRunbook.TriggerMatch;
 import dev.tasuki.starter.library.StartableRunbook.Triggered;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.Problem;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -37,6 +38,7 @@ import java.util.stream.Collectors;
  *
  * @param bundle their source; absent if they were loaded from folders
  * @param leftOut the files skipped because of errors, with the reasons
+ * @param unsound as {@link Library#unsound}
  * @param unlisted as {@link Library#unlisted}
  * @param unlistedFixes says which of those a loaded runbook can propose
  */
@@ -44,6 +46,7 @@ public record RunbookSnapshot(
     SortedMap<String, StartableRunbook> runbooks,
     Optional<BundleOrigin> bundle,
     List<Diagnosis> leftOut,
+    SortedMap<String, Problem> unsound,
     Set<String> unlisted,
     Optional<Diagnosis> unlistedFixes) {
   public RunbookSnapshot {
@@ -79,6 +82,7 @@ public record RunbookSnapshot(
         runbooks,
         library.bundle(),
         RunbooksCheckup.leftOut(library, Locale.ENGLISH),
+        library.unsound(),
         library.unlisted(),
         RunbooksCheckup.unlistedFixes(library, Locale.ENGLISH));
   }
@@ -100,7 +104,7 @@ public record RunbookSnapshot(
             all.put(id, runbook);
           }
         });
-    return new RunbookSnapshot(all, bundle, leftOut, unlisted, unlistedFixes);
+    return new RunbookSnapshot(all, bundle, leftOut, unsound, unlisted, unlistedFixes);
   }
 
   private static String file(StartableRunbook runbook) {

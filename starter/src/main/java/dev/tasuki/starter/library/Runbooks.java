@@ -4,9 +4,11 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.runbook.library.BundleOrigin;
+import dev.tasuki.runbook.library.LeftOutRunbooks;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.Problem;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -64,10 +66,18 @@ public interface Runbooks {
     return Optional.empty();
   }
 
+  /** The error for which a runbook of this id is left out. */
+  default Optional<Problem> errorOf(String id) {
+    return Optional.empty();
+  }
+
   private Text whyMissing(String id) {
-    return isUnlisted(id)
-        ? Text.of("runbook.unlisted", id)
-        : Text.of("runbook.not-loaded", Bounded.line(id, 100), leftOutInWords());
+    if (isUnlisted(id)) {
+      return Text.of("runbook.unlisted", id);
+    }
+    return errorOf(id)
+        .map(cause -> LeftOutRunbooks.why(id, cause))
+        .orElseGet(() -> Text.of("runbook.not-loaded", Bounded.line(id, 100), leftOutInWords()));
   }
 
   private String leftOutInWords() {

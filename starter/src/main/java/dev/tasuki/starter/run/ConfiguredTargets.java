@@ -1,7 +1,9 @@
 package dev.tasuki.starter.run;
 
 import dev.tasuki.catalogue.ContractFacts;
+import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.TargetKind;
+import dev.tasuki.catalogue.permission.ClusterRoles;
 import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.runner.Runner;
@@ -89,7 +91,7 @@ public final class ConfiguredTargets {
    */
   public void checkSystems(PinnedRunbook runbook, Target target, Mode mode) {
     if (mode == Mode.EXECUTE) {
-      new NeededSystems(configuration.systems(), runbook, lookup::find).check(target);
+      new NeededSystems(configuration, runbook, lookup::find).check(target);
       RunnerCalls.of(runbook, Optional.of(target), all()).forEach(this::checkRunner);
     }
   }
@@ -143,14 +145,21 @@ public final class ConfiguredTargets {
         runbook.source().map(CheckedRunbook::calls).orElse(List.of()).stream()
             .filter(it -> it.risk().changes())
             .toList();
-    if (changes.isEmpty()
-        || !changes.stream().allMatch(it -> it.action().startsWith("kubernetes."))) {
+    if (changes.isEmpty() || !changes.stream().allMatch(ConfiguredTargets::changesTheCluster)) {
       return Optional.empty();
     }
     UnaryOperator<Text> sentence = how -> Text.of("policy.read-only", target.name(), how);
     return new AllowAdvice(configuration)
         .of(List.of(cluster.owner()), runbook.definition().id(), target.name(), sentence)
         .or(() -> Optional.of(sentence.apply(Text.of("policy.read-only.hint", target.name()))));
+  }
+
+  private static boolean changesTheCluster(ContractFacts change) {
+    if (!change.own()) {
+      return change.action().startsWith("kubernetes.");
+    }
+    List<Permission.Rbac> rules = ClusterRoles.of(List.of(change)).change();
+    return !ClusterRoles.split(rules).change().isEmpty();
   }
 
   /** A cluster or account by its name, as a step may name it; a cluster where both have it. */

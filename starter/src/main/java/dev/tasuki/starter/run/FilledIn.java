@@ -1,6 +1,6 @@
 package dev.tasuki.starter.run;
 
-import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.catalogue.Catalogue;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.CommandRequest;
@@ -14,13 +14,14 @@ import java.util.function.Supplier;
 
 /** Prepares the values that a user enters for a held step for signing. */
 public final class FilledIn {
-  private static final ChangedInputs INPUTS = new ChangedInputs(StandardCatalogue.get());
+
   private static final int LONGEST = 16_384;
 
   private FilledIn() {}
 
   /** Other inputs as values of their types; whether they fit is the run's to say. */
-  public static SortedMap<String, Object> of(CommandRequest request, Supplier<RunView> run) {
+  public static SortedMap<String, Object> of(
+      CommandRequest request, Catalogue catalogue, Supplier<RunView> run) {
     int length = Json.write(request.fields()).length();
     if (length > LONGEST) {
       throw new RunbookException(
@@ -32,7 +33,9 @@ public final class FilledIn {
     return run.get().open().held().stream()
         .filter(held -> held.path().equals(request.step()))
         .findFirst()
-        .map(held -> INPUTS.typed(held.action(), held.input(), request.fields()))
+        .map(
+            held ->
+                new ChangedInputs(catalogue).typed(held.action(), held.input(), request.fields()))
         .orElse(request.fields());
   }
 }

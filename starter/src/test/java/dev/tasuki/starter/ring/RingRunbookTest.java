@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
@@ -88,9 +87,7 @@ final class RingRunbookTest {
   static void read() throws IOException {
     english = configuration(FILE);
     japanese = configuration("language: ja\n" + FILE);
-    runbooks =
-        RunbookSnapshot.of(Library.load(english, StandardCatalogue.get()), Locale.ENGLISH)
-            .runbooks();
+    runbooks = RunbookSnapshot.of(Library.load(english), Locale.ENGLISH).runbooks();
   }
 
   private static TasukiConfiguration configuration(String text) throws IOException {

@@ -2,6 +2,7 @@ package dev.tasuki.starter.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.protocol.api.CommandRequest;
 import dev.tasuki.runs.signed.WayOn;
 import java.util.Map;
@@ -20,6 +21,7 @@ class FilledInTest {
     assertThat(
             FilledIn.of(
                 request(WayOn.DONE, fields),
+                StandardCatalogue.get(),
                 () -> {
                   throw new AssertionError("the run was looked up");
                 }))

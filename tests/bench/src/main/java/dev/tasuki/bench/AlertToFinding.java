@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import dev.tasuki.activities.diagnosis.Gatherer;
 import dev.tasuki.activities.kubernetes.access.UserKubeconfig;
-import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
 import dev.tasuki.catalogue.permission.ClusterRoles;
 import dev.tasuki.diagnosis.snapshot.Snapshot;
@@ -67,7 +66,7 @@ final class AlertToFinding {
             yaml.replace("shipped: [node-replace]", "shipped: [" + RUNBOOK + "]")
                 + "storms: { runs-per-hour: 100, loop-after: 20, settle: 0s }\n");
     if (sandbox.kubernetes() instanceof RealCluster cluster) {
-      Library library = Library.load(List.of(), StandardCatalogue.get());
+      Library library = Library.shipped();
       cluster.allow(ClusterRoles.of(requireNonNull(library.runbooks().get(RUNBOOK)).calls()));
     }
     UserKubeconfig kubeconfig =

@@ -43,8 +43,7 @@ final class DocumentsTest {
             .map(file -> new SourceText(file.group(2) + ".yaml", file.group(1)))
             .toList();
     assertThat(files).isNotEmpty();
-    assertThat(SingleFiles.check(files, List.of(), StandardCatalogue.get(), Optional.empty()))
-        .isEmpty();
+    assertThat(SingleFiles.check(files, List.of(), Optional.empty())).isEmpty();
   }
 
   @ParameterizedTest
@@ -62,8 +61,7 @@ final class DocumentsTest {
         List.of(
             new SourceText("node-drain.yaml", runbook),
             new SourceText("node-drain.test.yaml", blocks.getLast()));
-    assertThat(SingleFiles.check(files, List.of(), StandardCatalogue.get(), Optional.empty()))
-        .isEmpty();
+    assertThat(SingleFiles.check(files, List.of(), Optional.empty())).isEmpty();
   }
 
   @Test

@@ -16,7 +16,6 @@ import dev.tasuki.activities.systems.monitoring.MonitoringApis;
 import dev.tasuki.activities.systems.pager.PageGroups;
 import dev.tasuki.activities.systems.pager.PagerDutyScheduleCheckup;
 import dev.tasuki.activities.systems.pager.PagerDutySchedules;
-import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.catalogue.aws.operation.SdkJars;
 import dev.tasuki.catalogue.permission.ClusterRoles;
 import dev.tasuki.configuration.TargetLookup;
@@ -277,10 +276,10 @@ final class WorkerParts implements AutoCloseable {
 
   private Library library() {
     try {
-      return Library.load(configuration, StandardCatalogue.get());
+      return Library.load(configuration);
     } catch (RunbookException e) {
       // The starter's part tells what is wrong with the bundle.
-      return Library.load(List.of(), StandardCatalogue.get());
+      return Library.shipped();
     }
   }
 

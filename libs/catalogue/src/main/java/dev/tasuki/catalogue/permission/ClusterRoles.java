@@ -63,7 +63,8 @@ public record ClusterRoles(List<Permission.Rbac> read, List<Permission.Rbac> cha
   }
 
   private static boolean changes(ContractFacts call, Wanted wanted) {
-    return !reads(call, wanted) || asksItself(wanted);
+    // While a plug-in applies a change, its one client reads with that identity too.
+    return !reads(call, wanted) || asksItself(wanted) || (call.risk().changes() && call.own());
   }
 
   private static Stream<Wanted> rules(ContractFacts call, Predicate<Wanted> mine) {

@@ -1,6 +1,7 @@
 package dev.tasuki.configuration.policy;
 
 import dev.tasuki.catalogue.ActionContract;
+import dev.tasuki.catalogue.Catalogue;
 import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.StandardCatalogue;
@@ -9,10 +10,14 @@ import dev.tasuki.configuration.binding.Binder.ValueForm;
 import dev.tasuki.configuration.binding.CrossReferences;
 import dev.tasuki.configuration.binding.CrossReferences.Kind;
 import dev.tasuki.configuration.binding.ValueForms;
+import dev.tasuki.configuration.plugin.OwnActions;
 import dev.tasuki.incidents.rule.IncidentSeverity;
+import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runs.signed.BreakGlass;
 import dev.tasuki.runs.signed.ContainFirst;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.Problem;
+import dev.tasuki.values.yaml.YamlNode;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -44,12 +49,12 @@ public final class PolicyReader {
         List.of(risks), List.of(), List.of(CrossReferences.OWNER), number, HOUR, HOUR, false);
   }
 
-  public static Policy policy(Binder in) {
+  public static Policy policy(Binder in, OwnActions own) {
     List<Allowance> may = in.list("may", Text.of("subject.rule.may"), PolicyReader::allowance);
     Optional<BreakGlass> breakGlass =
         in.optional("break-glass", PolicyReader::breakGlass).flatMap(whole -> whole);
     Optional<ContainFirst> contain =
-        in.optional("contain-first", PolicyReader::containFirst).flatMap(whole -> whole);
+        in.optional("contain-first", section -> containFirst(section, own)).flatMap(whole -> whole);
     Optional<Boolean> alertIsRequester = in.yaml().bool("alert-is-requester");
     if (may.isEmpty() && breakGlass.isEmpty() && contain.isEmpty() && alertIsRequester.isEmpty()) {
       in.yaml().require("gates");
@@ -63,24 +68,50 @@ public final class PolicyReader {
         alertIsRequester.orElse(false));
   }
 
-  private static Optional<ContainFirst> containFirst(Binder in) {
+  private static Optional<ContainFirst> containFirst(Binder in, OwnActions own) {
+    Catalogue catalogue = own.declaredIn(StandardCatalogue.get());
     List<String> changes =
-        StandardCatalogue.get().all().stream()
+        catalogue.all().stream()
             .filter(contract -> contract.risk().changes())
             .map(ActionContract::name)
             .toList();
+    ValueForm<String> change =
+        ValueForms.oneOf(changes, Text.of("noun.change"), Text.of("known.actions"));
+    boolean mayLackActions = own.folder().isPresent() || !own.problems().isEmpty();
     List<String> actions =
         in.requiredValues(
-            "actions", ValueForms.oneOf(changes, Text.of("noun.change"), Text.of("known.actions")));
-    List<String> undoes = actions.stream().flatMap(PolicyReader::undoOf).distinct().toList();
+            "actions",
+            (name, _) ->
+                mayLackActions && catalogue.find(name.text()).isEmpty()
+                    ? ofMissingPlugin(name, in)
+                    : change.read(name, in));
+    List<String> undoes =
+        actions.stream()
+            .flatMap(action -> catalogue.find(action).stream())
+            .flatMap(PolicyReader::undoOf)
+            .distinct()
+            .toList();
     Duration within = in.yaml().duration("within").orElse(HOUR);
     return in.required("review", ValueForms.declared(Kind.GROUP))
         .map(review -> new ContainFirst(actions, undoes, review, within));
   }
 
-  private static Stream<String> undoOf(String action) {
-    Inverse inverse = StandardCatalogue.get().find(action).orElseThrow().inverse();
-    return inverse instanceof Inverse.ByAction by ? Stream.of(by.action()) : Stream.empty();
+  /** Only warns, because a broken or missing jar must not keep Tasuki from starting. */
+  private static Optional<String> ofMissingPlugin(YamlNode.Scalar name, Binder in) {
+    in.yaml()
+        .problems()
+        .add(
+            Problem.warning(
+                RunbookError.ACTION_UNKNOWN,
+                name.place(),
+                Text.of("action.policy-unknown", name.text())));
+    return Optional.of(name.text());
+  }
+
+  private static Stream<String> undoOf(ActionContract<?, ?> action) {
+    return action.inverse() instanceof Inverse.ByAction by
+        ? Stream.of(by.action())
+        : Stream.empty();
   }
 
   private static Optional<BreakGlass> breakGlass(Binder in) {

@@ -2,18 +2,37 @@ package dev.tasuki.incidents.text;
 
 import dev.tasuki.incidents.model.IncidentRun;
 import dev.tasuki.runs.view.parts.RunChange;
-import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Actions that record something or tell users, and change no system that an incident is about. */
 public final class Bookkeeping {
-  private static final List<String> FAMILIES =
-      List.of("incident.", "ticket.", "people.", "slack.", "pager.", "mail.", "phone.");
+  /** Whole names, because a team's own {@code mail.purge-queue} does change a system. */
+  private static final Set<String> ACTIONS =
+      Set.of(
+          "incident.diagnose",
+          "incident.found",
+          "incident.get",
+          "incident.open",
+          "incident.todo",
+          "incident.update",
+          "mail.send",
+          "pager.event",
+          "pager.get",
+          "people.notify",
+          "people.task",
+          "phone.call",
+          "slack.open-channel",
+          "slack.post",
+          "ticket.create",
+          "ticket.find",
+          "ticket.get",
+          "ticket.update");
 
   private Bookkeeping() {}
 
   public static boolean is(String action) {
-    return FAMILIES.stream().anyMatch(action::startsWith);
+    return ACTIONS.contains(action);
   }
 
   /** Whether the action changes a system, also by hand. */

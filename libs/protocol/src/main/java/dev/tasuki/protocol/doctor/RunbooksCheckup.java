@@ -1,6 +1,5 @@
 package dev.tasuki.protocol.doctor;
 
-import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.doctor.Diagnosis.Condition;
@@ -41,7 +40,7 @@ public final class RunbooksCheckup implements Checkup {
 
   @Override
   public List<Diagnosis> look() {
-    Library library = Library.load(configuration, StandardCatalogue.get());
+    Library library = Library.load(configuration);
     List<Diagnosis> found = new ArrayList<>();
     found.add(
         Diagnosis.good(

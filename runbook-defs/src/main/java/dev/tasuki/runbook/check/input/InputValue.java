@@ -148,8 +148,11 @@ final class InputValue {
                 input.name(),
                 action,
                 field.name(),
-                Text.ofContract(field.description())),
-            Text.of("input.field-missing.hint", field.name(), field.example()));
+                subject.description(action, field)),
+            Text.of(
+                "input.field-missing.hint",
+                field.name(),
+                field.example().isEmpty() ? "…" : field.example()));
       }
     }
   }

@@ -74,7 +74,7 @@ public final class InputsFit implements Rule {
           "action.input-missing-described",
           action,
           input.name(),
-          Text.ofContract(input.description()));
+          subject.description(action, input));
     }
 
     private void unknown(ActionContract<?, ?> contract, Choice.Unknown unknown) {

@@ -1,5 +1,6 @@
 package dev.tasuki.runbook.check.safety;
 
+import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.script.ReadScript;
 import dev.tasuki.catalogue.script.ScriptRules;
@@ -45,6 +46,8 @@ public final class VerifyAfterDisruption implements Rule {
           && !WAIT_THEMSELVES.contains(action.action())
           // A script fails its step unless the author has listed its exit code.
           && !ScriptRules.applyTo(action.action())
+          // The step of a workflow likewise waits for its end, and fails if it does.
+          && subject.facts(action).filter(facts -> facts.repeat() == Repeat.ATTACH).isEmpty()
           && !waiting.contains(node)
           && waiting.stream().noneMatch(placed -> StepOrder.follows(placed, node))) {
         subject.error(

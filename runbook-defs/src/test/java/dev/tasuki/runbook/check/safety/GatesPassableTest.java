@@ -110,7 +110,7 @@ final class GatesPassableTest {
     String policy =
         PEOPLE.formatted("@two")
             + "policy:\n  gates:\n    - { risks: [disruptive], approvers: [\"@two\"] }\n";
-    Library library = Library.load(read(policy), StandardCatalogue.get());
+    Library library = Library.load(read(policy));
     assertThat(library.runbooks().keySet())
         .contains("node-replace")
         .doesNotContain("node-volumes-release");

@@ -1,10 +1,10 @@
-package dev.tasuki.runbook.parse;
+package dev.tasuki.runbook.schema;
 
-import static dev.tasuki.runbook.parse.SchemaParts.object;
-import static dev.tasuki.runbook.parse.SchemaParts.orTemplate;
-import static dev.tasuki.runbook.parse.SchemaParts.ref;
-import static dev.tasuki.runbook.parse.SchemaParts.required;
-import static dev.tasuki.runbook.parse.SchemaParts.schema;
+import static dev.tasuki.runbook.schema.SchemaParts.object;
+import static dev.tasuki.runbook.schema.SchemaParts.orTemplate;
+import static dev.tasuki.runbook.schema.SchemaParts.ref;
+import static dev.tasuki.runbook.schema.SchemaParts.required;
+import static dev.tasuki.runbook.schema.SchemaParts.schema;
 
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Catalogue;
@@ -134,11 +134,14 @@ final class InputSchema {
   }
 
   private static String description(Input input) {
-    return "%s Example: %s%s"
+    return "%s%s%s"
         .formatted(
             input.description(),
-            input.example(),
-            input.preset().map(preset -> ". Left out: " + preset).orElse(""));
+            input.example().isEmpty() ? "" : " Example: " + input.example(),
+            input
+                .preset()
+                .map(preset -> (input.example().isEmpty() ? "" : ".") + " Left out: " + preset)
+                .orElse(""));
   }
 
   private static Map<String, Object> open(ValueType type, Input input) {

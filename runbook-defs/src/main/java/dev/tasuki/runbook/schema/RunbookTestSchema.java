@@ -1,16 +1,18 @@
-package dev.tasuki.runbook.parse;
+package dev.tasuki.runbook.schema;
 
-import static dev.tasuki.runbook.parse.SchemaParts.bool;
-import static dev.tasuki.runbook.parse.SchemaParts.duration;
-import static dev.tasuki.runbook.parse.SchemaParts.id;
-import static dev.tasuki.runbook.parse.SchemaParts.list;
-import static dev.tasuki.runbook.parse.SchemaParts.object;
-import static dev.tasuki.runbook.parse.SchemaParts.ref;
-import static dev.tasuki.runbook.parse.SchemaParts.schema;
-import static dev.tasuki.runbook.parse.SchemaParts.text;
-import static dev.tasuki.runbook.parse.SchemaParts.word;
+import static dev.tasuki.runbook.schema.SchemaParts.bool;
+import static dev.tasuki.runbook.schema.SchemaParts.duration;
+import static dev.tasuki.runbook.schema.SchemaParts.id;
+import static dev.tasuki.runbook.schema.SchemaParts.list;
+import static dev.tasuki.runbook.schema.SchemaParts.object;
+import static dev.tasuki.runbook.schema.SchemaParts.ref;
+import static dev.tasuki.runbook.schema.SchemaParts.schema;
+import static dev.tasuki.runbook.schema.SchemaParts.text;
+import static dev.tasuki.runbook.schema.SchemaParts.word;
 
 import dev.tasuki.record.Mode;
+import dev.tasuki.runbook.parse.FileKind;
+import dev.tasuki.runbook.parse.Keywords;
 import dev.tasuki.runs.view.RunState;
 import java.util.Arrays;
 import java.util.LinkedHashMap;

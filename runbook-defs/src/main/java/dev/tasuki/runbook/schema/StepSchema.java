@@ -1,18 +1,21 @@
-package dev.tasuki.runbook.parse;
+package dev.tasuki.runbook.schema;
 
-import static dev.tasuki.runbook.parse.SchemaParts.bool;
-import static dev.tasuki.runbook.parse.SchemaParts.duration;
-import static dev.tasuki.runbook.parse.SchemaParts.id;
-import static dev.tasuki.runbook.parse.SchemaParts.list;
-import static dev.tasuki.runbook.parse.SchemaParts.named;
-import static dev.tasuki.runbook.parse.SchemaParts.object;
-import static dev.tasuki.runbook.parse.SchemaParts.ref;
-import static dev.tasuki.runbook.parse.SchemaParts.required;
-import static dev.tasuki.runbook.parse.SchemaParts.schema;
-import static dev.tasuki.runbook.parse.SchemaParts.text;
-import static dev.tasuki.runbook.parse.SchemaParts.whole;
-import static dev.tasuki.runbook.parse.SchemaParts.word;
+import static dev.tasuki.runbook.schema.SchemaParts.bool;
+import static dev.tasuki.runbook.schema.SchemaParts.duration;
+import static dev.tasuki.runbook.schema.SchemaParts.id;
+import static dev.tasuki.runbook.schema.SchemaParts.list;
+import static dev.tasuki.runbook.schema.SchemaParts.named;
+import static dev.tasuki.runbook.schema.SchemaParts.object;
+import static dev.tasuki.runbook.schema.SchemaParts.ref;
+import static dev.tasuki.runbook.schema.SchemaParts.required;
+import static dev.tasuki.runbook.schema.SchemaParts.schema;
+import static dev.tasuki.runbook.schema.SchemaParts.text;
+import static dev.tasuki.runbook.schema.SchemaParts.whole;
+import static dev.tasuki.runbook.schema.SchemaParts.word;
 
+import dev.tasuki.runbook.parse.Keywords;
+import dev.tasuki.runbook.parse.StepKey;
+import dev.tasuki.runbook.parse.StepKind;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.tasuki.runbook.parse;
+package dev.tasuki.runbook.schema;
 
 import java.util.Collection;
 import java.util.LinkedHashMap;
