@@ -38,8 +38,8 @@ public @interface Action {
   Risk risk() default Risk.IRREVERSIBLE;
 
   /**
-   * The {@link Change} that takes this change back. Without one, the runbook must say how to undo
-   * the step.
+   * The {@link Change} in the same jar that takes this change back. Without one, the runbook must
+   * say how to undo the step.
    *
    * <p>Each input of the undo is filled from the field of the same name and type in this change's
    * input or output. To restore an old value, return it as {@code previous}, and give the undo an

@@ -11,7 +11,7 @@ import java.util.Optional;
 /**
  * What Tasuki gives an action for one call. Do not keep it or its clients afterwards.
  *
- * <p>Do not implement this interface, because later releases can add methods. Tests use {@code
+ * <p>Tests do not need to implement this interface. They use {@code
  * dev.tasuki.sdk.testing.TestContext}.
  */
 public interface Context {

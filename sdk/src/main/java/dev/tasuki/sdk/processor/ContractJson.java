@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -58,6 +59,14 @@ final class ContractJson {
           "A read cannot have " + key + ". Remove it, or implement Change.");
     }
     String plugin = name.substring(0, name.indexOf('.'));
+    require(
+        !Set.of("tasuki", "folder").contains(plugin),
+        "A name cannot begin with \"" + plugin + "\", which is reserved.");
+    for (String fact : declared.facts()) {
+      require(
+          !fact.isBlank() && !fact.equals("implementation"),
+          "A fact cannot be named \"" + fact + "\". Choose another name.");
+    }
     JsonFields json =
         new JsonFields()
             .put("format", FORMAT)
