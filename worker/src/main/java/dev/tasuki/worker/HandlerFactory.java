@@ -23,6 +23,8 @@ import dev.tasuki.activities.notice.DeliverNotice;
 import dev.tasuki.activities.notice.ReadPageAnswers;
 import dev.tasuki.activities.outbound.SystemFailure;
 import dev.tasuki.activities.outbound.Systems;
+import dev.tasuki.activities.plugin.ContextSources;
+import dev.tasuki.activities.plugin.LoadedPlugins;
 import dev.tasuki.activities.recipient.Addressees;
 import dev.tasuki.activities.shipped.IncidentHandlers;
 import dev.tasuki.activities.shipped.InstallationHandlers;
@@ -198,6 +200,12 @@ final class HandlerFactory {
   }
 
   @Singleton
+  @Bean(preDestroy = "close")
+  LoadedPlugins plugins(TasukiConfiguration configuration) {
+    return LoadedPlugins.load(configuration.ownActions());
+  }
+
+  @Singleton
   ActionActivity handlers(
       TasukiConfiguration configuration,
       PayloadStores payloads,
@@ -213,6 +221,7 @@ final class HandlerFactory {
       Systems systems,
       Verifier verifier,
       IncidentsOfRuns incidents,
+      LoadedPlugins plugins,
       MoreHands more) {
     Optional<PayloadStore> store = payloads.payloads();
     PodWorks works = new PodWorks(configuration.pods(), store);
@@ -296,7 +305,10 @@ final class HandlerFactory {
             .with(
                 ScriptHandlers.on(
                     configuration, secrets, clusters, aws, systems, payloads.store(), journal))
-            .with(more.handlers());
+            .with(more.handlers())
+            .withPlugins(
+                plugins.handlers(new ContextSources(clusters, aws, outbound, secrets)),
+                plugins::whyUnusable);
     Addressees people = installation.people();
     engine.add(
         slackApi

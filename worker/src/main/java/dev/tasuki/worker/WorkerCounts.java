@@ -1,7 +1,7 @@
 package dev.tasuki.worker;
 
 import dev.tasuki.activities.dispatch.EngineActivity;
-import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.protocol.activity.ActivityNames;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
@@ -24,10 +24,10 @@ final class WorkerCounts implements RunWatcher {
   private final MeterRegistry meters;
   private final EndedRuns endedRuns;
 
-  WorkerCounts(MeterRegistry meters, EndedRuns endedRuns) {
+  WorkerCounts(TasukiConfiguration configuration, MeterRegistry meters, EndedRuns endedRuns) {
     this.endedRuns = endedRuns;
     this.meters = meters;
-    StandardCatalogue.get().all().stream()
+    configuration.catalogue().all().stream()
         .map(contract -> system(contract.name()))
         .distinct()
         .forEach(this::unknown);

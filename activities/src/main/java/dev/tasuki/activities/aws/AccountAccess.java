@@ -3,6 +3,7 @@ package dev.tasuki.activities.aws;
 import dev.tasuki.activities.aws.call.AwsAccess;
 import dev.tasuki.activities.aws.call.AwsCall;
 import dev.tasuki.activities.aws.call.AwsCalls;
+import dev.tasuki.activities.aws.call.AwsSession;
 import dev.tasuki.activities.aws.limit.ChangeLimits;
 import dev.tasuki.activities.aws.limit.GlobalServices;
 import dev.tasuki.activities.aws.limit.TargetCounts;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
+import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.sts.model.GetCallerIdentityResponse;
 
@@ -65,10 +67,46 @@ public final class AccountAccess implements AwsAccess {
       return new AwsGrant(
           account.name(), placed.region(), account.endpoint().map(URI::create), credentials);
     } catch (SdkException e) {
-      throw new RunbookException(
-          AwsFailures.ofCredentials(e),
-          Text.of("aws.no-credentials", call, account.name(), ConfiguredAccounts.reason(e)));
+      throw noCredentials(call.toString(), account, e);
     }
+  }
+
+  @Override
+  public AwsSession session(Attempt attempt, AwsSession.Wanted wanted) {
+    Target target = attempt.call().target();
+    Account account = accounts.of(target);
+    String region = wanted.region().isEmpty() ? accounts.region(target) : wanted.region();
+    checkRegion(account, wanted.action(), region, false);
+    if (wanted.changes()) {
+      ChangeLimits.checkAccount(account, accounts.all());
+      checkApproved(target, account);
+    }
+    try {
+      AwsCredentials credentials =
+          accounts.credentials(
+              account,
+              wanted.changes() ? account.change() : account.read(),
+              region,
+              names(attempt),
+              narrowing ->
+                  SessionPolicies.ofDeclared(narrowing, account, wanted.iam(), wanted.changes()));
+      checkCaller(account, region, credentials);
+      return new AwsSession(
+          credentials.accessKeyId(),
+          credentials.secretAccessKey(),
+          credentials instanceof AwsSessionCredentials temporary
+              ? Optional.of(temporary.sessionToken())
+              : Optional.empty(),
+          account.endpoint().map(URI::create));
+    } catch (SdkException e) {
+      throw noCredentials(wanted.action(), account, e);
+    }
+  }
+
+  private static RunbookException noCredentials(String request, Account account, SdkException e) {
+    return new RunbookException(
+        AwsFailures.ofCredentials(e),
+        Text.of("aws.no-credentials", request, account.name(), ConfiguredAccounts.reason(e)));
   }
 
   @Override
@@ -83,15 +121,21 @@ public final class AccountAccess implements AwsAccess {
 
   /** A request that names its account has its region from {@code tasuki.yml} too. */
   private void checkRegion(Account account, AwsCall call) {
+    checkRegion(
+        account,
+        call.toString(),
+        call.region(),
+        !call.account().isEmpty()
+            || GlobalServices.needs(call, call.region(), account.partition()));
+  }
+
+  private void checkRegion(Account account, String request, String region, boolean exempt) {
     List<String> allowed = AccountScope.regions(account, clusters);
-    boolean listed =
-        allowed.contains(call.region())
-            || !call.account().isEmpty()
-            || GlobalServices.needs(call, call.region(), account.partition());
-    if (!listed || !AwsPartitions.of(call.region()).equals(account.partition())) {
+    boolean listed = exempt || allowed.contains(region);
+    if (!listed || !AwsPartitions.of(region).equals(account.partition())) {
       throw new RunbookException(
           RunbookError.TARGET_UNCONFIGURED,
-          Text.of("aws.region", call, call.region(), account.name(), String.join(", ", allowed)));
+          Text.of("aws.region", request, region, account.name(), String.join(", ", allowed)));
     }
   }
 
@@ -112,7 +156,7 @@ public final class AccountAccess implements AwsAccess {
     }
     // Facts and tags that were read in another account would say nothing about this one.
     if (account.read().isEmpty()) {
-      checkCaller(account, call, reading(attempt, account, call));
+      checkCaller(account, call.region(), reading(attempt, account, call));
     }
     if (purpose != RequestPurpose.STOP
         && purpose != RequestPurpose.RUNNER
@@ -129,7 +173,7 @@ public final class AccountAccess implements AwsAccess {
             call.region(),
             names(attempt),
             narrowing -> policies(call).ofChange(narrowing, account, call.region(), call.params()));
-    checkCaller(account, call, credentials);
+    checkCaller(account, call.region(), credentials);
     return credentials;
   }
 
@@ -142,8 +186,8 @@ public final class AccountAccess implements AwsAccess {
     }
   }
 
-  private void checkCaller(Account account, AwsCall call, AwsCredentials credentials) {
-    GetCallerIdentityResponse caller = accounts.caller(account, call.region(), credentials);
+  private void checkCaller(Account account, String region, AwsCredentials credentials) {
+    GetCallerIdentityResponse caller = accounts.caller(account, region, credentials);
     if (!caller.account().equals(account.id())) {
       throw new RunbookException(
           RunbookError.TARGET_DENIED,

@@ -14,6 +14,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The handlers of a worker, by the name of their action. */
@@ -21,6 +23,7 @@ public final class HandlerList {
 
   private final SortedMap<String, ActionHandler<?, ?>> byAction = new TreeMap<>();
   private final Set<String> unconfigured;
+  private final Function<String, Optional<Text>> whyUnusable;
 
   /**
    * Checks and keeps them.
@@ -30,6 +33,14 @@ public final class HandlerList {
    *     being compared with its approval
    */
   public HandlerList(List<? extends ActionHandler<?, ?>> handlers, Set<String> unconfigured) {
+    this(handlers, unconfigured, _ -> Optional.empty());
+  }
+
+  private HandlerList(
+      List<? extends ActionHandler<?, ?>> handlers,
+      Set<String> unconfigured,
+      Function<String, Optional<Text>> whyUnusable) {
+    this.whyUnusable = whyUnusable;
     this.unconfigured = Set.copyOf(unconfigured);
     for (ActionHandler<?, ?> handler : handlers) {
       String action = handler.contract().name();
@@ -49,7 +60,32 @@ public final class HandlerList {
   }
 
   public HandlerList with(List<? extends ActionHandler<?, ?>> more) {
-    return new HandlerList(Stream.concat(all().stream(), more.stream()).toList(), unconfigured);
+    return new HandlerList(
+        Stream.concat(all().stream(), more.stream()).toList(), unconfigured, whyUnusable);
+  }
+
+  /**
+   * Adds the handlers of plug-ins. An action whose name is taken, as by a handler that is built
+   * into a team's worker, is refused, because nobody can tell which of the two was approved.
+   *
+   * @param reasons says why a declared action has no handler
+   */
+  public HandlerList withPlugins(
+      List<ActionHandler<?, ?>> plugins, Function<String, Optional<Text>> reasons) {
+    Set<String> taken =
+        plugins.stream()
+            .map(handler -> handler.contract().name())
+            .filter(action -> find(action).isPresent())
+            .collect(Collectors.toSet());
+    return new HandlerList(
+        Stream.concat(all().stream(), plugins.stream())
+            .filter(handler -> !taken.contains(handler.contract().name()))
+            .toList(),
+        unconfigured,
+        action ->
+            taken.contains(action)
+                ? Optional.of(Text.of("plugin-code.taken", action))
+                : reasons.apply(action));
   }
 
   public List<ActionHandler<?, ?>> all() {
@@ -82,9 +118,17 @@ public final class HandlerList {
       return new RunbookException(
           RunbookError.ACTION_WITHOUT_HAND, Text.of("handler.unwritten", action));
     }
-    return unconfigured.contains(action)
-        ? new RunbookException(
-            RunbookError.TARGET_UNCONFIGURED, Text.of("handler.unconfigured", action))
-        : new RunbookException(RunbookError.ACTION_UNKNOWN, Text.of("handler.unknown", action));
+    if (unconfigured.contains(action)) {
+      return new RunbookException(
+          RunbookError.TARGET_UNCONFIGURED, Text.of("handler.unconfigured", action));
+    }
+    return whyUnusable
+        .apply(action)
+        .map(why -> new RunbookException(RunbookError.OWN_ACTION_INVALID, why))
+        .orElseGet(
+            () ->
+                new RunbookException(
+                    RunbookError.ACTION_UNKNOWN,
+                    Text.of("handler.unknown", action).then(Text.of("plugin-code.missing"))));
   }
 }

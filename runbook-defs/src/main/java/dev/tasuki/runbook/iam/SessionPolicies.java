@@ -51,6 +51,40 @@ public final class SessionPolicies {
     };
   }
 
+  /**
+   * For an action with a client of its own: the IAM actions that it declares, or their services if
+   * that is too long. Without a declaration, only the role and the protected tags limit it.
+   */
+  public static List<String> ofDeclared(
+      Narrowing narrowing, Account account, List<String> iam, boolean changes) {
+    if (narrowing == Narrowing.NONE) {
+      return List.of();
+    }
+    List<String> declared = iam.isEmpty() ? List.of("*") : iam;
+    List<String> services =
+        declared.stream().map(action -> action.replaceFirst(":.*", ":*")).distinct().toList();
+    List<String> policies =
+        Stream.of(declared, services)
+            .distinct()
+            .map(actions -> allowing(actions, account, changes))
+            .toList();
+    return policies.getFirst().length() <= LONGEST ? policies : List.of(policies.getLast());
+  }
+
+  private static String allowing(List<String> actions, Account account, boolean changes) {
+    List<String> writes =
+        actions.stream()
+            .filter(action -> changes && !action.matches(".*:(Describe|Get|List).*"))
+            .toList();
+    return IamStatement.text(
+        both(
+            List.of(
+                IamStatement.allow(actions, ResourceArns.ANY),
+                new IamStatement(
+                    true, ResourceArns.ANY, ResourceArns.ANY, IamStatement.BY_SERVICE)),
+            writes.isEmpty() ? List.of() : IamStatement.denyProtected(writes, account.limits())));
+  }
+
   private List<String> actions() {
     return own.stream().map(this::name).toList();
   }

@@ -105,21 +105,26 @@ final class ArchitectureTest {
   /** The calls that make a client or a connection, and the only classes that may have them. */
   private static final Map<String, Set<String>> CLIENT_MAKERS =
       Map.of(
-          "java.net.http.HttpClient.new(Builder|HttpClient)", Set.of("Outbound"),
-          "okhttp3.OkHttpClient(.Builder)?.<init>", Set.of("OutboundHttp"),
+          "java.net.http.HttpClient.new(Builder|HttpClient)",
+          Set.of("Outbound"),
+          ".*[.]Outbound.unrouted",
+          Set.of("Outbound", "ClusterLogin"),
+          "okhttp3.OkHttpClient(.Builder)?.<init>",
+          Set.of("OutboundHttp"),
           "com.slack.api.(Slack[.].*|.*SlackHttpClient.(<init>|build.*))",
-              Set.of("SlackApi", "SlackCalls"),
+          Set.of("SlackApi", "SlackCalls"),
           "software.amazon..*(HttpClient|DefaultCredentialsProvider).(builder|create)",
-              Set.of("AwsHttp"),
-          "io.fabric8..*KubernetesClientBuilder.<init>", Set.of("ConfiguredClusters"),
+          Set.of("AwsHttp"),
+          "io.fabric8..*KubernetesClientBuilder.<init>",
+          Set.of("ConfiguredClusters"),
           "java.net.Socket.<init>",
-              Set.of(
-                  "ProxyProbe",
-                  "GuardedSockets",
-                  "BoundedSockets", /* asks only the ports of its own parts */
-                  "ServerPort"),
+          Set.of(
+              "ProxyProbe",
+              "GuardedSockets",
+              "BoundedSockets", /* asks only the ports of its own parts */
+              "ServerPort"),
           "java.net.URL.open(Connection|Stream)|com.nimbusds..*(DefaultResourceRetriever.<init>|HTTPRequest.send|Metadata.resolve)",
-              Set.of());
+          Set.of());
 
   private static DescribedPredicate<JavaClass> in(String... packages) {
     return resideInAnyPackage(

@@ -1,6 +1,9 @@
 package dev.tasuki.activities.aws.call;
 
 import dev.tasuki.activity.Attempt;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import java.net.URI;
 import java.util.Optional;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
@@ -24,6 +27,16 @@ public interface AwsAccess {
   /** The ARN of the role that changes the attempt's target; empty if its account has none. */
   default Optional<String> changeRole(Attempt attempt) {
     return Optional.empty();
+  }
+
+  /**
+   * Credentials of the target for requests that Tasuki does not see. Only configured accounts have
+   * them.
+   */
+  default AwsSession session(Attempt attempt, AwsSession.Wanted wanted) {
+    throw new RunbookException(
+        RunbookError.TARGET_UNCONFIGURED,
+        Text.of("account.unknown", attempt.call().target().account()));
   }
 
   /** Why a request is sent. */

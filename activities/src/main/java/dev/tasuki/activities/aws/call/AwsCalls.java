@@ -1,6 +1,9 @@
 package dev.tasuki.activities.aws.call;
 
 import dev.tasuki.activity.Attempt;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import java.util.Optional;
 
 /**
@@ -43,5 +46,12 @@ public interface AwsCalls {
   /** As {@link AwsAccess#changeRole}. */
   default Optional<String> changeRole(Attempt attempt) {
     return Optional.empty();
+  }
+
+  /** As {@link AwsAccess#session}. */
+  default AwsSession session(Attempt attempt, AwsSession.Wanted wanted) {
+    throw new RunbookException(
+        RunbookError.TARGET_UNCONFIGURED,
+        Text.of("account.unknown", attempt.call().target().account()));
   }
 }

@@ -7,6 +7,7 @@ import dev.tasuki.activities.aws.call.AwsAnswer;
 import dev.tasuki.activities.aws.call.AwsCall;
 import dev.tasuki.activities.aws.call.AwsCalls;
 import dev.tasuki.activities.aws.call.AwsError;
+import dev.tasuki.activities.aws.call.AwsSession;
 import dev.tasuki.activities.aws.call.ErrorCodes;
 import dev.tasuki.activities.aws.call.NoAwsAnswer;
 import dev.tasuki.activities.dispatch.AuditIds;
@@ -108,6 +109,11 @@ public final class SdkCalls implements AwsCalls, AutoCloseable {
   @Override
   public Optional<String> changeRole(Attempt attempt) {
     return access.changeRole(attempt);
+  }
+
+  @Override
+  public AwsSession session(Attempt attempt, AwsSession.Wanted wanted) {
+    return access.session(attempt, wanted);
   }
 
   @Override

@@ -14,12 +14,8 @@ import java.util.function.Supplier;
  * it waits for this cluster alone.
  */
 final class ClusterConnection implements AutoCloseable {
-  /**
-   * The client and token of one identity.
-   *
-   * @param token absent if the client's credentials are fixed
-   */
-  record Key(KubernetesClient client, Optional<BearerToken> token) {}
+  /** The client of one identity, and what it was made from. */
+  record Key(KubernetesClient client, Access access, ClusterRoute route) {}
 
   private final Supplier<Key> maker;
   private final Consumer<KubernetesClient> onFirst;
@@ -38,10 +34,10 @@ final class ClusterConnection implements AutoCloseable {
   }
 
   /** The client, with all at hand that a request needs. */
-  KubernetesClient open() {
+  Key open() {
     Key held = key();
-    held.token().ifPresent(BearerToken::prepare);
-    return held.client();
+    held.access().token().ifPresent(BearerToken::prepare);
+    return held;
   }
 
   private Key key() {

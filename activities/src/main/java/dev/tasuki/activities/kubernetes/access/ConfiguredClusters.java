@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -91,14 +92,23 @@ public final class ConfiguredClusters implements KubernetesClients, AutoCloseabl
         new ClusterConnection(
             () -> {
               Access how = Access.of(cluster, access, eks, System::getenv, InstantSource.system());
-              return new ClusterConnection.Key(
-                  client(how, access, cluster.name(), identity), how.token());
+              return connect(how, access, cluster.name(), identity);
             },
             client -> first.at(cluster.name(), identity, client)));
   }
 
   @Override
   public KubernetesClient of(String cluster, Identity identity) {
+    return open(cluster, identity).client();
+  }
+
+  @Override
+  public ClusterLogin login(String cluster, Identity identity, Consumer<List<String>> handedOut) {
+    ClusterConnection.Key key = open(cluster, identity);
+    return new ClusterLogin(cluster, key.access(), key.route(), handedOut);
+  }
+
+  private ClusterConnection.Key open(String cluster, Identity identity) {
     if (!clusters.containsKey(cluster)) {
       throw new RunbookException(
           RunbookError.TARGET_UNCONFIGURED, Text.of("cluster.unknown", cluster));
@@ -142,15 +152,12 @@ public final class ConfiguredClusters implements KubernetesClients, AutoCloseabl
   }
 
   /** Making a client sends nothing, so whatever fails here lies in its settings. */
-  private KubernetesClient client(
+  private ClusterConnection.Key connect(
       Access how, ClusterAccess access, String cluster, Identity identity) {
     try {
-      return client(
-          ClusterRoute.of(how.config(), access, outbound, System::getenv),
-          cluster,
-          identity,
-          how.token(),
-          how.renewal());
+      ClusterRoute route = ClusterRoute.of(how.config(), access, outbound, System::getenv);
+      return new ClusterConnection.Key(
+          client(route, cluster, identity, how.token(), how.renewal()), how, route);
     } catch (RunbookException e) {
       throw e;
     } catch (RuntimeException mayQuoteAKey) {

@@ -9,6 +9,7 @@ import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** Clients of the configured clusters. */
 public interface KubernetesClients {
@@ -19,6 +20,16 @@ public interface KubernetesClients {
    * @throws RunbookException {@code TARGET_UNCONFIGURED}
    */
   KubernetesClient of(String cluster, Identity identity);
+
+  /**
+   * The same identity for another client. Only configured clusters have one.
+   *
+   * @param handedOut is told the credentials that the login reveals, so that they can be masked
+   */
+  default ClusterLogin login(String cluster, Identity identity, Consumer<List<String>> handedOut) {
+    throw new RunbookException(
+        RunbookError.TARGET_UNCONFIGURED, Text.of("cluster.unknown", cluster));
+  }
 
   /**
    * What may be changed in a cluster though it is guarded; nothing, unless configured.

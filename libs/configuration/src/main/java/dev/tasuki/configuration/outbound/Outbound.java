@@ -204,12 +204,18 @@ public final class Outbound implements ProxiedClient.Route {
    * or close it.
    */
   public HttpClient http(Duration connectTimeout) {
-    HttpClient.Builder builder =
-        HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(connectTimeout);
+    HttpClient.Builder builder = unrouted(connectTimeout);
     if (settings.certificateAuthority().isPresent()) {
       builder.sslContext(Authorities.context(trust()));
     }
     return routed(builder);
+  }
+
+  /** Begins such a client for a server with a trust of its own. Finish it with {@link #routed}. */
+  public static HttpClient.Builder unrouted(Duration connectTimeout) {
+    return HttpClient.newBuilder()
+        .version(HttpClient.Version.HTTP_1_1)
+        .connectTimeout(connectTimeout);
   }
 
   /** Finishes a client that a library has begun and given its own trust. */

@@ -92,6 +92,7 @@ final class Bundles {
           "diagnosis",
           "gitops",
           "kubeconfig",
+          "plugin-code",
           "script-pods",
           "script-output",
           "script-shell",

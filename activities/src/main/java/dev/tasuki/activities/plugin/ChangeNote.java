@@ -1,0 +1,50 @@
+package dev.tasuki.activities.plugin;
+
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.values.json.Json;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * What an attempt leaves for its probe and its repeat. The fence's heartbeat stores it before the
+ * change is applied.
+ *
+ * @param token tells it from the note of an earlier attempt group
+ * @param before the facts from before the change
+ * @param approval a digest of the approved facts with which they were compared
+ * @param returned whether {@code apply} has returned
+ */
+record ChangeNote(String token, Map<String, Object> before, String approval, boolean returned) {
+  private static final String KEY = "change";
+
+  static ChangeNote of(ActionCall call, Map<String, Object> before) {
+    return new ChangeNote(call.token(), before, approvalOf(call), false);
+  }
+
+  static Optional<ChangeNote> ofLostAttempt(ActionCall call) {
+    return call.hint()
+        .map(hint -> hint.get(KEY))
+        .map(note -> Json.convert(note, ChangeNote.class))
+        .filter(note -> call.made(note.token));
+  }
+
+  private static String approvalOf(ActionCall call) {
+    return call.approvedFacts().map(Json::digest).orElse("");
+  }
+
+  boolean hasApprovalOf(ActionCall call) {
+    return approval.equals(approvalOf(call));
+  }
+
+  ChangeNote afterReturn() {
+    return new ChangeNote(token, before, approval, true);
+  }
+
+  void writeTo(Attempt attempt) {
+    Map<String, Object> progress = new TreeMap<>(attempt.lastProgress());
+    progress.put(KEY, this);
+    attempt.progress(progress);
+  }
+}

@@ -1,0 +1,212 @@
+package dev.tasuki.activities.plugin;
+
+import dev.tasuki.activities.dispatch.AuditIds;
+import dev.tasuki.activities.outbound.KnownSecrets;
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.activity.Prepared;
+import dev.tasuki.activity.PreparingHandler;
+import dev.tasuki.activity.SwitchedOff;
+import dev.tasuki.attempt.ActionAnswer;
+import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.attempt.Look;
+import dev.tasuki.attempt.ProbeAnswer;
+import dev.tasuki.catalogue.ActionContract;
+import dev.tasuki.catalogue.Repeat;
+import dev.tasuki.catalogue.declared.ActionOrigin;
+import dev.tasuki.catalogue.declared.DeclaredInput;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.Mode;
+import dev.tasuki.sdk.Change;
+import dev.tasuki.sdk.Preview;
+import dev.tasuki.sdk.Probe;
+import dev.tasuki.sdk.Refusal;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.ShortList;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.CauseText;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
+
+/** Runs a {@link Change}: it previews, has the facts compared, passes the fence, and applies. */
+record SdkChangeHandler(SdkAction action, Change<Record, Record> code)
+    implements PreparingHandler<DeclaredInput, Object> {
+  private static final int MOST_EFFECTS = 20;
+
+  /** The facts travel with every heartbeat. */
+  private static final int MOST_FACT_BYTES = 16 * 1024;
+
+  @Override
+  public ActionContract<DeclaredInput, Object> contract() {
+    return action.declared().contract();
+  }
+
+  private String name() {
+    return action.declared().name();
+  }
+
+  /**
+   * A shipped action sends only through its context, so its errors say what happened, and its facts
+   * leave out its own effect. Neither is known of a plug-in.
+   */
+  private boolean isShipped() {
+    return action.declared().origin() instanceof ActionOrigin.Bundled;
+  }
+
+  @Override
+  public Look look(DeclaredInput input, Attempt attempt) {
+    ActionContext context = action.context(CallGuard.reading(attempt), Optional.empty());
+    Preview preview =
+        action.call(input, context, given -> action.returned(code.preview(given, context)));
+    SortedMap<String, Object> facts = new TreeMap<>();
+    context
+        .mask()
+        .fields(preview.facts())
+        .forEach((name, fact) -> facts.put(context.mask().data(name), fact));
+    String json = Json.write(facts);
+    if (json.getBytes(StandardCharsets.UTF_8).length > MOST_FACT_BYTES) {
+      throw ActionFailures.broken(Text.of("plugin-code.large-facts", name(), MOST_FACT_BYTES));
+    }
+    List<Text> effects =
+        IntStream.range(0, preview.effects().size())
+            .mapToObj(
+                i -> context.mask().text(preview.effects().get(i), preview.effectsJa().get(i)))
+            .toList();
+    // Approved facts have been read from a history, which can round a number.
+    return Look.of(
+        Json.tree(Json.read(json, Object.class)),
+        effects.size() > MOST_EFFECTS ? ShortList.ofTexts(effects, MOST_EFFECTS - 1) : effects,
+        contract().dryRun());
+  }
+
+  @Override
+  public Prepared<Object> prepare(DeclaredInput input, Attempt attempt) {
+    ActionCall call = attempt.call();
+    Look now = look(input, attempt);
+    Optional<ChangeNote> lost =
+        ChangeNote.ofLostAttempt(call).filter(note -> mayHaveChanged(note, now, input, attempt));
+    ChangeNote note = ChangeNote.of(call, lost.map(ChangeNote::before).orElse(now.facts()));
+    // The lost attempt has compared the facts, and its own effect may have altered them since.
+    boolean compared = !isShipped() && lost.filter(one -> one.hasApprovalOf(call)).isPresent();
+    return Prepared.inSteps(
+        compared ? call.approvedFacts().orElse(now.facts()) : now.facts(),
+        now::effectTexts,
+        () -> apply(input, attempt, note, lost.isPresent()));
+  }
+
+  /** Whether a lost attempt may have had an effect. If not, someone else has altered the facts. */
+  private boolean mayHaveChanged(ChangeNote lost, Look now, DeclaredInput input, Attempt attempt) {
+    return switch (action.declared().repeat()) {
+      case SAFE, TOKEN ->
+          Json.write(lost.before()).equals(Json.write(now.facts()))
+              || !(probe(input, attempt) instanceof ProbeAnswer.DidNotHappen);
+      case PROBE, ASK, ATTACH -> false;
+    };
+  }
+
+  private Outcome<Object> apply(
+      DeclaredInput input, Attempt attempt, ChangeNote note, boolean repeats) {
+    requireApplicable(input, attempt);
+    CallGuard guard = CallGuard.applying(attempt);
+    ActionContext context = action.context(guard, Optional.of(note.before()));
+    if (!isShipped()) {
+      context.requireIdentity();
+    }
+    Map<String, Object> earlier = attempt.lastProgress();
+    AtomicBoolean refused = new AtomicBoolean();
+    note.writeTo(attempt);
+    attempt.fence();
+    try {
+      Object output =
+          action.call(
+              input,
+              context,
+              given -> {
+                Record result;
+                try {
+                  result = code.apply(given, context);
+                } catch (Refusal e) {
+                  refused.set(guard.stop().isEmpty());
+                  throw e;
+                }
+                guard.requireAnswered();
+                note.afterReturn().writeTo(guard);
+                return action.output(result, context);
+              });
+      return new Outcome<>(output, repeats || !context.isUnchanged());
+    } catch (RuntimeException e) {
+      if ((refused.get() || isShipped()) && guard.mayRefuse()) {
+        AuditIds.refused();
+        attempt.progress(earlier);
+        throw e;
+      }
+      if (stopsBetweenRequests(e)) {
+        throw e;
+      }
+      Text why = e instanceof SwitchedOff off ? off.text() : CauseText.message(e);
+      throw new RunbookException(
+          RunbookError.OUTCOME_UNKNOWN,
+          refused.get() ? Text.of("plugin-code.refused-late", name(), why) : why,
+          e);
+    }
+  }
+
+  /** An idempotent change can end midway, if none of its requests may still be on its way. */
+  private boolean stopsBetweenRequests(RuntimeException failure) {
+    boolean cutOff =
+        failure instanceof RunbookException known && known.error() == RunbookError.TARGET_TRANSIENT;
+    return action.declared().repeat() == Repeat.SAFE
+        && (failure instanceof SwitchedOff || (isShipped() && !cutOff));
+  }
+
+  private void requireApplicable(DeclaredInput input, Attempt attempt) {
+    Mode mode = attempt.call().mode();
+    if (mode != Mode.EXECUTE) {
+      throw new RunbookException(
+          RunbookError.NOT_ALLOWED, Text.of("call.read-only", name(), mode.word()));
+    }
+    if (attempt.proven().aside() && Json.write(input).contains(KnownSecrets.REMOVED)) {
+      throw new RunbookException(
+          RunbookError.INPUT_INVALID,
+          Text.of("plugin-code.masked-input", name(), KnownSecrets.REMOVED));
+    }
+  }
+
+  @Override
+  public ProbeAnswer probe(DeclaredInput input, Attempt lost) {
+    ActionCall call = lost.call();
+    Optional<ChangeNote> note = ChangeNote.ofLostAttempt(call);
+    boolean reset = call.group() == ActionCall.ANY_GROUP;
+    // After a reset, the approval was given anew, so its facts may be from after the change.
+    ActionContext context =
+        action.context(
+            CallGuard.reading(lost),
+            note.map(ChangeNote::before).or(() -> call.approvedFacts().filter(_ -> !reset)));
+    return action.call(
+        input,
+        context,
+        given -> {
+          Probe<Record> found = action.returned(code.probe(given, context));
+          if (found.output().isPresent()) {
+            return new ProbeAnswer.Happened(
+                new ActionAnswer(action.output(found.output().get(), context), true));
+          }
+          if (found.doubt().isPresent()) {
+            return new ProbeAnswer.CannotTell(
+                context.mask().text(found.doubt().get(), found.doubtJa().orElseThrow()));
+          }
+          if (note.filter(ChangeNote::returned).isPresent()) {
+            return new ProbeAnswer.CannotTell(Text.of("plugin-code.probe-disagrees", name()));
+          }
+          return reset && context.gaveToken()
+              ? new ProbeAnswer.CannotTell(Text.of("plugin-code.token-unknown", name()))
+              : new ProbeAnswer.DidNotHappen(Text.of("plugin-code.not-found", name()));
+        });
+  }
+}

@@ -1,0 +1,23 @@
+package dev.tasuki.activities.plugin;
+
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.activity.ReadingHandler;
+import dev.tasuki.catalogue.ActionContract;
+import dev.tasuki.catalogue.declared.DeclaredInput;
+import dev.tasuki.sdk.Read;
+import java.util.Optional;
+
+/** Runs a {@link Read}. */
+record SdkReadHandler(SdkAction action, Read<Record, Record> code)
+    implements ReadingHandler<DeclaredInput, Object> {
+  @Override
+  public ActionContract<DeclaredInput, Object> contract() {
+    return action.declared().contract();
+  }
+
+  @Override
+  public Object read(DeclaredInput input, Attempt attempt) {
+    ActionContext context = action.context(CallGuard.reading(attempt), Optional.empty());
+    return action.call(input, context, given -> action.output(code.read(given, context), context));
+  }
+}
