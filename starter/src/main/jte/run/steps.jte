@@ -16,6 +16,7 @@
         <div class="grow">
           <p title="${step.action()}">@if(row.child().isPresent())<a href="${PagePaths.run(row.child().get())}">${row.title()}</a>@else${row.title()}@endif</p>
           @if(!step.detail().isEmpty() && step.state() != StepState.SKIPPED && !step.kind().equals("finish"))<p class="muted detail">${row.detail(page.run(), words)}</p>@endif
+          @if(step.link().isPresent())<p class="detail"><a href="${step.link().get()}" rel="noreferrer">${words.text("web.run.workflow")}</a></p>@endif
           @if(step.attempts() > 1)<p class="muted detail">${words.text("view.step.attempts", step.attempts())}</p>@endif
         </div>
         <svg class="bar ${tone.style()}" viewBox="0 0 1000 10" preserveAspectRatio="none" aria-hidden="true"><rect x="${row.from()}" width="${row.width()}" height="10"/></svg>

@@ -188,6 +188,7 @@ final class LostDatabaseTest {
         it.maskedPatterns(),
         it.telemetry(),
         it.databases(),
-        it.ownActions());
+        it.ownActions(),
+        it.workflows());
   }
 }

@@ -374,7 +374,8 @@ final class StarterFixture implements AutoCloseable {
         List.of(),
         TelemetrySettings.NONE,
         new TreeMap<>(),
-        OwnActions.NONE);
+        OwnActions.NONE,
+        new TreeMap<>());
   }
 
   static Keys keys() {

@@ -46,6 +46,8 @@ import dev.tasuki.activities.trust.Trust;
 import dev.tasuki.activities.webhook.ChatWebhooks;
 import dev.tasuki.activities.webhook.RunNotices;
 import dev.tasuki.activities.webhook.WebhookAnnouncer;
+import dev.tasuki.activities.workflow.TeamNamespaces;
+import dev.tasuki.activities.workflow.WorkflowServices;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.console.ConsoleLinks;
 import dev.tasuki.configuration.console.RunPageLinks;
@@ -208,6 +210,7 @@ final class HandlerFactory {
   @Singleton
   ActionActivity handlers(
       TasukiConfiguration configuration,
+      TeamNamespaces namespaces,
       PayloadStores payloads,
       Secrets secrets,
       ConfiguredClusters clusters,
@@ -302,6 +305,10 @@ final class HandlerFactory {
                 installation,
                 new MonitoringApis(systems, system -> new SystemSigning(accounts, system)::headers))
             .with(IncidentHandlers.on(incidents, configuration))
+            .with(
+                new WorkflowServices(
+                        namespaces, InstantSource.system(), configuration.worker().restoredAt())
+                    .handlers(configuration.usableWorkflows()))
             .with(
                 ScriptHandlers.on(
                     configuration, secrets, clusters, aws, systems, payloads.store(), journal))

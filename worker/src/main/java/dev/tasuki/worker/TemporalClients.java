@@ -2,7 +2,9 @@ package dev.tasuki.worker;
 
 import com.uber.m3.tally.RootScopeBuilder;
 import com.uber.m3.tally.Scope;
+import dev.tasuki.activities.workflow.TeamNamespaces;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.journal.store.PayloadStores;
 import dev.tasuki.protocol.journal.Journal;
@@ -46,6 +48,14 @@ final class TemporalClients {
   WorkflowServiceStubs stubs(TasukiConfiguration configuration, Secrets secrets, Scope scope) {
     return WorkflowServiceStubs.newServiceStubs(
         TemporalConnection.options(configuration, secrets).setMetricsScope(scope).build());
+  }
+
+  @Singleton
+  @Bean(preDestroy = "close")
+  TeamNamespaces teamNamespaces(TasukiConfiguration configuration, Secrets secrets) {
+    Outbound outbound = Outbound.of(configuration.outbound(), secrets);
+    return new TeamNamespaces(
+        configuration.temporal(), place -> TemporalConnection.open(place, secrets, outbound));
   }
 
   /** The same refusal is journalled once a minute, so that nobody floods the journal by it. */

@@ -238,17 +238,27 @@ final class ScriptHandlerTest {
     SortedMap<String, Object> input = new TreeMap<>(more);
     input.putAll(Map.of("runner", "hosts", "script", text));
     return Calls.with(Calls.of(input), "target", Target.none())
-        .about(new Execution(1, Optional.empty(), LIMIT, Execution.Stage.OPEN));
+        .about(
+            new Execution(
+                1, Optional.empty(), LIMIT, Execution.Stage.OPEN, false, Optional.empty()));
   }
 
   private static ActionCall at(ActionCall call, Execution.Stage stage) {
     return call.about(
-        new Execution(1, call.execution().flatMap(Execution::reservation), LIMIT, stage));
+        new Execution(
+            1,
+            call.execution().flatMap(Execution::reservation),
+            LIMIT,
+            stage,
+            false,
+            Optional.empty()));
   }
 
   private ActionCall reserve(ActionCall call) {
     Execution.Reserved reserved = worker.temporal.call(RESERVE, call, Execution.Reserved.class);
-    return call.about(new Execution(1, Optional.of(reserved), LIMIT, Execution.Stage.OPEN));
+    return call.about(
+        new Execution(
+            1, Optional.of(reserved), LIMIT, Execution.Stage.OPEN, false, Optional.empty()));
   }
 
   private ActionCall start(ActionCall call) {

@@ -37,6 +37,9 @@ import dev.tasuki.configuration.targets.Pools;
 import dev.tasuki.configuration.targets.RingsReader;
 import dev.tasuki.configuration.targets.TargetsReader;
 import dev.tasuki.configuration.temporal.TemporalReader;
+import dev.tasuki.configuration.temporal.TemporalSettings;
+import dev.tasuki.configuration.workflow.DeclaredWorkflow;
+import dev.tasuki.configuration.workflow.WorkflowsReader;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Text;
@@ -236,10 +239,15 @@ public final class ConfigurationReader {
     OutboundReader.Section outbound =
         in.section("outbound", section -> OutboundReader.outbound(section, variables));
     Links links = in.section("links", section -> links(section, starter));
-    OwnActions own = OwnActions.read(in, List.of());
+    TemporalSettings temporal =
+        in.section("temporal", section -> TemporalReader.temporal(section, variables));
+    SortedMap<String, DeclaredWorkflow> workflows =
+        new WorkflowsReader(temporal, links.temporalUi()).workflows(in);
+    OwnActions own =
+        OwnActions.read(in, workflows.values().stream().map(DeclaredWorkflow::action).toList());
     TasukiConfiguration read =
         new TasukiConfiguration(
-            in.section("temporal", section -> TemporalReader.temporal(section, variables)),
+            temporal,
             links,
             bundled ? List.of() : in.values("runbooks", ValueForms::path),
             clusters,
@@ -294,7 +302,8 @@ public final class ConfigurationReader {
                 Text.of("noun.database"),
                 name -> Text.of("subject.database", name),
                 DeclaredDatabase::read),
-            own);
+            own,
+            workflows);
 
     OnCallScheduleReader.checkSystems(people, read.systems(), in);
     if (read.bundle().isPresent() && read.keys().reviewing().isEmpty()) {

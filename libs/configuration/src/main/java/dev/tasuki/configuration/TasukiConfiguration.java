@@ -2,6 +2,7 @@ package dev.tasuki.configuration;
 
 import dev.tasuki.catalogue.Catalogue;
 import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.catalogue.declared.ActionOrigin;
 import dev.tasuki.configuration.alert.Integration;
 import dev.tasuki.configuration.binding.SortedMaps;
 import dev.tasuki.configuration.customise.FixSetting;
@@ -24,11 +25,13 @@ import dev.tasuki.configuration.targets.ClusterSettings;
 import dev.tasuki.configuration.targets.PodWork;
 import dev.tasuki.configuration.targets.Ring;
 import dev.tasuki.configuration.temporal.TemporalSettings;
+import dev.tasuki.configuration.workflow.DeclaredWorkflow;
 import dev.tasuki.runs.breaker.Storms;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -77,7 +80,8 @@ public record TasukiConfiguration(
     List<String> maskedPatterns,
     TelemetrySettings telemetry,
     SortedMap<String, DeclaredDatabase> databases,
-    OwnActions ownActions) {
+    OwnActions ownActions,
+    SortedMap<String, DeclaredWorkflow> workflows) {
   public TasukiConfiguration {
     runbooks = List.copyOf(runbooks);
     maskedPatterns = List.copyOf(maskedPatterns);
@@ -86,6 +90,7 @@ public record TasukiConfiguration(
     rings = SortedMaps.copyOf(rings);
     databases = SortedMaps.copyOf(databases);
     freezes = SortedMaps.copyOf(freezes);
+    workflows = SortedMaps.copyOf(workflows);
   }
 
   /**
@@ -94,6 +99,14 @@ public record TasukiConfiguration(
    */
   public Catalogue catalogue() {
     return ownActions.declaredIn(systems.declaredIn(StandardCatalogue.get()));
+  }
+
+  /** The declared workflows that runbooks may call. */
+  public List<DeclaredWorkflow> usableWorkflows() {
+    return ownActions.all().stream()
+        .filter(action -> action.origin() instanceof ActionOrigin.OwnWorkflow)
+        .map(action -> Objects.requireNonNull(workflows.get(action.name())).with(action))
+        .toList();
   }
 
   public People people() {

@@ -8,11 +8,14 @@ public final class WebUi {
   private final String runs;
 
   public WebUi(TasukiConfiguration configuration) {
-    String base = configuration.links().temporalUi();
+    this(configuration.links().temporalUi(), configuration.temporal().namespace());
+  }
+
+  public WebUi(String base, String namespace) {
     this.runs =
         (base.endsWith("/") ? base.substring(0, base.length() - 1) : base)
             + "/namespaces/"
-            + encoded(configuration.temporal().namespace())
+            + encoded(namespace)
             + "/workflows/";
   }
 

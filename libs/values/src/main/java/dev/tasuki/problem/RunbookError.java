@@ -193,8 +193,9 @@ public enum RunbookError {
       REFUSED,
       "The object is protected unless tasuki.yml allows the change; nothing was changed."),
   ROLLOUT_STOPPED("TSK429", REFUSED, "A fresh pod failed, so no more pods were replaced."),
-  SCRIPT_FAILED("TSK433", REFUSED, "The script ran and failed; it may have changed things."),
-  SCRIPT_RUNNING("TSK434", UNKNOWN_OUTCOME, "The script may still be running."),
+  SCRIPT_FAILED(
+      "TSK433", REFUSED, "The script or workflow ran and failed; it may have changed things."),
+  SCRIPT_RUNNING("TSK434", UNKNOWN_OUTCOME, "The script or workflow may still be running."),
   NOT_LISTED(
       "TSK427",
       REFUSED,

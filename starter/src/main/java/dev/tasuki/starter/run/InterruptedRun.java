@@ -100,7 +100,8 @@ record InterruptedRun(RunView last, JournaledAttempts.Found journal) {
         step.attempts(),
         step.started(),
         step.ended().or(() -> step.started().map(_ -> at)),
-        detail);
+        detail,
+        step.link());
   }
 
   private StepState state(StepView step) {

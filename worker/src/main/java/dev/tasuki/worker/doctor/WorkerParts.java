@@ -16,6 +16,8 @@ import dev.tasuki.activities.systems.monitoring.MonitoringApis;
 import dev.tasuki.activities.systems.pager.PageGroups;
 import dev.tasuki.activities.systems.pager.PagerDutyScheduleCheckup;
 import dev.tasuki.activities.systems.pager.PagerDutySchedules;
+import dev.tasuki.activities.workflow.TeamNamespaces;
+import dev.tasuki.activities.workflow.WorkflowCheckup;
 import dev.tasuki.catalogue.aws.operation.SdkJars;
 import dev.tasuki.catalogue.permission.ClusterRoles;
 import dev.tasuki.configuration.TargetLookup;
@@ -30,6 +32,7 @@ import dev.tasuki.configuration.systems.NamedSystem;
 import dev.tasuki.configuration.targets.Account;
 import dev.tasuki.configuration.targets.ClusterSettings;
 import dev.tasuki.configuration.targets.Pools;
+import dev.tasuki.configuration.workflow.DeclaredWorkflow;
 import dev.tasuki.journal.store.JournalCheckup;
 import dev.tasuki.journal.store.PayloadStores;
 import dev.tasuki.journal.store.SharedJournal;
@@ -79,6 +82,7 @@ final class WorkerParts implements AutoCloseable {
   private final Optional<SlackApi> slack;
   private final MonitoringApis systems;
   private final SshShells shells;
+  private final TeamNamespaces namespaces;
 
   WorkerParts(TasukiConfiguration configuration, Secrets secrets, Locale language) {
     this.configuration = configuration;
@@ -95,6 +99,9 @@ final class WorkerParts implements AutoCloseable {
             new Systems(configuration.systems(), secrets::find, outbound),
             system -> new SystemSigning(accounts, system)::headers);
     this.shells = new SshShells(systems.systems().guard(), secrets::find);
+    this.namespaces =
+        new TeamNamespaces(
+            configuration.temporal(), place -> TemporalConnection.open(place, secrets, outbound));
     this.slack =
         configuration
             .slack()
@@ -177,6 +184,13 @@ final class WorkerParts implements AutoCloseable {
               : served(checkup.part(), poolOf(system.targets()), checkup));
     }
     all.addAll(runners(pinned::join));
+    for (DeclaredWorkflow workflow : configuration.usableWorkflows()) {
+      Checkup checkup = new WorkflowCheckup(workflow, namespaces, language);
+      all.add(
+          workflow.targets().isEmpty()
+              ? checkup
+              : served(checkup.part(), poolOf(workflow.targets()), checkup));
+    }
     all.addAll(seldomCalled(ways));
     configuration
         .telemetry()
@@ -287,6 +301,7 @@ final class WorkerParts implements AutoCloseable {
   public void close() {
     slack.ifPresent(SlackApi::close);
     shells.close();
+    namespaces.close();
     clusters.close();
     tokens.close();
     accounts.close();

@@ -34,6 +34,7 @@ import dev.tasuki.workflows.interpreter.protocol.RunOrder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -237,7 +238,7 @@ final class ScriptStepTest {
             .pass(MINUTE)
             .hasRan("s")
             .heldAt("s", "done", "skip", "abort");
-    assertThat(world.memory()).contains("It is not confirmed that the script of");
+    assertThat(world.memory()).contains("has stopped, so it may still be running");
   }
 
   @Test
@@ -265,6 +266,50 @@ final class ScriptStepTest {
             .hasRan("s", "s")
             .ended(RunState.DONE);
     assertThat(last(world, FOLLOW).stage()).isEqualTo(Execution.Stage.OPEN);
+  }
+
+  @Test
+  void anAbortWaitsForWorkThatIgnoresItAndAsksOnlyAfterItsTimeout() {
+    ExecutionReport goesOn = new ExecutionReport.Running(Duration.ofMinutes(13));
+    script()
+        .reports(SCRIPT, RUNNING)
+        .reports(SCRIPT, goesOn)
+        .go()
+        .abort("", true)
+        .pass(MINUTE)
+        .hasRan("s")
+        .pass(HOUR)
+        .hasRan("s", "s/undo/back")
+        .ended(RunState.ABORTED);
+    script()
+        .reports(SCRIPT, RUNNING)
+        .reports(SCRIPT, goesOn)
+        .reports(SCRIPT, goesOn)
+        .reports(SCRIPT, goesOn)
+        .go()
+        .abort("", true)
+        .pass(HOUR)
+        .hasRan("s")
+        .heldAt("s", "done", "skip", "abort");
+  }
+
+  @Test
+  void theHandlerIsToldWhatTheRunHasRecorded() {
+    World lost = script().loses(SCRIPT).reports(SCRIPT, new ExecutionReport.NeverBegan()).go();
+    assertThat(last(lost, FOLLOW).started()).isFalse();
+    assertThat(last(lost.pass(MINUTE), FOLLOW).started()).isTrue();
+    assertThat(last(lost, RESERVE).previous()).isEmpty();
+
+    Optional<Execution.Reserved> learned =
+        Optional.of(new Execution.Reserved("r", Optional.of("https://temporal.example.com/r")));
+    World failed =
+        script()
+            .reports(SCRIPT, new ExecutionReport.Running(SECOND, learned, Optional.empty()))
+            .reports(SCRIPT, FAILED)
+            .go()
+            .pass(MINUTE);
+    assertThat(failed.view().steps().getFirst().link()).contains("https://temporal.example.com/r");
+    assertThat(last(failed.retry("s"), RESERVE).previous()).isEqualTo(learned);
   }
 
   @Test

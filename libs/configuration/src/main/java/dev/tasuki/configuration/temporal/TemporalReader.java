@@ -51,6 +51,22 @@ public final class TemporalReader {
         .read(address, profile);
   }
 
+  /** Reads the connection to another server, which gets nothing of Tasuki's own credentials. */
+  public static TemporalSettings another(Binder in, String namespace) {
+    TemporalReader reader = new TemporalReader(in, TemporalEnvironment.NONE);
+    String address =
+        in.yaml()
+            .requireScalar("address")
+            .map(value -> address(value.text(), value.place(), in))
+            .orElse("");
+    Optional<ValueSource> apiKey = in.value("api-key", secret("api-key"));
+    return new TemporalSettings(
+        address,
+        namespace,
+        new TemporalAccess(
+            reader.tls(apiKey.isPresent()), apiKey, reader.headers(), Optional.empty()));
+  }
+
   private TemporalSettings read(Optional<String> address, Optional<String> profile) {
     Optional<ValueSource> apiKey = in.value("api-key", secret("api-key")).or(usual::apiKey);
     Place usualAddress = Place.ofFile(usual.placeOf("address"));

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
+import java.util.Optional;
 
 /** What a worker found when it attached to an {@link Execution}. */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "execution")
@@ -17,8 +18,18 @@ import java.time.Duration;
   @JsonSubTypes.Type(value = ExecutionReport.Lost.class, name = "lost")
 })
 public sealed interface ExecutionReport {
-  /** The run attaches again after the pause. */
-  record Running(Duration pause) implements ExecutionReport {}
+  /**
+   * The run attaches again after the pause.
+   *
+   * @param reservation replaces the recorded one, if the handler has learned more
+   * @param line what users should know meanwhile
+   */
+  record Running(Duration pause, Optional<Execution.Reserved> reservation, Optional<Text> line)
+      implements ExecutionReport {
+    public Running(Duration pause) {
+      this(pause, Optional.empty(), Optional.empty());
+    }
+  }
 
   record Succeeded(ActionAnswer answer) implements ExecutionReport {}
 

@@ -95,6 +95,7 @@ public final class StepTreeText {
     if (step.attempts() > 1) {
       parts.add(Text.of("view.step.attempts", step.attempts()).in(language));
     }
+    step.link().ifPresent(parts::add);
     return String.join("; ", parts);
   }
 

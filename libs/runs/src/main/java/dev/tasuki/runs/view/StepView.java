@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  * @param action of an action step; otherwise empty
  * @param detail what a person should know of its state in one line: result, progress, reason of
  *     failure
+ * @param link the page of the workflow that the step started last, in Temporal's Web UI
  */
 public record StepView(
     String path,
@@ -29,7 +30,8 @@ public record StepView(
     int attempts,
     Optional<Instant> started,
     Optional<Instant> ended,
-    @Beside Text detailText) {
+    @Beside Text detailText,
+    Optional<String> link) {
   /** How the end of a path looks where the runbook gives a step no name. */
   private static final Pattern UNNAMED =
       Pattern.compile(
@@ -37,6 +39,36 @@ public record StepView(
 
   public StepView {
     detailText = Text.beside(detail, detailText);
+    // It comes from a history, and goes into web pages and terminals.
+    link = link.filter(url -> url.matches("https?://[^\\p{C}\\s]+"));
+  }
+
+  /** A step without a link. */
+  public StepView(
+      String path,
+      int depth,
+      String kind,
+      String title,
+      String action,
+      StepState state,
+      String detail,
+      int attempts,
+      Optional<Instant> started,
+      Optional<Instant> ended,
+      Text detailText) {
+    this(
+        path,
+        depth,
+        kind,
+        title,
+        action,
+        state,
+        detail,
+        attempts,
+        started,
+        ended,
+        detailText,
+        Optional.empty());
   }
 
   /** Whether nobody has named it, and nothing is wrong with it: users need not see it. */
@@ -80,6 +112,17 @@ public record StepView(
   /** The same step with another line of detail. */
   public StepView withDetail(Text text) {
     return new StepView(
-        path, depth, kind, title, action, state, text.english(), attempts, started, ended, text);
+        path,
+        depth,
+        kind,
+        title,
+        action,
+        state,
+        text.english(),
+        attempts,
+        started,
+        ended,
+        text,
+        link);
   }
 }

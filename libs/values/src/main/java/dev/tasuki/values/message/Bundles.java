@@ -42,7 +42,8 @@ final class Bundles {
           "settings",
           "step-scripts",
           "steps",
-          "temporal");
+          "temporal",
+          "workflows");
 
   /**
    * Whole sentences that earlier releases stored as English, so {@link Sentences} matches them too.
@@ -101,7 +102,8 @@ final class Bundles {
           "effects",
           "executions",
           "incidents",
-          "steps");
+          "steps",
+          "workflows");
 
   /**
    * What front ends show at once. The keys of a file begin with its name, so a command reads only

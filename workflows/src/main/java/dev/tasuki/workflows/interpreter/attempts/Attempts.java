@@ -44,7 +44,10 @@ public final class Attempts {
     on.call(
         Purpose.RESERVE, Execution.Reserved.class, executions::reserved, executions::notReserved);
     on.call(
-        Purpose.START, Object.class, (node, _) -> executions.follow(node), executions::startFailed);
+        Purpose.START,
+        Object.class,
+        (node, _) -> executions.started(node),
+        executions::startFailed);
     on.call(Purpose.FOLLOW, ExecutionReport.class, executions::followed, executions::notFollowed);
     on.timer(Purpose.FOLLOW_AGAIN, executions::follow);
     on.callAbout(

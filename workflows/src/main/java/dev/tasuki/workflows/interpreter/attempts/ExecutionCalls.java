@@ -114,6 +114,13 @@ final class ExecutionCalls {
     ExecutionMemory execution = execution(node);
     return run.calls
         .of(node, run.step(node))
-        .about(new Execution(execution.number, execution.reservation, timeLeft(node), stage));
+        .about(
+            new Execution(
+                execution.number,
+                execution.reservation,
+                timeLeft(node),
+                stage,
+                execution.startConfirmed || execution.seenRunning,
+                run.step(node).lastExecution));
   }
 }

@@ -19,15 +19,18 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Leads an action of the repeat class {@code attach}, such as a script, from its reservation to its
- * result. The reservation is in the history before the start is sent, and is started at most once.
- * Whatever happens to that start, the place then says what became of it.
+ * Leads an action of the repeat class {@code attach}, a script or a workflow, from its reservation
+ * to its result. The reservation is in the history before the start is sent, and is started at most
+ * once. Whatever happens to that start, the place then says what became of it.
  *
  * <p>Following changes nothing, so no pause or expired approval prevents it. The step stays in the
  * phase {@code Acting} throughout, also between two calls.
  */
 final class Executions {
-  /** How long a place may be unreachable before responders are asked. */
+  /**
+   * How long a place may be unreachable, or work may outlive its timeout, before responders are
+   * asked.
+   */
   private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   private static final Duration AFTER_FAILURE = Duration.ofSeconds(5);
@@ -74,6 +77,11 @@ final class Executions {
     }
   }
 
+  void started(Node node) {
+    calls.execution(node).startConfirmed = true;
+    follow(node);
+  }
+
   void startFailed(Node node, CallFailure failure) {
     if (failure.neverStarted() || (failure.untouched() && !failure.unknown())) {
       calls.release(node, Execution.Stage.OPEN);
@@ -110,6 +118,7 @@ final class Executions {
       execution.stopping = true;
       execution.failures = 0;
     }
+    run.step(node).link = execution.reservation.flatMap(Execution.Reserved::link);
     calls.follow(node);
   }
 
@@ -133,15 +142,17 @@ final class Executions {
     ExecutionMemory execution = calls.execution(node);
     if (!(report instanceof ExecutionReport.Running)) {
       calls.release(node, Execution.Stage.OVER);
-    }
-    step.began |= !(report instanceof ExecutionReport.NeverBegan);
-    switch (report) {
-      case ExecutionReport.Running running -> {
-        execution.seenRunning = true;
-        forgetFailures(node);
-        step.say(Text.EMPTY);
-        followAfter(node, running.pause());
+      if (!(report instanceof ExecutionReport.NeverBegan)) {
+        step.lastExecution = execution.reservation;
       }
+    }
+    if (report instanceof ExecutionReport.NeverBegan) {
+      step.link = step.lastExecution.flatMap(Execution.Reserved::link);
+    } else {
+      step.began = true;
+    }
+    switch (report) {
+      case ExecutionReport.Running running -> running(node, execution, running);
       case ExecutionReport.Succeeded succeeded -> results.answered(node, succeeded.answer());
       case ExecutionReport.Failed it -> {
         step.failure = Optional.of(RunbookError.SCRIPT_FAILED);
@@ -160,6 +171,21 @@ final class Executions {
               () -> tryAgain(node, Text.of("execution.never-began")));
       case ExecutionReport.Lost it -> lost(node, execution, it.why());
     }
+  }
+
+  /** A workflow can ignore its cancellation. The run waits for it until its time is well over. */
+  private void running(Node node, ExecutionMemory execution, ExecutionReport.Running report) {
+    execution.seenRunning = true;
+    execution.reservation = report.reservation().or(() -> execution.reservation);
+    forgetFailures(node);
+    if (execution.stopping && !run.now.isBefore(execution.deadline.orElseThrow().plus(PATIENCE))) {
+      giveUp(
+          node,
+          CallFailure.reported(RunbookError.SCRIPT_RUNNING, Text.of("execution.ignores-stop")));
+      return;
+    }
+    run.step(node).say(report.line().orElse(Text.EMPTY));
+    followAfter(node, report.pause());
   }
 
   private void stopped(Node node, ExecutionMemory execution, Text why) {

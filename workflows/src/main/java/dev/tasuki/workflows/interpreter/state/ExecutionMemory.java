@@ -22,6 +22,7 @@ public final class ExecutionMemory {
   /** How the start failed. This counts only if it turns out that nothing began. */
   public Optional<CallFailure> startFailure = Optional.empty();
 
+  public boolean startConfirmed;
   public boolean seenRunning;
 
   /** Whether a worker was asked to stop it. */

@@ -3,6 +3,7 @@ package dev.tasuki.workflows.interpreter.state;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.protocol.activity.Execution;
 import dev.tasuki.protocol.pause.Standstill;
 import dev.tasuki.record.Target;
 import dev.tasuki.runs.signed.CommandRecord;
@@ -120,6 +121,12 @@ public final class StepMemory {
 
   /** Present while something of the step may be running without a worker. */
   public Optional<ExecutionMemory> execution = Optional.empty();
+
+  /** The last execution that may have begun, and whose end is recorded. */
+  public Optional<Execution.Reserved> lastExecution = Optional.empty();
+
+  /** The page of its latest execution. It is only shown. */
+  public Optional<String> link = Optional.empty();
 
   /** When the first request with the token of this group may have been sent. */
   public Optional<Instant> tokenSince = Optional.empty();

@@ -145,6 +145,7 @@ final class StepViews {
         step.attempts,
         step.started,
         step.ended,
-        step.detail());
+        step.detail(),
+        step.link);
   }
 }

@@ -31,6 +31,13 @@ public final class TemporalConnection {
     return WorkflowServiceStubs.newServiceStubs(options(configuration, secrets).build());
   }
 
+  /** The same for another namespace or server. */
+  public static WorkflowServiceStubs open(
+      TemporalSettings place, Secrets secrets, Outbound outbound) {
+    return WorkflowServiceStubs.newServiceStubs(
+        options(place, secrets, outbound, InstantSource.system()).build());
+  }
+
   /** For a caller that adds time limits or metrics. */
   public static WorkflowServiceStubsOptions.Builder options(
       TasukiConfiguration configuration, Secrets secrets) {
