@@ -30,6 +30,9 @@ runbooks:                       # your own; the shipped ones come with the image
   configMap: ""                 # an existing ConfigMap, each key a file of the language
   bundle: ""                    # the key that holds a reviewed bundle, which then stands in the place of single files
 
+plugins:                        # jars with your own actions (docs/operate/plugins.md); their settings stand under config.plugins
+  volume: {}                    # any source of a volume, such as { configMap: { name: tasuki-plugins } }; every pod mounts it read-only
+
 payloads:                       # evidence and large values: one volume that the starter and all workers write to
   volume: true                  # false: no volume, since config.evidence.s3 names a bucket (see README.md)
   claim: ""                     # an existing PersistentVolumeClaim; left out: one is made, and kept when the release is removed

@@ -13,6 +13,9 @@
 {{- else if .Values.runbooks.configMap -}}
 {{- $_ := set $own "runbooks" (list "runbooks") -}}
 {{- end -}}
+{{- if include "tasuki.pluginVolume" . -}}
+{{- $_ := set $own "plugins" (dict "folder" "plugins") -}}
+{{- end -}}
 {{- if (.Values.journal).claim -}}
 {{- $_ := set $own "journal" (dict "folder" "/var/lib/tasuki/journal") -}}
 {{- end -}}
@@ -25,6 +28,16 @@
 {{/* Empty without one. Values of an earlier release, reused by an upgrade, do not have the key. */}}
 {{- define "tasuki.payloadVolume" -}}
 {{- if dig "volume" true .Values.payloads }}yes{{ end -}}
+{{- end -}}
+
+{{/* As JSON, the volume with the plug-ins; empty without one. */}}
+{{- define "tasuki.pluginVolume" -}}
+{{- with (.Values.plugins).volume -}}
+{{- if ($.Values.config.plugins).folder -}}
+{{- fail "plugins.volume and config.plugins.folder are both set; keep the folder only if the jars are in your image" -}}
+{{- end -}}
+{{- merge (dict "name" "plugins") . | toJson -}}
+{{- end -}}
 {{- end -}}
 
 {{/* Whether each pod needs a folder for the journal's spool, which is otherwise on the volume of payloads. */}}

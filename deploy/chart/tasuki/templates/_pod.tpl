@@ -131,6 +131,9 @@ spec:
         {{- if .root.Values.runbooks.configMap }}
         - { name: runbooks, mountPath: /etc/tasuki/runbooks, readOnly: true }
         {{- end }}
+        {{- if include "tasuki.pluginVolume" .root }}
+        - { name: plugins, mountPath: /etc/tasuki/plugins, readOnly: true }
+        {{- end }}
         {{- range $number, $secret := $secrets }}
         - { name: secret-{{ $number }}, mountPath: /run/secrets/{{ $secret }}, readOnly: true }
         {{- end }}
@@ -157,6 +160,9 @@ spec:
     {{- if .root.Values.runbooks.configMap }}
     - name: runbooks
       configMap: { name: {{ .root.Values.runbooks.configMap }} }
+    {{- end }}
+    {{- with include "tasuki.pluginVolume" .root }}
+    - {{ . }}
     {{- end }}
     {{- range $number, $secret := $secrets }}
     - name: secret-{{ $number }}

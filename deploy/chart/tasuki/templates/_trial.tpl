@@ -62,6 +62,9 @@ The chart makes none, because Argo CD renders it without "lookup" and would get 
 {{- if .Values.runbooks.configMap -}}
 {{- $_ := set $usual "runbooks" (list "/etc/tasuki/runbooks") -}}
 {{- end -}}
+{{- if include "tasuki.pluginVolume" . -}}
+{{- $_ := set $usual "plugins" (dict "folder" "/etc/tasuki/plugins") -}}
+{{- end -}}
 {{- with $trial.prometheus -}}
 {{- $_ := set $usual "systems" (dict "prometheus" (dict "kind" "prometheus" "url" . "targets" (list $trial.cluster))) -}}
 {{- end -}}
@@ -120,6 +123,9 @@ volumeMounts:
   {{- end }}
   {{- if .Values.runbooks.configMap }}
   - { name: runbooks, mountPath: /etc/tasuki/runbooks, readOnly: true }
+  {{- end }}
+  {{- if include "tasuki.pluginVolume" . }}
+  - { name: plugins, mountPath: /etc/tasuki/plugins, readOnly: true }
   {{- end }}
   {{- range $number, $secret := .Values.pods.secrets }}
   - { name: secret-{{ $number }}, mountPath: /run/secrets/{{ $secret }}, readOnly: true }

@@ -87,6 +87,12 @@ spec:
     # The hosts of an SSH runner, or its jump host.
     - ports: [{ port: {{ . }} }]
     {{- end }}
+    {{- range $.Values.config.workflows }}
+    {{- with dig "temporal" "address" "" (default dict .) | regexFind ":[0-9]+$" }}
+    # The Temporal of one of your own workflows.
+    - ports: [{ port: {{ trimPrefix ":" . }} }]
+    {{- end }}
+    {{- end }}
     {{- range $.Values.config.alerts }}
     {{- with .poll }}
     # An Alertmanager that is polled.

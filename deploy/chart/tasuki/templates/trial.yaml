@@ -116,6 +116,9 @@ spec:
         {{- with .Values.runbooks.configMap }}
         - { name: runbooks, configMap: { name: {{ . }} } }
         {{- end }}
+        {{- with include "tasuki.pluginVolume" . }}
+        - {{ . }}
+        {{- end }}
         {{- range $number, $secret := $pods.secrets }}
         - { name: secret-{{ $number }}, secret: { secretName: {{ $secret }}, defaultMode: 0440 } }
         {{- end }}

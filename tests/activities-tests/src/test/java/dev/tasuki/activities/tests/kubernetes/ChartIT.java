@@ -124,6 +124,33 @@ class ChartIT {
         .doesNotContain("{ port: 2202 }", "ClusterRole");
   }
 
+  @Test
+  void everyPodMountsThePlugInsAndWorkersReachTheTemporalOfAWorkflow() throws IOException {
+    Path file =
+        Files.writeString(
+            folder.resolve("values.yaml"),
+            """
+            image: { repository: registry.example/tasuki }
+            plugins: { volume: { configMap: { name: jars } } }
+            config:
+              plugins:
+                pager: { settings: { key: OPS }, secrets: { login: "file:/run/secrets/pager/login" } }
+              workflows:
+                cache.evict: { inputs: { key: string }, temporal: { address: "temporal.test:7300" } }
+                cache.fill: { inputs: { token: string } }
+            """);
+    HelmChart chart = new HelmChart(folder);
+    String trial = chart.template("tasuki", List.of(file)).ofSuccess();
+    String small = chart.template("tasuki", List.of(HelmChart.example("small"), file)).ofSuccess();
+    String volume = "- {\"configMap\":{\"name\":\"jars\"},\"name\":\"plugins\"}";
+    String mount = "- { name: plugins, mountPath: /etc/tasuki/plugins, readOnly: true }";
+
+    assertThat(trial).contains("folder: /etc/tasuki/plugins", "key: OPS", mount, volume);
+    assertThat(small).contains("folder: plugins", "key: OPS", "{ port: 7300 }");
+    assertThat(small.lines().map(String::strip).filter(List.of(mount, volume)::contains))
+        .containsExactly(mount, volume, mount, volume);
+  }
+
   private List<String> checksums(String config) throws IOException {
     Path file = Files.writeString(folder.resolve("values.yaml"), "config: " + config);
     String text =
@@ -163,6 +190,10 @@ class ChartIT {
       value = {
         "config: { runners: { a: { secrets: { admin: s3cret } } } }     | admin",
         "config: { runners: { a: { identities: { b: { passphrase: s3cret } } } } } | passphrase",
+        "config: { plugins: { flags: { secrets: { login: s3cret } } } } | login",
+        "config: { workflows: { a.b: { temporal: { api-key: k3y } } } } | api-key",
+        "plugins: { volume: { configMap: jars } }                       | configMap",
+        "{ plugins: { volume: { nfs: {} } }, config: { plugins: { folder: a } } } | both set",
         "config: { slack: { bot-token: xoxb-1 } }                       | bot-token",
         "config: { alerts: { main: { tokens: [ s3cret ] } } }           | tokens",
         "config: { keys: { signing: { id: a, key: MC4CAQAw } } }        | key",
