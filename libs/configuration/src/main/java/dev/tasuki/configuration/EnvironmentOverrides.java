@@ -85,6 +85,7 @@ final class EnvironmentOverrides {
           "slack.fallback-channel",
           "slack.signing-secrets[]",
           "pager.api",
+          "plugins.folder",
           "outbound.proxy",
           "outbound.proxy-user",
           "outbound.proxy-password",

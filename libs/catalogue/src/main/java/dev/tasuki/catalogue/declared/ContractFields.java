@@ -7,17 +7,24 @@ import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.DurationText;
 import dev.tasuki.values.type.ValueType;
 import dev.tasuki.values.type.WholeMatch;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads the inputs and outputs of one contract file, and collects their Japanese descriptions. */
 final class ContractFields {
-  private static final Pattern REPETITION = Pattern.compile("\\)\\{(\\d{1,4})(?:,(\\d{1,4}))?");
-  private static final int MOST_REPETITIONS = 1000;
+  /** Quoted text, an escape, a character class, a repetition count, or any other character. */
+  private static final Pattern TOKEN =
+      Pattern.compile(
+          "\\\\Q.*?\\\\E|\\\\x\\{\\w+}|\\\\.|\\[\\^?]?(?:\\[:\\^?\\w+:]|\\\\.|[^]])*+]|\\{(?:\\d+,)?(\\d{1,4}),?}|.");
+
+  private static final int LARGEST_PATTERN = 100_000;
 
   private final SortedMap<String, String> japanese = new TreeMap<>();
   private final boolean shipped;
@@ -126,15 +133,8 @@ final class ContractFields {
   private static String pattern(ContractNode node) {
     String pattern = node.matching(".*");
     // RE2/J writes repeated groups out, so a few nested ones would exhaust the memory.
-    double repetitions =
-        REPETITION
-            .matcher(pattern)
-            .results()
-            .mapToDouble(
-                count -> Math.max(1, Integer.parseInt(count.group(count.group(2) == null ? 1 : 2))))
-            .reduce(1, (product, count) -> product * count);
-    if (repetitions > MOST_REPETITIONS) {
-      throw ContractNode.invalid(Text.of("declared.large-pattern", node.path(), MOST_REPETITIONS));
+    if (expandedSize(pattern) > LARGEST_PATTERN) {
+      throw ContractNode.invalid(Text.of("declared.large-pattern", node.path(), LARGEST_PATTERN));
     }
     try {
       WholeMatch.fits(pattern, "");
@@ -143,5 +143,24 @@ final class ContractFields {
       throw ContractNode.invalid(
           Text.of("declared.wrong-pattern", node.path(), e.getDescription()));
     }
+  }
+
+  private static double expandedSize(String pattern) {
+    Deque<Double> groupStarts = new ArrayDeque<>();
+    double size = 0;
+    double last = 0;
+    for (Matcher token = TOKEN.matcher(pattern); token.find() && size <= LARGEST_PATTERN; ) {
+      if (token.group().equals("(")) {
+        groupStarts.push(size);
+      } else if (token.group().equals(")") && !groupStarts.isEmpty()) {
+        last = size - groupStarts.pop() + 1;
+      } else if (token.group(1) != null) {
+        size += last * Integer.parseInt(token.group(1));
+      } else {
+        last = 1;
+        size++;
+      }
+    }
+    return size;
   }
 }

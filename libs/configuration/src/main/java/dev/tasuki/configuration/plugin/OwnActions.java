@@ -8,6 +8,7 @@ import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.yaml.YamlNode;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +33,7 @@ public final class OwnActions {
   private final List<DeclaredAction> workflows;
   private final Place ofWorkflows;
   private @Nullable UsableActions usable;
+  private Optional<FolderChanges> changes = Optional.empty();
 
   private record Written(PluginSettings settings, Place place) {}
 
@@ -54,6 +56,10 @@ public final class OwnActions {
           Optional<Path> folder = in.value(FOLDER, ValueForms::path);
           SortedMap<String, Written> plugins = new TreeMap<>();
           for (YamlNode.Entry entry : in.yaml().unread()) {
+            // A single value is no plug-in's settings, and is reported as an unknown key.
+            if (entry.value() instanceof YamlNode.Scalar) {
+              continue;
+            }
             in.optional(entry.name(), PluginSettings::read)
                 .ifPresent(
                     settings ->
@@ -103,12 +109,19 @@ public final class OwnActions {
     return extended;
   }
 
+  /** Whether a restart would find other jars than those that were read. */
+  public synchronized boolean folderHasChanged() {
+    return changes.filter(FolderChanges::hasChanged).isPresent();
+  }
+
   private synchronized UsableActions usable() {
     if (usable == null) {
-      PluginFolder jars = new PluginFolder();
-      folder.ifPresent(jars::read);
-      plugins.forEach((name, written) -> jars.require(name, written.place()));
-      usable = new UsableActions(jars, workflows, ofWorkflows);
+      changes = folder.map(FolderChanges::new);
+      PluginFolder jars = changes.map(FolderChanges::first).orElseGet(PluginFolder::new);
+      List<Problem> absent = new ArrayList<>();
+      plugins.forEach(
+          (name, written) -> jars.absence(name, written.place()).ifPresent(absent::add));
+      usable = new UsableActions(jars, absent, workflows, ofWorkflows);
     }
     return usable;
   }

@@ -28,6 +28,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -80,6 +81,10 @@ public final class PluginFolder {
     return unreadable;
   }
 
+  Set<String> digests() {
+    return digests;
+  }
+
   List<Problem> problems() {
     return problems;
   }
@@ -112,20 +117,21 @@ public final class PluginFolder {
     }
   }
 
-  /** Reports the settings of a plug-in that no jar has. */
-  void require(String plugin, Place settings) {
+  /** Returns a problem if these are the settings of a plug-in that no jar has. */
+  Optional<Problem> absence(String plugin, Place settings) {
     List<String> present =
         Stream.concat(actions.stream().map(DeclaredAction::name), unreadable.keySet().stream())
             .map(name -> name.split("\\.", 2)[0])
             .distinct()
             .toList();
-    if (!present.contains(plugin)) {
-      report(
-          settings,
-          Text.of("plugins.absent", plugin),
-          Text.of("plugins.absent.hint")
-              .then(NearestName.hint(plugin, present, Text.of("known.names"))));
+    if (present.contains(plugin)) {
+      return Optional.empty();
     }
+    return Optional.of(
+        Problem.error(RunbookError.OWN_ACTION_INVALID, settings, Text.of("plugins.absent", plugin))
+            .withHint(
+                Text.of("plugins.absent.hint")
+                    .then(NearestName.hint(plugin, present, Text.of("known.names")))));
   }
 
   private static boolean isPlugin(Path file) {

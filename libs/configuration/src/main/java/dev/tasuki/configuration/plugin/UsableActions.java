@@ -31,9 +31,14 @@ final class UsableActions {
   private final List<Problem> problems;
   private final Place ofWorkflows;
 
-  UsableActions(PluginFolder jars, List<DeclaredAction> workflows, Place ofWorkflows) {
+  UsableActions(
+      PluginFolder jars,
+      List<Problem> ofSettings,
+      List<DeclaredAction> workflows,
+      Place ofWorkflows) {
     this.ofWorkflows = ofWorkflows;
     this.problems = new ArrayList<>(jars.problems());
+    problems.addAll(ofSettings);
     this.dropped = new TreeMap<>(jars.unreadable());
     Stream.concat(jars.actions().stream(), workflows.stream())
         .collect(Collectors.groupingBy(DeclaredAction::name, TreeMap::new, Collectors.toList()))
