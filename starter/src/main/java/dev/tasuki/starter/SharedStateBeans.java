@@ -15,6 +15,7 @@ import io.micronaut.context.annotation.Factory;
 import io.temporal.client.WorkflowClient;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import jakarta.inject.Singleton;
+import java.util.Set;
 
 /**
  * What a starter follows from its start: the ids in the journal, takeovers of shifts, and the other
@@ -55,6 +56,7 @@ final class SharedStateBeans {
         secrets,
         SharedJournal.of(configuration, secrets),
         payloads.store(),
-        temporal);
+        temporal,
+        Set::of);
   }
 }

@@ -1,10 +1,12 @@
 package dev.tasuki.worker;
 
+import dev.tasuki.activities.plugin.LoadedPlugins;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.journal.store.Journals;
 import dev.tasuki.journal.store.PayloadStores;
 import dev.tasuki.journal.store.SharedJournal;
+import dev.tasuki.protocol.doctor.PluginsCheckup;
 import dev.tasuki.protocol.journal.UsedIds;
 import dev.tasuki.workflows.namespace.sharing.SharingCheckup;
 import dev.tasuki.workflows.namespace.sharing.SharingWatch;
@@ -13,6 +15,7 @@ import io.micronaut.context.annotation.Context;
 import io.micronaut.context.annotation.Factory;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import jakarta.inject.Singleton;
+import java.util.Locale;
 
 /** What a worker follows from its start: the ids in the journal, and the other processes. */
 @Factory
@@ -35,7 +38,8 @@ final class SharedState {
       TasukiConfiguration configuration,
       Secrets secrets,
       PayloadStores payloads,
-      WorkflowServiceStubs temporal) {
+      WorkflowServiceStubs temporal,
+      PluginsCheckup plugins) {
     return new SharingWatch(
         SharingCheckup.Member.WORKER,
         configuration.worker().managementPort(),
@@ -43,6 +47,13 @@ final class SharedState {
         secrets,
         SharedJournal.of(configuration, secrets),
         payloads.store(),
-        temporal);
+        temporal,
+        plugins::failing);
+  }
+
+  @Singleton
+  PluginsCheckup pluginsCheckup(
+      TasukiConfiguration configuration, Secrets secrets, LoadedPlugins plugins) {
+    return PluginsCheckup.ofWorker(configuration, secrets, plugins::failures, Locale.ENGLISH);
   }
 }

@@ -19,6 +19,7 @@ import dev.tasuki.protocol.doctor.ConfigurationHealth;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.protocol.doctor.Diagnosis.Condition;
 import dev.tasuki.protocol.doctor.ExpiryCheckup;
+import dev.tasuki.protocol.doctor.PluginsCheckup;
 import dev.tasuki.protocol.doctor.outbound.Ways;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.worker.pause.SwitchWatch;
@@ -71,7 +72,8 @@ final class WorkerCheckups {
       SwitchWatch switches,
       HistoryProtection protection,
       Secrets secrets,
-      AlertmanagerRelay relay) {
+      AlertmanagerRelay relay,
+      PluginsCheckup plugins) {
     this.relay = relay;
     this.sharing = sharing;
     this.file = new ConfigurationHealth(configuration.live());
@@ -85,7 +87,8 @@ final class WorkerCheckups {
             checkups,
             Stream.concat(
                     payloads.checkups(Locale.ENGLISH).stream(),
-                    Stream.of(JournalCheckup.of(journal), protection.checkup(), ofTemporal))
+                    Stream.of(
+                        JournalCheckup.of(journal), protection.checkup(), ofTemporal, plugins))
                 .toList(),
             WorkerCheckups::warn);
     Ways ways =

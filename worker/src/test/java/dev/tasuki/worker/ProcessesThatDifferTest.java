@@ -5,13 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.plugin.PluginFolder;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.journal.store.Journals;
 import dev.tasuki.journal.store.PayloadStores;
 import dev.tasuki.journal.store.SharedJournal;
 import dev.tasuki.protocol.doctor.Diagnosis;
+import dev.tasuki.protocol.doctor.PluginsCheckup;
 import dev.tasuki.runs.signature.HistoryKey;
 import dev.tasuki.runs.signature.SigningKeys;
+import dev.tasuki.testing.PluginJars;
 import dev.tasuki.workflows.namespace.sharing.ProcessReports;
 import dev.tasuki.workflows.namespace.sharing.SharingCheckup;
 import java.io.IOException;
@@ -22,7 +25,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -101,7 +106,14 @@ final class ProcessesThatDifferTest {
       Journals.open(role, configuration, secrets, () -> now).close();
     }
     return SharingCheckup.ofProcess(
-        new SharingCheckup.Member(role, "a-very-long-name".repeat(5) + "-host", 9090),
+        new SharingCheckup.Member(
+            role,
+            "a-very-long-name".repeat(5) + "-host",
+            9090,
+            role.equals("worker")
+                ? PluginsCheckup.ofWorker(configuration, secrets, TreeMap::new, Locale.ENGLISH)
+                    ::failing
+                : Set::of),
         configuration,
         secrets,
         SharedJournal.of(configuration, secrets),
@@ -200,6 +212,70 @@ final class ProcessesThatDifferTest {
     assertNoticedAndCleared("policy.may", FILE, with(FILE, ", chie]", "]"));
     assertNoticedAndCleared("freezes", FILE, with(FILE, "2027-01-04", "2027-01-03"));
     assertNoticedAndCleared("clusters", FILE, with(FILE, "production", "staging"));
+  }
+
+  private String withJar(String directory, String... contracts) throws IOException {
+    PluginJars.ofContracts(folder.resolve(directory).resolve(directory + ".jar"), contracts);
+    return FILE + "plugins:\n  folder: " + directory + "\n";
+  }
+
+  @Test
+  void bothNameAPluginThatDiffersOrIsMissingButNotOneInAnotherFile() throws IOException {
+    String first = withJar("v1", PluginJars.contract("flags.set"));
+    String second = withJar("v2", PluginJars.contract("flags.set", "\"summary\": \"Newer.\""));
+    assertNoticedAndCleared("actions", first, second);
+    assertNoticedAndCleared("actions", first, FILE);
+    assertAgree(
+        start("starter", first),
+        start("worker", withJar("copy", PluginJars.contract("flags.set"))));
+    String digest = PluginFolder.digest(folder.resolve("v1/v1.jar")).substring(7, 15);
+    assertThat(settle(start("starter", first), start("worker", FILE)).getFirst())
+        .anyMatch(
+            one -> one.text().contains("flags.* is " + digest + " here, but missing on worker@"));
+  }
+
+  @Test
+  void bothNameAWorkflowThatIsDeclaredDifferently() throws IOException {
+    String file =
+        FILE
+            + "workflows:\n  billing.drain: { namespace: billing, task-queue: ops, type: Drain, risk: disruptive }\n";
+    assertNoticedAndCleared("actions", file, with(file, "queue: ops", "queue: other"));
+    assertNoticedAndCleared("actions", file, with(file, "disruptive", "reversible"));
+  }
+
+  @Test
+  void pluginsThatDoNotFitIntoAReportAreStillCompared() throws IOException {
+    String[] many =
+        IntStream.range(10, 50)
+            .mapToObj(number -> PluginJars.contract("team" + number + ".set"))
+            .toArray(String[]::new);
+    PluginJars.ofContracts(folder.resolve("more/last.jar"), PluginJars.contract("zones.set"));
+    assertNoticedAndCleared("actions", withJar("many", many), withJar("more", many));
+  }
+
+  @Test
+  void theStarterHearsOfAWorkerThatLacksASecretWhichItsPoolNeeds() throws IOException {
+    String file =
+        withJar("v1", PluginJars.contract("flags.set"))
+            + "  flags: { secrets: { token: 'env:UNSET' }, targets: [prod-a] }\n";
+    SharingCheckup starter = start("starter", file);
+    assertThat(settle(starter, start("worker", file)).getFirst())
+        .anyMatch(one -> one.wrong() && one.text().contains("flags.* cannot be loaded on worker@"));
+    assertAgree(starter, start("worker", file + "worker: { pools: [other] }\n"));
+    assertAgree(starter, start("worker", with(file, "UNSET", "H2")));
+  }
+
+  @Test
+  void aWorkerThatReportsNoPluginsIsNotTakenToAgree() throws IOException {
+    SharingCheckup starter = start("starter", withJar("v1", PluginJars.contract("flags.set")));
+    posted.add("tasuki/1 starter@old:9090");
+    assertThat(starter.look())
+        .anyMatch(one -> one.unanswered() && one.text().contains("not compared with a worker"));
+    posted.add("tasuki/1 worker@old:9091");
+    assertThat(starter.look())
+        .filteredOn(one -> one.part().equals("actions"))
+        .singleElement()
+        .matches(one -> one.unanswered() && one.text().contains("worker@old:9091"));
   }
 
   @Test

@@ -97,12 +97,10 @@ public final class DoctorCommand extends ConfiguredCommand {
     try {
       for (Side side : Side.values()) {
         if (only.isEmpty() || only.get() == side) {
-          processes.put(
-              side,
-              rooms.work(
-                  side.program,
-                  HEAP,
-                  List.of(file.toString(), folder.resolve(side.name()).toString())));
+          List<String> arguments =
+              new ArrayList<>(List.of(file.toString(), folder.resolve(side.name()).toString()));
+          only.filter(Side.worker::equals).ifPresent(_ -> arguments.add("--only"));
+          processes.put(side, rooms.work(side.program, HEAP, arguments));
         } else {
           found.put(
               side, List.of(Diagnosis.leftOut(side.name(), text("cli.doctor.only", side.name()))));

@@ -13,6 +13,7 @@ import dev.tasuki.protocol.doctor.Checkup;
 import dev.tasuki.protocol.doctor.CheckupReport;
 import dev.tasuki.protocol.doctor.HistoryCheckup;
 import dev.tasuki.protocol.doctor.KeysCheckup;
+import dev.tasuki.protocol.doctor.PluginsCheckup;
 import dev.tasuki.protocol.doctor.PolicyCheckup;
 import dev.tasuki.protocol.doctor.RunbooksCheckup;
 import dev.tasuki.protocol.doctor.outbound.Ways;
@@ -76,6 +77,7 @@ public final class StarterDoctorApplication {
             payloads.store(),
             temporal,
             language));
+    all.add(PluginsCheckup.ofStarter(configuration, language));
     all.add(new RunbooksCheckup(configuration, language));
     all.add(new PolicyCheckup(configuration, language));
     configuration

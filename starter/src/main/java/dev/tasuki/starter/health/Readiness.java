@@ -10,6 +10,7 @@ import dev.tasuki.protocol.doctor.ConfigurationHealth;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.protocol.doctor.Diagnosis.Condition;
 import dev.tasuki.protocol.doctor.ExpiryCheckup;
+import dev.tasuki.protocol.doctor.PluginsCheckup;
 import dev.tasuki.protocol.doctor.outbound.Ways;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.starter.alert.heartbeat.AlertHeartbeats;
@@ -94,7 +95,10 @@ public final class Readiness implements AutoCloseable {
             checkups,
             Stream.of(
                     payloads.checkups(Locale.ENGLISH),
-                    List.of(JournalCheckup.of(journal), protection.checkup()),
+                    List.of(
+                        JournalCheckup.of(journal),
+                        protection.checkup(),
+                        PluginsCheckup.ofStarter(configuration, Locale.ENGLISH)),
                     expiries)
                 .<Checkup>flatMap(List::stream)
                 .toList(),

@@ -18,6 +18,7 @@ import dev.tasuki.sandbox.kubernetes.FakeKubernetes;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.slack.FakeSlack;
 import dev.tasuki.sandbox.slack.SlackUser;
+import dev.tasuki.testing.PluginJars;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.workflows.namespace.sharing.SharingCheckup;
 import dev.tasuki.workflows.namespace.sharing.SharingWatch;
@@ -32,6 +33,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Clock;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
@@ -129,7 +131,8 @@ final class DoctorIT {
         secrets,
         SharedJournal.of(configuration, secrets),
         PayloadStores.of(configuration, secrets).store(),
-        temporal.client().getWorkflowServiceStubs());
+        temporal.client().getWorkflowServiceStubs(),
+        Set::of);
   }
 
   private static void await(BooleanSupplier condition) {
@@ -152,6 +155,8 @@ final class DoctorIT {
     file("signing", keys.privateText(), "rw-r--r--");
     file("bot-token", TOKEN, "rw-------");
     Files.createDirectory(folder.resolve("runbooks"));
+    PluginJars.ofContracts(folder.resolve("plugins/flags.jar"), PluginJars.contract("flags.set"));
+    file("plugins/page.jar", "<html>Not Found</html>", "rw-r--r--");
     file("runbooks/torn.yaml", "runbook: torn\ntitel: x\nsteps: []\n", "rw-r--r--");
     try (FakeKubernetes cluster = FakeKubernetes.start(0);
         FakeSlack slack =
@@ -178,6 +183,7 @@ final class DoctorIT {
               """
               temporal: { address: "%s", namespace: bare }
               runbooks: [runbooks]
+              plugins: { folder: plugins, flags: { secrets: { token: "file:no-token" } } }
               clusters:
                 strong: { environment: staging, kubeconfig: strong.yml }
                 dead: { environment: production, kubeconfig: dead.yml }
@@ -218,6 +224,11 @@ final class DoctorIT {
           .anyMatch(
               line -> line.contains("clusters.strong: ") && line.contains("escalate clusterroles"))
           .anyMatch(line -> line.contains("slack.bot-token: ") && line.contains("chat:write"))
+          .anyMatch(line -> line.contains("page.jar: ") && line.contains("not a jar"))
+          .anyMatch(
+              line ->
+                  line.contains("plugins.flags.secrets.token: ") && line.contains("does not exist"))
+          .noneMatch(line -> line.contains("example.SetFlag"))
           .anyMatch(line -> line.contains("alerts.main: ") && line.contains("does not exist"))
           .anyMatch(line -> line.contains("keys.signing: ") && line.contains("by everybody"))
           .anyMatch(line -> line.contains("runbooks: ") && line.contains("torn.yaml"))
@@ -230,6 +241,12 @@ final class DoctorIT {
           .as("worker and starter find the same")
           .hasSize(1)
           .allMatch(line -> line.contains("slack.bot-token: "));
+
+      assertThat(
+              Cli.run(List.of("doctor", "--only", "worker", "--config", configuration.toString()))
+                  .text()
+                  .lines())
+          .anyMatch(line -> line.contains("plugins.flags: ") && line.contains("example.SetFlag"));
     }
   }
 

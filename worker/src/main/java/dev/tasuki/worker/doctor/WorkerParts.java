@@ -8,6 +8,7 @@ import dev.tasuki.activities.kubernetes.access.ClusterCheckup;
 import dev.tasuki.activities.kubernetes.access.ConfiguredClusters;
 import dev.tasuki.activities.kubernetes.access.RunnerRolesCheckup;
 import dev.tasuki.activities.outbound.Systems;
+import dev.tasuki.activities.plugin.LoadedPlugins;
 import dev.tasuki.activities.script.ssh.SshShells;
 import dev.tasuki.activities.shipped.SystemCheckup;
 import dev.tasuki.activities.slack.SlackApi;
@@ -19,11 +20,13 @@ import dev.tasuki.activities.systems.pager.PagerDutySchedules;
 import dev.tasuki.activities.workflow.TeamNamespaces;
 import dev.tasuki.activities.workflow.WorkflowCheckup;
 import dev.tasuki.catalogue.aws.operation.SdkJars;
+import dev.tasuki.catalogue.declared.ActionOrigin;
 import dev.tasuki.catalogue.permission.ClusterRoles;
 import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.console.ConsoleLinks;
 import dev.tasuki.configuration.outbound.Outbound;
+import dev.tasuki.configuration.plugin.OwnActions;
 import dev.tasuki.configuration.runner.Runner;
 import dev.tasuki.configuration.runner.RunnerIdentity;
 import dev.tasuki.configuration.runner.SshRunner;
@@ -41,6 +44,7 @@ import dev.tasuki.protocol.doctor.Checkup;
 import dev.tasuki.protocol.doctor.HistoryCheckup;
 import dev.tasuki.protocol.doctor.KeysCheckup;
 import dev.tasuki.protocol.doctor.LeftOut;
+import dev.tasuki.protocol.doctor.PluginsCheckup;
 import dev.tasuki.protocol.doctor.outbound.Ways;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.check.CheckedRunbook;
@@ -208,6 +212,26 @@ final class WorkerParts implements AutoCloseable {
                     language))
         .forEach(checkup -> all.add(served(checkup.part(), Optional.empty(), checkup)));
     return all;
+  }
+
+  /** Loads the plug-ins' code only if this is known to be a worker's host, and not a starter's. */
+  List<Checkup> plugins(boolean loadCode) {
+    if (loadCode) {
+      return List.of(PluginsCheckup.ofWorker(configuration, secrets, this::loadFailures, language));
+    }
+    List<Checkup> all = new ArrayList<>();
+    all.add(PluginsCheckup.ofWorker(configuration, secrets, TreeMap::new, language));
+    if (configuration.ownActions().all().stream()
+        .anyMatch(action -> action.origin() instanceof ActionOrigin.PluginJar)) {
+      all.add(new LeftOut(OwnActions.KEY, Text.of("checkup.plugins.code.skipped").in(language)));
+    }
+    return all;
+  }
+
+  private SortedMap<String, Text> loadFailures() {
+    try (LoadedPlugins plugins = LoadedPlugins.load(configuration.ownActions())) {
+      return plugins.failures();
+    }
   }
 
   private List<Checkup> runners(Supplier<List<PinnedRunbook>> runbooks) {

@@ -17,10 +17,11 @@ import java.util.regex.Pattern;
  */
 record ProcessReport(
     String process, Map<SharedSetting, String> uses, Map<SharedSetting, String> lacks) {
+  static final String NAME = "[a-z]{1,7}@[-\\w.]{1,60}:[0-9]{1,5}";
+
   private static final String FORMAT = "tasuki/1 ";
   private static final int LONGEST_HOST = 48;
-  private static final Pattern PROCESS =
-      Pattern.compile(FORMAT + "([a-z]{1,7}@[-\\w.]{1,60}:[0-9]{1,5})( .*)?");
+  private static final Pattern PROCESS = Pattern.compile(FORMAT + "(" + NAME + ")( .*)?");
   private static final Pattern SETTING =
       Pattern.compile(" ([a-z])=([a-z0-9.]{1,16})?(?:/([a-z0-9.]{1,16}))?(?= |$)");
 

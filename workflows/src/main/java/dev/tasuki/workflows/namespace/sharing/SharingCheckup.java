@@ -1,6 +1,7 @@
 package dev.tasuki.workflows.namespace.sharing;
 
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.plugin.OwnActions;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.doctor.Checkup;
@@ -35,9 +36,16 @@ public final class SharingCheckup implements Checkup {
   private final ProcessReports reports;
   private final Locale language;
   private final FilesInForce files;
+  private final OwnActions actions;
+  private final Supplier<Set<String>> failingPlugins;
 
-  /** A running worker or starter. */
-  public record Member(String role, String host, int managementPort) {
+  /**
+   * A running worker or starter.
+   *
+   * @param failingPlugins gives the plug-ins whose code or secrets it cannot load
+   */
+  public record Member(
+      String role, String host, int managementPort, Supplier<Set<String>> failingPlugins) {
     public static final String WORKER = "worker";
     public static final String STARTER = "starter";
   }
@@ -53,6 +61,8 @@ public final class SharingCheckup implements Checkup {
       Locale language) {
     this.process = member.map(it -> ProcessReport.name(it.role(), it.host(), it.managementPort()));
     this.reports = reports;
+    this.actions = configuration.ownActions();
+    this.failingPlugins = member.map(Member::failingPlugins).orElse(Set::of);
     this.files = new FilesInForce(configuration.live());
     this.language = language;
     boolean signs = member.filter(it -> it.role().equals(Member.STARTER)).isPresent();
@@ -140,9 +150,11 @@ public final class SharingCheckup implements Checkup {
   @Override
   public List<Diagnosis> look() {
     Map<String, ProcessReport> others = new TreeMap<>();
+    List<String> posted;
     try {
+      posted = reports.read();
       // The last report of a name counts: a restart replaces what the process said before.
-      reports.read().stream()
+      posted.stream()
           .flatMap(text -> ProcessReport.read(text).stream())
           .forEach(report -> others.put(report.process(), report));
     } catch (StatusRuntimeException e) {
@@ -171,15 +183,21 @@ public final class SharingCheckup implements Checkup {
                     Text.of("checkup.shared.unread.fix").in(language)));
           }
         });
+    ActionsReport ofActions =
+        ActionsReport.of(process.orElse(""), actions.all(), failingPlugins.get());
+    process.ifPresent(_ -> reports.post(ofActions.text()));
     process.ifPresent(name -> reports.post(new ProcessReport(name, uses, lacks).text()));
     if (others.isEmpty()) {
       return List.of(Diagnosis.leftOut(PART, Text.of("checkup.shared.alone").in(language)));
     }
-    if (found.isEmpty()) {
+    List<Diagnosis> compared =
+        new ActionsComparison(ofActions, this::names, language).with(posted, others.keySet());
+    if (found.isEmpty() && compared.stream().noneMatch(Diagnosis::wrong)) {
       found.add(
           Diagnosis.good(
               PART, Text.of("checkup.shared.good", names(others.keySet())).in(language)));
     }
+    found.addAll(compared);
     if (process.isEmpty()) {
       found.addAll(files.of(others.values(), this::names, language));
     }

@@ -14,6 +14,8 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,7 +39,8 @@ public final class SharingWatch implements AutoCloseable {
       Secrets secrets,
       Sharing journal,
       Optional<SharedStore> store,
-      WorkflowServiceStubs temporal) {
+      WorkflowServiceStubs temporal,
+      Supplier<Set<String>> failingPlugins) {
     InstantSource clock = InstantSource.system();
     this.journal = journal;
     this.rounds =
@@ -45,7 +48,7 @@ public final class SharingWatch implements AutoCloseable {
             new Checkups(PolledReports.ROUND, Locale.ENGLISH),
             List.of(
                 SharingCheckup.ofProcess(
-                    new SharingCheckup.Member(role, host(), managementPort),
+                    new SharingCheckup.Member(role, host(), managementPort, failingPlugins),
                     configuration,
                     secrets,
                     journal,
