@@ -1,7 +1,10 @@
 package dev.tasuki.activity;
 
 import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.attempt.Look;
+import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.ContractFacts;
+import dev.tasuki.catalogue.declared.DeclaredAction;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.approval.FactChange;
@@ -33,7 +36,7 @@ public final class ApprovedFacts {
           call.attempt() == 1
               ? handler.look(input, attempt).facts()
               : preparing.prepare(input, attempt).facts(true);
-      check(preparing.facts(input, attempt), call, found);
+      check(handler.contract(), preparing.facts(input, attempt), call, found);
     }
   }
 
@@ -41,7 +44,11 @@ public final class ApprovedFacts {
   public static <I extends Record> void checkPreview(
       DetachedHandler<I, ?> handler, I input, Attempt attempt) {
     ActionCall call = attempt.call();
-    check(handler.contract().facts(call.input()), call, handler.look(input, attempt).facts());
+    check(
+        handler.contract(),
+        handler.contract().facts(call.input()),
+        call,
+        handler.look(input, attempt).facts());
   }
 
   private static boolean overridesAct(ActionHandler<?, ?> handler) {
@@ -58,19 +65,74 @@ public final class ApprovedFacts {
    * @param found what the handler sees now
    * @throws RunbookException {@code APPROVAL_STALE}, which names every fact that differs
    */
-  static void check(ContractFacts contract, ActionCall call, SortedMap<String, Object> found) {
+  static void check(
+      ActionContract<?, ?> contract,
+      ContractFacts facts,
+      ActionCall call,
+      SortedMap<String, Object> found) {
     if (call.approvedFacts().isEmpty()) {
       return;
     }
-    List<String> names = contract.approvalFacts();
-    List<FactChange> changes =
-        FactChange.between(only(names, call.approvedFacts().get()), only(names, Json.tree(found)));
+    List<String> names = facts.approvalFacts();
+    compare(
+        contract,
+        bound(contract, names, call.approvedFacts().get()),
+        bound(contract, names, Json.tree(found)));
+  }
+
+  /** Adds to the preview of a team's action which jar or declaration would run it. */
+  public static Look withImplementation(ActionContract<?, ?> contract, Look look) {
+    if (DeclaredAction.ofTeam(contract).isEmpty()) {
+      return look;
+    }
+    SortedMap<String, Object> facts = bound(contract, contract.approvalFacts(), look.facts());
+    facts.putAll(implementation(contract));
+    return Look.of(facts, look.effectTexts(), look.fidelity());
+  }
+
+  /**
+   * Refuses an approved step unless approvers saw this jar or declaration. An undo or {@code
+   * finally} step is exempt, because nobody can be asked about it again.
+   */
+  public static void checkImplementation(ActionContract<?, ?> contract, ActionCall call) {
+    if (call.approvedFacts().isPresent()
+        || call.approval().filter(proof -> !proof.aside()).isPresent()) {
+      SortedMap<String, Object> approved = call.approvedFacts().orElseGet(TreeMap::new);
+      compare(
+          contract,
+          only(List.of(DeclaredAction.IMPLEMENTATION), approved),
+          implementation(contract));
+    }
+  }
+
+  private static SortedMap<String, Object> implementation(ActionContract<?, ?> contract) {
+    SortedMap<String, Object> fact = new TreeMap<>();
+    DeclaredAction.ofTeam(contract)
+        .map(DeclaredAction::implementation)
+        .ifPresent(name -> fact.put(DeclaredAction.IMPLEMENTATION, name));
+    return fact;
+  }
+
+  /** A team's action that names no facts rests on all that its preview gives. */
+  private static SortedMap<String, Object> bound(
+      ActionContract<?, ?> contract, List<String> names, SortedMap<String, Object> facts) {
+    boolean all = names.isEmpty() && DeclaredAction.ofTeam(contract).isPresent();
+    SortedMap<String, Object> bound = only(all ? facts.keySet() : names, facts);
+    bound.remove(DeclaredAction.IMPLEMENTATION);
+    return bound;
+  }
+
+  private static void compare(
+      ActionContract<?, ?> contract,
+      SortedMap<String, Object> approved,
+      SortedMap<String, Object> found) {
+    List<FactChange> changes = FactChange.between(approved, found);
     if (!changes.isEmpty()) {
       throw new RunbookException(
           RunbookError.APPROVAL_STALE,
           Text.of(
               "approval.step-differs",
-              contract.action(),
+              contract.name(),
               Text.join("; ", changes.stream().map(change -> change.inWords("", SHOWN)).toList())));
     }
   }

@@ -32,7 +32,10 @@ public non-sealed interface PreparingHandler<I extends Record, O> extends Action
             () -> {
               Prepared<O> prepared = prepare(input, attempt);
               ApprovedFacts.check(
-                  facts(input, attempt), attempt.call(), prepared.facts(tried.getAndSet(true)));
+                  contract(),
+                  facts(input, attempt),
+                  attempt.call(),
+                  prepared.facts(tried.getAndSet(true)));
               return prepared.send();
             });
     return rest.finish();

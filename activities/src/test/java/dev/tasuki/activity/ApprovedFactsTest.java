@@ -30,23 +30,31 @@ class ApprovedFactsTest {
   void aListMayShrinkByWhatTheRunDidButNotGrow() {
     ActionCall call = approved(facts("u", "shop/a", "shop/b"));
 
-    assertThatCode(() -> ApprovedFacts.check(DRAIN, call, facts("u", "shop/b")))
+    assertThatCode(() -> ApprovedFacts.check(DrainNode.CONTRACT, DRAIN, call, facts("u", "shop/b")))
         .doesNotThrowAnyException();
-    assertThatThrownBy(() -> ApprovedFacts.check(DRAIN, call, facts("u", "shop/b", "shop/c")))
+    assertThatThrownBy(
+            () ->
+                ApprovedFacts.check(
+                    DrainNode.CONTRACT, DRAIN, call, facts("u", "shop/b", "shop/c")))
         .hasMessageContaining("lostForGood: new [\"shop/c\"]; was [\"shop/a\",\"shop/b\"]")
         .hasMessageContaining("have it approved again");
   }
 
   @Test
   void everyFactThatDiffersIsNamed() {
-    assertThatThrownBy(() -> ApprovedFacts.check(DRAIN, approved(facts("u")), facts("v", "shop/a")))
+    assertThatThrownBy(
+            () ->
+                ApprovedFacts.check(
+                    DrainNode.CONTRACT, DRAIN, approved(facts("u")), facts("v", "shop/a")))
         .hasMessageContaining("nodeUid: was \"u\", is \"v\"")
         .hasMessageContaining("lostForGood: new [\"shop/a\"]");
   }
 
   @Test
   void whatNobodyHadToApproveGoesOn() {
-    assertThatCode(() -> ApprovedFacts.check(DRAIN, Calls.of("node", "n1"), facts("u")))
+    assertThatCode(
+            () ->
+                ApprovedFacts.check(DrainNode.CONTRACT, DRAIN, Calls.of("node", "n1"), facts("u")))
         .doesNotThrowAnyException();
   }
 
@@ -55,7 +63,8 @@ class ApprovedFactsTest {
     SortedMap<String, Object> later = facts("u");
     later.put("resourceVersion", "8");
 
-    assertThatCode(() -> ApprovedFacts.check(DRAIN, approved(facts("u")), later))
+    assertThatCode(
+            () -> ApprovedFacts.check(DrainNode.CONTRACT, DRAIN, approved(facts("u")), later))
         .doesNotThrowAnyException();
   }
 }

@@ -4,14 +4,16 @@ import dev.tasuki.activities.trust.Caller;
 import dev.tasuki.activities.trust.Credentials;
 import dev.tasuki.activity.ActionHandler;
 import dev.tasuki.activity.ApprovedFacts;
-import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.DetachedHandler;
 import dev.tasuki.activity.Hand.Outcome;
 import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.attempt.Look;
 import dev.tasuki.catalogue.ContractFacts;
+import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.TargetKind;
+import dev.tasuki.catalogue.declared.DeclaredAction;
 import dev.tasuki.catalogue.http.HttpRequest;
 import dev.tasuki.catalogue.script.ListHosts;
 import dev.tasuki.catalogue.script.ReadScript;
@@ -196,13 +198,19 @@ public final class ActionActivity implements DynamicActivity {
             pass(change, handler.contract().facts(call.input()), sent);
           }
         };
-    try (TemporalAttempt attempt = attempt(call, proven, context, pass)) {
+    try (TemporalAttempt attempt = attempt(handler, call, proven, context, pass)) {
       AttemptJournal record =
-          new AttemptJournal(journal, handler.contract().name(), attempt, context.getInfo());
+          new AttemptJournal(journal, handler.contract(), attempt, context.getInfo());
       try {
+        if (ActivityNames.isIdentify(name)) {
+          return offload.ready(
+              ApprovedFacts.withImplementation(
+                  handler.contract(), new Look(new TreeMap<>(), List.of(), Fidelity.NONE)));
+        }
         I input = Inputs.decode(handler.contract(), call.input());
         if (ActivityNames.isLook(name)) {
-          return offload.ready(handler.look(input, attempt));
+          return offload.ready(
+              ApprovedFacts.withImplementation(handler.contract(), handler.look(input, attempt)));
         }
         if (handler instanceof DetachedHandler<I, O> detached) {
           return offload.ready(
@@ -243,10 +251,18 @@ public final class ActionActivity implements DynamicActivity {
 
   /** A script's probe runs under the same identity as the script, so it is checked like it. */
   private static boolean acts(ActionHandler<?, ?> handler, String activity) {
-    return !ActivityNames.isLook(activity)
+    return !previews(activity)
         && !(handler instanceof DetachedHandler
             ? DetachedCalls.attends(activity)
             : ActivityNames.isProbe(activity));
+  }
+
+  private static boolean previews(String activity) {
+    return ActivityNames.isLook(activity) || ActivityNames.isIdentify(activity);
+  }
+
+  private static boolean ofTeam(ActionHandler<?, ?> handler) {
+    return DeclaredAction.ofTeam(handler.contract()).isPresent();
   }
 
   /** Decodes the argument first, because a failure carries a proof only if its call was decoded. */
@@ -298,13 +314,18 @@ public final class ActionActivity implements DynamicActivity {
         throw new RunbookException(RunbookError.RUN_UNPROVEN, Text.of("call.no-run"));
       }
       Caller caller = new Caller(workflow, run);
+      credentials.checkContract(call, handler.contract(), DetachedCalls.use(name, call), caller);
       TargetKind place = placeForRights(handler, call, changes);
       if (place != TargetKind.NONE) {
         credentials.checkTarget(call, place, changes, caller);
       }
-      boolean detached = handler instanceof DetachedHandler && !ActivityNames.isLook(name);
+      boolean detached = handler instanceof DetachedHandler && !previews(name);
       if (changes || (detached && acts(handler, name) && call.approval().isPresent())) {
-        return credentials.checkChange(call, facts, caller);
+        Proven proven = credentials.checkChange(call, facts, caller);
+        if (!ActivityNames.isProbe(name)) {
+          ApprovedFacts.checkImplementation(handler.contract(), call);
+        }
+        return proven;
       }
       return detached
           ? credentials.checkStep(call, facts, caller)
@@ -339,14 +360,15 @@ public final class ActionActivity implements DynamicActivity {
   }
 
   /**
-   * A team's own APIs and runners are part of the step's target, for freezes and for who may work
-   * there.
+   * A team's own APIs, runners, plug-ins and workflows are part of the step's target, for freezes
+   * and for who may work there.
    */
   private static TargetKind place(ActionHandler<?, ?> handler, ActionCall call) {
-    if (!OF_THE_TARGET.contains(handler.contract().name())) {
-      return handler.contract().place();
-    }
-    return kindOfTarget(call);
+    TargetKind declared = handler.contract().place();
+    boolean ofTheTarget =
+        OF_THE_TARGET.contains(handler.contract().name())
+            || (declared == TargetKind.NONE && ofTeam(handler));
+    return ofTheTarget ? kindOfTarget(call) : declared;
   }
 
   private static TargetKind kindOfTarget(ActionCall call) {
@@ -364,7 +386,11 @@ public final class ActionActivity implements DynamicActivity {
   }
 
   private static TemporalAttempt attempt(
-      ActionCall call, Proven proven, ActivityExecutionContext context, TemporalAttempt.Pass pass) {
+      ActionHandler<?, ?> handler,
+      ActionCall call,
+      Proven proven,
+      ActivityExecutionContext context,
+      TemporalAttempt.Pass pass) {
     ActivityInfo info = context.getInfo();
     return new TemporalAttempt(
             call,
@@ -373,7 +399,7 @@ public final class ActionActivity implements DynamicActivity {
                 context.getWorkflowClient(),
                 call.run().workflowId(),
                 info.getTaskToken(),
-                call.execution().isPresent()),
+                call.execution().isPresent() || ofTeam(handler)),
             pass,
             new LineReports(line -> tell(call, line, context), System::nanoTime),
             info.getStartToCloseTimeout(),
@@ -396,7 +422,7 @@ public final class ActionActivity implements DynamicActivity {
   }
 
   private <I extends Record, O> ActionAnswer act(
-      ActionHandler<I, O> handler, I input, Attempt attempt) {
+      ActionHandler<I, O> handler, I input, TemporalAttempt attempt) {
     ActionCall call = attempt.call();
     ContractFacts facts = handler.contract().facts(call.input());
     if (call.mode() != Mode.EXECUTE && facts.risk().lasts()) {
@@ -405,7 +431,10 @@ public final class ActionActivity implements DynamicActivity {
           Text.of("call.read-only", handler.contract().name(), call.mode().word()));
     }
     ApprovedFacts.checkBeforeOverriddenAct(handler, input, attempt);
-    Outcome<O> outcome = handler.act(input, attempt);
+    Outcome<O> outcome =
+        ofTeam(handler)
+            ? attempt.interruptibly(() -> handler.act(input, attempt))
+            : handler.act(input, attempt);
     ActionAnswer answer = new ActionAnswer(Json.tree(outcome.output()), outcome.changed());
     return answers
         .reduced(answer, facts, call)

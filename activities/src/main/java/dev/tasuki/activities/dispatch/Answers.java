@@ -107,7 +107,8 @@ final class Answers {
           keeping.reduce(answer.output(), facts.schema().output()), answer.changed());
     } catch (RunbookException e) {
       // What happened has happened, whatever becomes of its answer.
-      return ActionAnswer.flawed(CauseText.message(e), answer.changed());
+      return ActionAnswer.flawed(
+          CauseText.message(e), keeping.essential(answer.output()), answer.changed());
     }
   }
 

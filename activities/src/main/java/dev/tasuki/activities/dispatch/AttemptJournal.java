@@ -3,6 +3,8 @@ package dev.tasuki.activities.dispatch;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.attempt.ProbeAnswer;
+import dev.tasuki.catalogue.ActionContract;
+import dev.tasuki.catalogue.declared.DeclaredAction;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.ExecutionReport;
@@ -29,11 +31,16 @@ final class AttemptJournal {
   private final long deadlineNanos;
   private boolean outcomeDue;
 
-  AttemptJournal(Journal journal, String action, Attempt attempt, ActivityInfo info) {
+  AttemptJournal(
+      Journal journal, ActionContract<?, ?> contract, Attempt attempt, ActivityInfo info) {
     this.journal = journal;
     this.attempt = attempt;
     this.deadlineNanos = System.nanoTime() + info.getStartToCloseTimeout().toNanos();
-    this.entries = new AttemptEntries(action, attempt.call());
+    this.entries =
+        new AttemptEntries(
+            contract.name(),
+            attempt.call(),
+            DeclaredAction.ofTeam(contract).map(DeclaredAction::implementation));
   }
 
   /** Throws unless the handler may act. */

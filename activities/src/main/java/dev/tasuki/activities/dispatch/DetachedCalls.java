@@ -1,5 +1,6 @@
 package dev.tasuki.activities.dispatch;
 
+import dev.tasuki.activities.trust.ContractUse;
 import dev.tasuki.activity.ApprovedFacts;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.DetachedHandler;
@@ -9,6 +10,7 @@ import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.ActivityNames;
+import dev.tasuki.protocol.activity.Execution;
 import dev.tasuki.protocol.activity.ExecutionReport;
 import dev.tasuki.record.Mode;
 import dev.tasuki.values.message.Text;
@@ -27,6 +29,15 @@ final class DetachedCalls {
    */
   static boolean attends(String activity) {
     return ActivityNames.isFollow(activity) || ActivityNames.isRelease(activity);
+  }
+
+  static ContractUse use(String activity, ActionCall call) {
+    if (!attends(activity)) {
+      return ContractUse.CALL;
+    }
+    boolean stopping =
+        call.execution().filter(one -> one.stage() == Execution.Stage.STOPPING).isPresent();
+    return stopping || ActivityNames.isRelease(activity) ? ContractUse.STOP : ContractUse.FOLLOW;
   }
 
   <I extends Record> Object run(

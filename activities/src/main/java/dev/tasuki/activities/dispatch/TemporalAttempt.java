@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
@@ -20,6 +21,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An attempt that is valid for as long as Temporal considers it current. A separate timer sends
@@ -49,6 +52,9 @@ final class TemporalAttempt implements Attempt, AutoCloseable {
 
   /** Heartbeats go one at a time, so that an older one never overtakes what a fence reported. */
   private final ReentrantLock beating = new ReentrantLock();
+
+  /** The thread to interrupt when the attempt ends. It is guarded by its own monitor. */
+  private final AtomicReference<@Nullable Thread> blocked = new AtomicReference<>();
 
   private final AuditIds auditIds = new AuditIds();
 
@@ -172,6 +178,37 @@ final class TemporalAttempt implements Attempt, AutoCloseable {
     }
   }
 
+  /**
+   * Runs code that may block without calling {@link #pause}, and interrupts it if the attempt is
+   * cancelled or given up. If it had begun its change by then, its failure is an unknown outcome.
+   */
+  <T> T interruptibly(Supplier<T> work) {
+    blocked.set(Thread.currentThread());
+    try {
+      refuseIfEnded();
+      return work.get();
+    } catch (RuntimeException e) {
+      if (sent && standing.get() != Standing.CURRENT) {
+        throw new RunbookException(RunbookError.OUTCOME_UNKNOWN, Text.of("attempt.interrupted"), e);
+      }
+      refuseIfEnded();
+      throw e;
+    } finally {
+      synchronized (blocked) {
+        if (blocked.getAndSet(null) == null) {
+          // The interrupt was ours, and must not keep the outcome from being recorded.
+          var _ = Thread.interrupted();
+        }
+      }
+    }
+  }
+
+  private void interruptWork() {
+    synchronized (blocked) {
+      Optional.ofNullable(blocked.getAndSet(null)).ifPresent(Thread::interrupt);
+    }
+  }
+
   /** Whether a fence has let it pass, so that a change may be on its way. */
   boolean sent() {
     return sent;
@@ -213,6 +250,7 @@ final class TemporalAttempt implements Attempt, AutoCloseable {
       if (answer == Standing.CANCELLED || answer == Standing.GONE) {
         standing.compareAndSet(Standing.CURRENT, answer);
         over.countDown();
+        interruptWork();
       }
       return new Beat(answer, took);
     } finally {

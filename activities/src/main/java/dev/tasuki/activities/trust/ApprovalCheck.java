@@ -3,6 +3,7 @@ package dev.tasuki.activities.trust;
 import com.google.common.cache.CacheBuilder;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.catalogue.declared.DeclaredAction;
 import dev.tasuki.catalogue.kubernetes.traffic.TestConnection;
 import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.incidents.rule.IncidentSeverity;
@@ -220,7 +221,7 @@ final class ApprovalCheck {
 
   /**
    * Whether the step is covered as the handler really got it. If some inputs were not known yet,
-   * approvers may have seen no facts.
+   * approvers may have seen no facts, or only the implementation.
    */
   private static boolean coversStep(ActionCall call, String action, GateProof proof) {
     Predicate<SortedMap<String, Object>> coveredWith =
@@ -234,8 +235,12 @@ final class ApprovalCheck {
                     known(call, proof),
                     proof.deferred(),
                     facts));
-    return coveredWith.test(call.approvedFacts().orElseGet(TreeMap::new))
-        || (!proof.deferred().isEmpty() && coveredWith.test(new TreeMap<>()));
+    SortedMap<String, Object> approved = call.approvedFacts().orElseGet(TreeMap::new);
+    SortedMap<String, Object> implementation = new TreeMap<>(approved);
+    implementation.keySet().retainAll(Set.of(DeclaredAction.IMPLEMENTATION));
+    return coveredWith.test(approved)
+        || (!proof.deferred().isEmpty()
+            && (coveredWith.test(implementation) || coveredWith.test(new TreeMap<>())));
   }
 
   private static SortedMap<String, Object> known(ActionCall call, GateProof proof) {

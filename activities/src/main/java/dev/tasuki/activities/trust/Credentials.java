@@ -1,6 +1,7 @@
 package dev.tasuki.activities.trust;
 
 import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.trust.Proven;
@@ -23,6 +24,14 @@ public interface Credentials {
    *     NOT_ALLOWED}
    */
   Proven checkChange(ActionCall call, ContractFacts facts, Caller caller);
+
+  /**
+   * Checks that this worker's contract is compatible with the one that the run has pinned.
+   *
+   * @throws dev.tasuki.problem.RunbookException {@code CONTRACT_UNMET}
+   */
+  default void checkContract(
+      ActionCall call, ActionContract<?, ?> contract, ContractUse use, Caller caller) {}
 
   /** As {@link #checkRun}, for a call that must also be a step of the run's definition. */
   default Proven checkStep(ActionCall call, ContractFacts facts, Caller caller) {

@@ -1,6 +1,7 @@
 package dev.tasuki.activities.trust;
 
 import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.TargetKind;
@@ -95,6 +96,12 @@ public final class Trust implements Credentials {
   }
 
   @Override
+  public void checkContract(
+      ActionCall call, ActionContract<?, ?> contract, ContractUse use, Caller caller) {
+    PinnedContracts.checkDeclared(lineage.of(call, caller).runbook(), contract, use);
+  }
+
+  @Override
   public Proven checkStep(ActionCall call, ContractFacts facts, Caller caller) {
     WrittenStep.check(
         lineage.of(call, caller).runbook(), call, facts.action(), ChangedBy.of(call, verifier));
@@ -112,7 +119,7 @@ public final class Trust implements Credentials {
     ChangedBy changed = ChangedBy.of(call, verifier);
     WrittenStep written = WrittenStep.of(origin.runbook(), call, facts.action(), changed);
     if (facts.action().equals(HttpRequest.NAME)) {
-      PinnedRequest.check(
+      PinnedContracts.checkRequest(
           origin.runbook().facts(facts.action(), call.input()), facts, written.aside());
     }
     Risk risk = stricter(facts.risk(), stricter(written.risk(), call.risk()));

@@ -143,9 +143,14 @@ final class ManualCommands {
         contract.choose(step.with()) instanceof ContractFacts facts
             ? facts.inverse()
             : contract.inverse();
-    return inverse instanceof Inverse.ByAction by
-        ? lines(contract(by.action()), by.inputs(step.with()))
-        : List.of();
+    if (!(inverse instanceof Inverse.ByAction by)) {
+      return List.of();
+    }
+    SortedMap<String, Object> output = new TreeMap<>();
+    by.fromOutput()
+        .values()
+        .forEach(name -> output.put(name, "${steps." + step.name() + "." + name + "}"));
+    return lines(contract(by.action()), by.inputs(step.with(), output));
   }
 
   /** The bindings of the inside of a block. */

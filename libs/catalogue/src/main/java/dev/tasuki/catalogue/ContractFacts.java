@@ -44,9 +44,9 @@ public record ContractFacts(
     return value instanceof Map<?, ?> map ? Json.write(new TreeMap<>(map)) : value.toString();
   }
 
-  /** Whether a gate shows and binds the call: a change, or a read that has approval facts. */
+  /** Whether a gate shows and binds the call: a change, or a read with facts or detached work. */
   public boolean boundByApproval() {
-    return risk.changes() || !approvalFacts.isEmpty();
+    return risk.changes() || !approvalFacts.isEmpty() || repeat == Repeat.ATTACH;
   }
 
   /** Whether the action is a team's own, and not one that Tasuki ships. */

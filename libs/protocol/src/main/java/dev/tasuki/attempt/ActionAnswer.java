@@ -18,7 +18,7 @@ import java.util.TreeMap;
  *     encoded by {@link dev.tasuki.values.type.Kept}
  * @param changed false if the target was already in the desired state; such a step is not undone
  * @param kept whether the output was reduced by its {@link Keeping}
- * @param flaw why reducing the output failed; if present, there is no output
+ * @param flaw why reducing the output failed; if present, the output has only what an undo needs
  * @param evidence the digest of the stored evidence: {@code sha256:} and 64 hexadecimal digits
  * @param auditIds the ids of its first 500 change requests in the target's audit log
  * @param next the results of those {@link ActionCall#next} reads that were done, in order
@@ -77,8 +77,14 @@ public record ActionAnswer(
 
   /** The action came to its end, and nothing can be kept of its answer. */
   public static ActionAnswer flawed(Text flaw, boolean changed) {
+    return flawed(flaw, new TreeMap<>(), changed);
+  }
+
+  /** The same, with the part of the answer that its undo needs. */
+  public static ActionAnswer flawed(
+      Text flaw, SortedMap<String, Object> essential, boolean changed) {
     return new ActionAnswer(
-        new TreeMap<>(),
+        essential,
         changed,
         true,
         Optional.of(flaw.english()),

@@ -144,6 +144,8 @@ public enum RunbookError {
   SWITCH_REFUSED(
       "TSK341", REFUSED, "It is already paused, resumed or closed, or the command is too old."),
   UNDO_ASKED("TSK342", REFUSED, "This undo can itself do harm, so a responder has to request it."),
+  UNDO_VALUES_UNKNOWN(
+      "TSK344", REFUSED, "An undo needs an output of its change, and that output is not known."),
   SYSTEM_MISSING(
       "TSK345",
       REFUSED,
@@ -196,6 +198,10 @@ public enum RunbookError {
   SCRIPT_FAILED(
       "TSK433", REFUSED, "The script or workflow ran and failed; it may have changed things."),
   SCRIPT_RUNNING("TSK434", UNKNOWN_OUTCOME, "The script or workflow may still be running."),
+  CONTRACT_UNMET(
+      "TSK438",
+      REFUSED,
+      "The worker lacks the action in the form that the run has pinned; nothing was changed."),
   NOT_LISTED(
       "TSK427",
       REFUSED,

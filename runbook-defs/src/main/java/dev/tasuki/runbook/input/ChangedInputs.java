@@ -5,13 +5,16 @@ import dev.tasuki.catalogue.Catalogue;
 import dev.tasuki.catalogue.Choice;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.ContractSchema;
+import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.catalogue.script.ScriptRules;
+import dev.tasuki.runbook.pinned.ActionFacts;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -65,26 +68,44 @@ public final class ChangedInputs {
       return List.of(Text.of("retry.unknown-action", action));
     }
     return switch (contract.get().choose(input)) {
-      case ContractFacts facts -> complaints(facts, input, changes);
+      case ContractFacts facts ->
+          complaints(action, facts.schema().inputs(), facts.constants().keySet(), input, changes);
       case Choice.Missing missing -> List.of(missing.text());
       case Choice.Unknown unknown -> List.of(unknown.text());
     };
   }
 
+  /** The same for workflow code, which knows only pinned contracts and those of its own release. */
+  public static List<Text> complaintsInRun(
+      ActionFacts facts, SortedMap<String, Object> input, SortedMap<String, Object> changes) {
+    return facts
+        .declared()
+        .map(pinned -> complaints(facts.name(), pinned.inputs(), Set.of(), input, changes))
+        .orElseGet(
+            () ->
+                new ChangedInputs(StandardCatalogue.get())
+                    .complaints(facts.name(), input, changes));
+  }
+
   private static List<Text> complaints(
-      ContractFacts facts, SortedMap<String, Object> before, SortedMap<String, Object> changes) {
+      String action,
+      List<ContractSchema.Input> inputs,
+      Set<String> constants,
+      SortedMap<String, Object> before,
+      SortedMap<String, Object> changes) {
     List<Text> complaints = new ArrayList<>();
-    List<String> names = facts.schema().inputs().stream().map(ContractSchema.Input::name).toList();
+    List<String> names = inputs.stream().map(ContractSchema.Input::name).toList();
     changes.forEach(
         (name, value) -> {
-          Optional<ContractSchema.Input> input = facts.schema().input(name);
+          Optional<ContractSchema.Input> input =
+              inputs.stream().filter(one -> one.name().equals(name)).findFirst();
           if (input.isEmpty()) {
             complaints.add(
-                Text.of("retry.unknown-input", facts.action(), InputFit.shown(name))
+                Text.of("retry.unknown-input", action, InputFit.shown(name))
                     .then(NearestName.hint(name, names, Text.of("known.inputs"))));
-          } else if (input.get().constant() || facts.constants().containsKey(name)) {
+          } else if (input.get().constant() || constants.contains(name)) {
             complaints.add(Text.of("retry.constant-input", name));
-          } else if (ScriptRules.applyTo(facts.action())
+          } else if (ScriptRules.applyTo(action)
               && before.get(name) instanceof Map
               && !ScriptRules.sameNames(name, before, changes)) {
             complaints.add(Text.of("script-step.retry.names", name));

@@ -21,6 +21,7 @@ import java.util.Optional;
  * @param chosenBy constant inputs by whose values the facts differ; these here then hold for what
  *     is not known more exactly, and {@link PinnedRunbook#facts(String, java.util.SortedMap)} finds
  *     those of a call
+ * @param declared present for an action of a plug-in, and for a team's workflow
  */
 @LeavesOutEmpty
 public record ActionFacts(
@@ -37,16 +38,51 @@ public record ActionFacts(
     List<String> targetFields,
     List<String> approvalFacts,
     ValueType output,
-    List<String> chosenBy) {
+    List<String> chosenBy,
+    Optional<PinnedContract> declared) {
   public ActionFacts {
     targetFields = List.copyOf(targetFields);
     approvalFacts = List.copyOf(approvalFacts);
     chosenBy = List.copyOf(chosenBy);
   }
 
+  /** The facts of an action that is built into the worker. */
+  public ActionFacts(
+      String name,
+      Risk risk,
+      Repeat repeat,
+      Duration attempt,
+      Duration heartbeat,
+      Duration total,
+      Duration settle,
+      Optional<Duration> token,
+      Inverse inverse,
+      Fidelity dryRun,
+      List<String> targetFields,
+      List<String> approvalFacts,
+      ValueType output,
+      List<String> chosenBy) {
+    this(
+        name,
+        risk,
+        repeat,
+        attempt,
+        heartbeat,
+        total,
+        settle,
+        token,
+        inverse,
+        dryRun,
+        targetFields,
+        approvalFacts,
+        output,
+        chosenBy,
+        Optional.empty());
+  }
+
   /** See {@link ContractFacts#boundByApproval}. */
   public boolean boundByApproval() {
-    return risk.changes() || !approvalFacts.isEmpty();
+    return risk.changes() || !approvalFacts.isEmpty() || repeat == Repeat.ATTACH;
   }
 
   /** What a run keeps of a contract. */

@@ -5,6 +5,7 @@ import dev.tasuki.catalogue.Catalogue;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.ContractSchema;
 import dev.tasuki.catalogue.Inverse;
+import dev.tasuki.catalogue.declared.DeclaredAction;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -71,7 +72,8 @@ public final class PinnedActions {
         schema.targetFields(),
         contract.approvalFacts(),
         schema.output(),
-        contract.variants().deciding());
+        contract.variants().deciding(),
+        DeclaredAction.ofTeam(contract).map(PinnedContract::of));
   }
 
   /** What the contracts say of these calls. */

@@ -137,6 +137,9 @@ final class SimulatedHandlers implements DynamicActivity {
   }
 
   private Object action(String name, ActionCall call) {
+    if (ActivityNames.isIdentify(name)) {
+      return new Look(new TreeMap<>(), List.of(), Fidelity.NONE);
+    }
     ActionFacts facts = runbook.facts(ActivityNames.actionOf(name), call.input());
     List<Text> refused = new GivenInputs(catalogue).complaints(facts.name(), call.input());
     if (!refused.isEmpty()) {

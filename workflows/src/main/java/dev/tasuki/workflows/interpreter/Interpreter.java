@@ -1,10 +1,8 @@
 package dev.tasuki.workflows.interpreter;
 
 import dev.tasuki.attempt.RunReference;
-import dev.tasuki.catalogue.Catalogue;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.Lineage;
-import dev.tasuki.runbook.input.ChangedInputs;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.signed.AnswerRecord;
 import dev.tasuki.runs.signed.CommandRecord;
@@ -180,8 +178,8 @@ public final class Interpreter {
    * Whether the inputs that a command changes fit the action; only for a command that is new, since
    * another release may say something else.
    */
-  public void checkInputs(CommandRecord command, Catalogue catalogue) {
-    heldSteps.checkInputs(command, new ChangedInputs(catalogue));
+  public void checkInputs(CommandRecord command) {
+    heldSteps.checkInputs(command);
   }
 
   /** Whether an answer to a form may be taken. */

@@ -3,7 +3,6 @@ package dev.tasuki.workflows.run;
 import static dev.tasuki.workflows.handler.InWorkflow.allowed;
 import static dev.tasuki.workflows.handler.InWorkflow.now;
 
-import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.LiveLine;
 import dev.tasuki.protocol.lock.LockUpdate;
@@ -116,7 +115,7 @@ final class RunHandlers implements RunOperations {
         () -> {
           CommandRecord body = signatures.verified(command);
           interpreter.check(body);
-          interpreter.checkInputs(body, StandardCatalogue.get());
+          interpreter.checkInputs(body);
         });
   }
 

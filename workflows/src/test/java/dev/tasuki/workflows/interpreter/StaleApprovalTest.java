@@ -8,7 +8,9 @@ import static dev.tasuki.workflows.interpreter.Seen.covers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.attempt.Look;
 import dev.tasuki.attempt.ProbeAnswer;
+import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.systems.DoTask;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.approval.GateStep;
@@ -16,10 +18,37 @@ import dev.tasuki.runs.view.RunState;
 import dev.tasuki.workflows.interpreter.protocol.CallKind;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** What runs is what was approved, or it is asked again, by either way a difference is found. */
 final class StaleApprovalTest {
+  @Test
+  void aStepWhosePreviewEndsAfterAParallelOneHasVoidedTheApprovalWaitsToo() {
+    World world =
+        World.of(
+                SampleRunbooks.gatedGroup(
+                    "act",
+                    SampleRunbooks.action("seen", "look"),
+                    SampleSteps.together(
+                        "both",
+                        SampleRunbooks.with(
+                            SampleRunbooks.action("late", "cordon"), "node", "${steps.seen.node}"),
+                        SampleRunbooks.action("drain", "drain"))))
+            .says("look", "node", "n2")
+            .hangs("cordon/look")
+            .refuses("drain", RunbookError.APPROVAL_STALE, "it differs")
+            .go()
+            .approve(World.HANAKO)
+            .askedAt("act", 2);
+
+    world.endsWith(
+        "cordon/look", new Look(new TreeMap<>(Map.of("uid", "u1")), List.of(), Fidelity.FULL));
+
+    world.hasRan("drain").approve(World.HANAKO).hasRan("drain", "late", "drain");
+  }
+
   private static final String SAID =
       "drain did not act, since it is not as it was approved: uid: was \"u1\", is \"u2\"";
 

@@ -46,7 +46,7 @@ public record DeclaredAction(
     ActionOrigin origin,
     SortedMap<String, String> japanese) {
   /** The approval fact whose value is {@link #implementation}. */
-  public static final String IMPLEMENTATION = "implementation";
+  public static final String IMPLEMENTATION = "tasuki.implementation";
 
   private static final int LONGEST_NAME = 100;
   private static final String PART = "[a-z][a-z0-9]*(?:-[a-z0-9]+)*";
@@ -110,6 +110,11 @@ public record DeclaredAction(
     return contract.variants().source() instanceof Declaration declaration
         ? Optional.of(declaration.action())
         : Optional.empty();
+  }
+
+  /** The same for a plug-in or a workflow only, whose version can differ from Tasuki's own. */
+  public static Optional<DeclaredAction> ofTeam(ActionContract<?, ?> contract) {
+    return of(contract).filter(action -> !(action.origin instanceof ActionOrigin.Bundled));
   }
 
   /** Whether this has the form of an action's name, such as {@code flags.set}. */

@@ -78,6 +78,7 @@ public final class ActivityNames {
   public static final String INCIDENT_PAGES = "tasuki.incident-pages";
 
   private static final String LOOK = "/look";
+  private static final String IDENTIFY = "/identify";
   private static final String PROBE = "/probe";
   private static final String RESERVE = "/reserve";
   private static final String FOLLOW = "/follow";
@@ -88,6 +89,14 @@ public final class ActivityNames {
   /** Takes an {@link ActionCall}, answers a {@link Look}; changes nothing. */
   public static String lookOf(String action) {
     return action + LOOK;
+  }
+
+  /**
+   * Takes an {@link ActionCall} of a declared action whose inputs are incomplete, and answers a
+   * {@link Look} that only names the implementation. No handler is called.
+   */
+  public static String identifyOf(String action) {
+    return action + IDENTIFY;
   }
 
   /**
@@ -120,6 +129,10 @@ public final class ActivityNames {
 
   public static boolean isLook(String activity) {
     return activity.endsWith(LOOK);
+  }
+
+  public static boolean isIdentify(String activity) {
+    return activity.endsWith(IDENTIFY);
   }
 
   public static boolean isProbe(String activity) {

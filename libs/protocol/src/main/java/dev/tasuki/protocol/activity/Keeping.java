@@ -1,5 +1,6 @@
 package dev.tasuki.protocol.activity;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.runbook.expression.Bindings;
 import dev.tasuki.runbook.expression.Expressions;
@@ -7,6 +8,7 @@ import dev.tasuki.values.type.Kept;
 import dev.tasuki.values.type.ValueType;
 import dev.tasuki.values.type.Values;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -19,14 +21,38 @@ import java.util.TreeMap;
  * @param variables the values other than {@code result} that the expressions read, encoded by
  *     {@link Kept}; {@code now} is the start of the attempt
  * @param evidence the title under which the input and the full result are stored as evidence
+ * @param forUndo the fields that the step's undo takes, which are kept in any case
  */
 public record Keeping(
     SortedMap<String, Expression> keep,
     SortedMap<String, Object> variables,
-    Optional<String> evidence) {
+    Optional<String> evidence,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> forUndo) {
+  /** The key of the {@link #forUndo} fields in a reduced answer. They stay plain JSON. */
+  public static final String FOR_UNDO = "$undo";
+
   public Keeping {
     keep = Collections.unmodifiableSortedMap(new TreeMap<>(keep));
     variables = Collections.unmodifiableSortedMap(new TreeMap<>(variables));
+    forUndo = List.copyOf(forUndo);
+  }
+
+  public Keeping(
+      SortedMap<String, Expression> keep,
+      SortedMap<String, Object> variables,
+      Optional<String> evidence) {
+    this(keep, variables, evidence, List.of());
+  }
+
+  /** What is kept of an answer even if an expression fails. */
+  public SortedMap<String, Object> essential(SortedMap<String, Object> answer) {
+    SortedMap<String, Object> kept = new TreeMap<>();
+    if (!forUndo.isEmpty()) {
+      SortedMap<String, Object> fields = new TreeMap<>(answer);
+      fields.keySet().retainAll(forUndo);
+      kept.put(FOR_UNDO, fields);
+    }
+    return kept;
   }
 
   /**
@@ -41,7 +67,7 @@ public record Keeping(
     variables.forEach((name, value) -> bound.put(name, Kept.read(value)));
     bound.put("result", Values.fromJson(answer, type));
     Bindings bindings = new Bindings(bound);
-    SortedMap<String, Object> kept = new TreeMap<>();
+    SortedMap<String, Object> kept = essential(answer);
     keep.forEach(
         (name, value) -> kept.put(name, Kept.write(Expressions.evaluate(value, bindings))));
     return kept;

@@ -16,8 +16,8 @@ import java.util.regex.Pattern;
  * @param path of the step
  * @param input what is known of it when the gate opens
  * @param deferred inputs that depend on a step inside: name → expression as text
- * @param facts the approval facts; empty while an input is deferred, since nothing was looked at,
- *     and for what takes back or comes finally
+ * @param facts the approval facts; at most the implementation while an input is deferred, and empty
+ *     for an undo or {@code finally} step
  */
 public record GateStep(
     String path,

@@ -16,8 +16,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 
-/** The entries that a worker makes of one call of a handler. */
-public record AttemptEntries(String action, ActionCall call) {
+/**
+ * The entries that a worker makes of one call of a handler.
+ *
+ * @param implementation the jar or declaration of a team's action, with its digest
+ */
+public record AttemptEntries(String action, ActionCall call, Optional<String> implementation) {
+  public AttemptEntries(String action, ActionCall call) {
+    this(action, call, Optional.empty());
+  }
+
   /** Before a change, with the users whose signatures the worker verified. */
   public JournalEntry intent(String requester, List<String> approvers) {
     Map<String, Object> details =
@@ -115,6 +123,7 @@ public record AttemptEntries(String action, ActionCall call) {
   private JournalEntry entry(String id, String kind, String text, Map<String, Object> own) {
     SortedMap<String, Object> details = new TreeMap<>(own);
     details.putAll(Map.of("action", action, "token", call.token(), "attempt", call.attempt()));
+    implementation.ifPresent(name -> details.put("implementation", name));
     return new JournalEntry(
         id,
         kind,

@@ -1,5 +1,6 @@
 package dev.tasuki.runs.view;
 
+import dev.tasuki.problem.RunbookError;
 import dev.tasuki.record.Mode;
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.runs.view.parts.AskedField;
@@ -130,7 +131,13 @@ final class NextCommand {
       case "retry" ->
           held.changeable().isEmpty()
               ? List.of(start)
-              : List.of(start, start + " --input NAME=VALUE");
+              : held.code().equals(RunbookError.UNDO_VALUES_UNKNOWN.id())
+                  ? List.of(
+                      start
+                          + " --input "
+                          + String.join("=VALUE --input ", held.changeable())
+                          + "=VALUE")
+                  : List.of(start, start + " --input NAME=VALUE");
       case "abort" ->
           view.changes().isEmpty()
               ? List.of(start + " --reason TEXT")

@@ -1,5 +1,6 @@
 package dev.tasuki.runs.view;
 
+import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.runs.view.TextColumns.Cell;
 import dev.tasuki.runs.view.asked.AskedCard;
@@ -94,7 +95,8 @@ final class WaitText {
    * description.
    */
   private String meaning(HeldStep held, HeldCard.Way way, String command) {
-    if (command.contains(" --input ")) {
+    if (command.contains(" --input ")
+        && !held.code().equals(RunbookError.UNDO_VALUES_UNKNOWN.id())) {
       return Text.of("view.way.retry.input", String.join(", ", held.changeable())).in(language);
     }
     if (command.contains(" --undo ")) {

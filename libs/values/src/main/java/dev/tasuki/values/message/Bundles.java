@@ -94,6 +94,7 @@ final class Bundles {
           "gitops",
           "kubeconfig",
           "plugin-code",
+          "pinned",
           "script-pods",
           "script-output",
           "script-shell",

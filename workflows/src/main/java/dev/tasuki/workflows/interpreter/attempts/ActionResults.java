@@ -5,6 +5,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.EvidenceReference;
 import dev.tasuki.protocol.activity.EvidenceRequest;
+import dev.tasuki.protocol.activity.Keeping;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Until;
 import dev.tasuki.runbook.expression.Expressions;
@@ -22,6 +23,7 @@ import dev.tasuki.workflows.interpreter.state.StepMemory;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** What follows an answer: {@code keep}, {@code until} and evidence. */
@@ -35,6 +37,7 @@ final class ActionResults {
   void answered(Node node, ActionAnswer answer) {
     StepMemory step = run.step(node);
     step.output = Optional.of(answer.kept() ? new TreeMap<>() : answer.output());
+    run.undoValues.answered(node, answer);
     step.sealed = answer.evidence();
     step.changed =
         answer.changed()
@@ -139,16 +142,24 @@ final class ActionResults {
       return;
     }
     if (answer.kept()) {
-      step.value = Optional.of(answer.output());
+      step.value = Optional.of(named(answer.output()));
       return;
     }
     // Reduced here where a handler could not, such as a change whose evidence is still to be
     // stored.
     step.value =
-        run.scope.keeping(node).map(k -> k.reduce(answer.output(), run.facts(node).output()));
+        run.scope
+            .keeping(node)
+            .map(k -> named(k.reduce(answer.output(), run.facts(node).output())));
     if (action.evidence().isEmpty()) {
       step.output = Optional.of(new TreeMap<>());
     }
+  }
+
+  private static SortedMap<String, Object> named(SortedMap<String, Object> kept) {
+    SortedMap<String, Object> named = new TreeMap<>(kept);
+    named.remove(Keeping.FOR_UNDO);
+    return named;
   }
 
   private void checkUntil(Node node, StepMemory step, Until until) {

@@ -180,6 +180,9 @@ final class Actions {
     if (changes && !node.aside() && run.start.body().mode() != Mode.DIAGNOSE) {
       run.registerUndo(node);
     }
+    if (run.tree.declared(node) && !step.unknown) {
+      step.untouchedBefore = !step.began;
+    }
     step.attempts++;
     step.attempt++;
     if (step.attempt == 1 || step.tokenSince.isEmpty()) {

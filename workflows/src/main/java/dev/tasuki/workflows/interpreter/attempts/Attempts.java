@@ -28,6 +28,7 @@ public final class Attempts {
   private final ActionResults results;
   private final Resets resets;
   private final LostAttempts lost;
+  private final FailedAttempts failedAttempts;
   private final Executions executions;
 
   public Attempts(Run run, Gatekeeper gates, Guards guards, Locks locks, Forms forms) {
@@ -37,8 +38,7 @@ public final class Attempts {
     this.results = new ActionResults(run);
     this.resets = new Resets(run, gates, locks);
     this.lost = new LostAttempts(run, actions, results, resets);
-    FailedAttempts failedAttempts =
-        new FailedAttempts(run, gates, actions, lost, resets, standstills);
+    this.failedAttempts = new FailedAttempts(run, gates, actions, lost, resets, standstills);
     this.executions = new Executions(run, results, failedAttempts, standstills);
     Receivers on = run.receivers;
     on.call(
@@ -99,7 +99,7 @@ public final class Attempts {
     if (run.step(node).execution.isPresent()) {
       executions.attachAgain(node);
     } else {
-      lost.ordered(node);
+      failedAttempts.repeatOrdered(node);
     }
   }
 

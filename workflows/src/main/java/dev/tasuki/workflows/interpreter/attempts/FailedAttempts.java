@@ -98,7 +98,7 @@ final class FailedAttempts {
     }
     // This attempt had no effect, but an earlier one that was retried without a probe may have.
     boolean doubt = step.unknown;
-    boolean blind = run.facts(node).repeat() == Repeat.SAFE;
+    boolean blind = run.facts(node).repeat() == Repeat.SAFE && !run.tree.declared(node);
     if (run.ends.stopping(node)) {
       atRest(node, failure);
       return;
@@ -125,11 +125,34 @@ final class FailedAttempts {
       }
     }
     if (doubt) {
+
       doubted(node, failure);
     } else if (failure.code() == RunbookError.STEP_LATE) {
       run.ends.late(node, failure.message());
     } else {
       run.ends.fail(node, failure);
+    }
+  }
+
+  /**
+   * Handles a responder's retry of a lost attempt. If its repeat was refused for a stale approval,
+   * approvers are asked first. The step keeps its token, and its outcome stays unknown.
+   */
+  void repeatOrdered(Node node) {
+    StepMemory step = run.step(node);
+    Repeat repeat = run.facts(node).repeat();
+    Optional<Node> gate = node.gatekeeper().filter(_ -> !node.aside());
+    if (run.inDoubt(node)
+        && (repeat == Repeat.SAFE || repeat == Repeat.TOKEN)
+        && step.failure.equals(Optional.of(RunbookError.APPROVAL_STALE))
+        && gate.isPresent()) {
+      step.deadline = Optional.empty();
+      gates.ask(
+          gate.get(),
+          node,
+          List.of(Text.of("approval.repeat-in-doubt", run.templates.label(node))));
+    } else {
+      lost.ordered(node);
     }
   }
 
@@ -181,6 +204,10 @@ final class FailedAttempts {
 
   private void neverStarted(Node node) {
     StepMemory step = run.step(node);
+    if (run.ends.stopping(node) && run.inDoubt(node)) {
+      lost.askWhatHappened(node, Text.of("attempt.lost"));
+      return;
+    }
     if (run.ends.stopping(node)) {
       run.ends.stopped(node, Text.of("attempt.never-started"));
       return;

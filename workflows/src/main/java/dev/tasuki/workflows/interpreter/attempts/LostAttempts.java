@@ -2,6 +2,7 @@ package dev.tasuki.workflows.interpreter.attempts;
 
 import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.attempt.ProbeAnswer;
+import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.ActivityNames;
 import dev.tasuki.runbook.definition.Probe;
@@ -17,6 +18,7 @@ import dev.tasuki.workflows.interpreter.protocol.CallFailure;
 import dev.tasuki.workflows.interpreter.protocol.CallKind;
 import dev.tasuki.workflows.interpreter.state.Purpose;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -25,6 +27,14 @@ import java.util.TreeMap;
  * Once a lost attempt has settled: repeats it, probes, or asks responders, as its action declares.
  */
 final class LostAttempts {
+  /** The failures of a probe that no suitable plug-in was there to run. */
+  private static final List<RunbookError> NEVER_PROBED =
+      List.of(
+          RunbookError.CONTRACT_UNMET,
+          RunbookError.ACTION_UNKNOWN,
+          RunbookError.ACTION_WITHOUT_HAND,
+          RunbookError.NO_WORKER);
+
   private final Run run;
   private final Actions actions;
   private final ActionResults results;
@@ -39,6 +49,7 @@ final class LostAttempts {
 
   void settled(Node node) {
     StepMemory step = run.step(node);
+    step.probeOwed = false;
     if (node.action().probe().isPresent()) {
       try {
         probe(node, step, node.action().probe().get());
@@ -129,6 +140,8 @@ final class LostAttempts {
           Expressions.test(probe.happened(), run.scope.of(node).with("result", result));
       if (happened) {
         results.answered(node, new ActionAnswer(new TreeMap<>(), true));
+        // The runbook's probe does not recover the output.
+        run.step(node).forUndo = Optional.empty();
       } else {
         didNotHappen(node, Text.of("part.does-not-hold", probe.happened().text()));
       }
@@ -144,6 +157,10 @@ final class LostAttempts {
   void ordered(Node node) {
     StepMemory step = run.step(node);
     step.deadline = Optional.empty();
+    if (step.probeOwed) {
+      settled(node);
+      return;
+    }
     if (step.reset.isPresent()) {
       resets.cleared(node);
       return;
@@ -177,9 +194,7 @@ final class LostAttempts {
   private void didNotHappen(Node node, Text because) {
     StepMemory step = run.step(node);
     step.unknown = false;
-    if (step.attempts == 1) {
-      step.began = false;
-    }
+    step.ruleOutLostAttempt();
     if (run.ends.stopping(node)) {
       run.ends.stopped(node, Text.of("lost-attempt.did-not-happen", because));
     } else if (step.reset.isPresent()) {
@@ -190,7 +205,18 @@ final class LostAttempts {
   }
 
   void probeFailed(Node node, CallFailure failure) {
-    askWhatHappened(node, Text.of("lost-attempt.probe-failed", failure.message()));
+    ActionFacts prober =
+        node.action()
+            .probe()
+            .map(own -> run.runbook.facts(own.action(), own.with()))
+            .orElseGet(() -> run.facts(node));
+    boolean owed = prober.declared().isPresent() && NEVER_PROBED.contains(failure.code());
+    run.step(node).probeOwed = owed;
+    askWhatHappened(
+        node,
+        owed
+            ? Text.of("lost-attempt.probe-owed", failure.message())
+            : Text.of("lost-attempt.probe-failed", failure.message()));
   }
 
   void askWhatHappened(Node node, Text because) {

@@ -6,7 +6,6 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.ActivityNames;
 import dev.tasuki.protocol.activity.TargetRequest;
 import dev.tasuki.protocol.approval.GateProof;
-import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runs.signed.CommandRecord;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.workflows.interpreter.protocol.CallKind;
@@ -134,12 +133,21 @@ public final class ActionCalls {
   }
 
   public String look(Purpose purpose, String owner, Node node, SortedMap<String, Object> input) {
-    Step.Action action = node.action();
+    return preview(purpose, owner, node, input, ActivityNames.lookOf(node.action().action()));
+  }
+
+  /** Asks for a gate which implementation would run a step that cannot be previewed yet. */
+  public void identify(String gate, Node node, SortedMap<String, Object> input) {
+    preview(Purpose.GATE_LOOK, gate, node, input, ActivityNames.identifyOf(node.action().action()));
+  }
+
+  private String preview(
+      Purpose purpose, String owner, Node node, SortedMap<String, Object> input, String activity) {
     return run.call(
         owner,
         purpose,
         node.path,
-        ActivityNames.lookOf(action.action()),
+        activity,
         CallKind.LOOK,
         // A preview sees what is there now, whatever an attempt before it ran on.
         of(node, input, run.step(node), Optional.empty()),

@@ -49,6 +49,7 @@ public final class Run extends Outbox {
   public final StepTemplates templates;
   public final DryRun dryRun;
   public final ActionCalls calls;
+  public final UndoValues undoValues;
   public final StepEnds ends;
   public final ResultReaders readers;
   public final Clicks clicks;
@@ -78,6 +79,7 @@ public final class Run extends Outbox {
     this.dryRun = new DryRun(this);
     this.calls = new ActionCalls(this);
     this.ends = new StepEnds(this);
+    this.undoValues = new UndoValues(this);
     this.readers = new ResultReaders(this);
     this.clicks = new Clicks(this);
     this.receivers = new Receivers(this);
@@ -210,6 +212,14 @@ public final class Run extends Outbox {
   public void registerUndo(Node node) {
     UndoState state = node.undo.isEmpty() ? UndoState.NONE : UndoState.REGISTERED;
     memory.push(RunMemory.Undoable.Kind.UNDO, node.path, state);
+  }
+
+  /**
+   * Whether a lost attempt of a declared action is still unresolved. Its repeat can be held up by a
+   * missing jar or a new approval request, and none of that may end the doubt.
+   */
+  public boolean inDoubt(Node node) {
+    return step(node).unknown && tree.declared(node);
   }
 
   /** The stack entry of the step's {@code finally}, if any. */

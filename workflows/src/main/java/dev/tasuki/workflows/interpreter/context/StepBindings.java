@@ -191,7 +191,12 @@ public final class StepBindings {
       return Optional.empty();
     }
     Optional<String> evidence = action.evidence().map(_ -> title(node));
-    return Optional.of(new Keeping(action.keep(), read(node, action.keep().values()), evidence));
+    return Optional.of(
+        new Keeping(
+            action.keep(),
+            read(node, action.keep().values()),
+            evidence,
+            run.undoValues.outputs(node)));
   }
 
   /** Under which the evidence of a step is sealed. */

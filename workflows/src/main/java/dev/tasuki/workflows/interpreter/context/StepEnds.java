@@ -37,6 +37,7 @@ public final class StepEnds {
       run.over(node, step.began ? StepState.FAILED : StepState.NOT_RUN, detail);
       return;
     }
+    run.undoValues.beforeAnotherChange(node);
     step.backToStart();
     step.say(Run.cut(detail, 300));
     step.hold = Optional.empty();
@@ -90,6 +91,10 @@ public final class StepEnds {
   public void fail(Node node, RunbookError code, Text why, StepState state) {
     run.begin(node);
     run.step(node).code = Optional.of(code);
+    if (run.inDoubt(node)) {
+      askWhatHappened(node, Text.of("attempt.lost-then-failed", code.id(), why));
+      return;
+    }
     Text coded = Text.join(" ", code.id(), why);
     if (node.aside()) {
       run.over(node, state, coded);
@@ -112,7 +117,8 @@ public final class StepEnds {
   }
 
   /** Parks the step until a person says how to go on. */
-  public void hold(Node node, Hold.Kind kind, RunbookError code, Text why, boolean unknown) {
+  public void hold(Node node, Hold.Kind kind, RunbookError code, Text why, boolean outcomeUnknown) {
+    boolean unknown = outcomeUnknown || run.inDoubt(node);
     if (run.dryRun.on()) {
       // Nobody is asked to help a dry run on; it says what is wrong and ends.
       run.over(node, StepState.FAILED, why);

@@ -23,7 +23,7 @@ public final class StepTemplates {
   /** Inputs rendered, with those that responders changed; absent optionals left out. */
   public SortedMap<String, Object> inputs(Node node, SortedMap<String, Object> with) {
     if (node.role == Node.Role.INVERSE) {
-      return run.tree.inverse(node).inputs(run.step(node.origin.orElseThrow()).input);
+      return run.undoValues.inputs(node);
     }
     SortedMap<String, Object> changed = run.step(node).changed();
     SortedMap<String, Object> written = new TreeMap<>(with);

@@ -172,6 +172,16 @@ public final class StepTree {
     return node.step instanceof Step.Action && facts(node).repeat() == Repeat.ATTACH;
   }
 
+  /** Whether the step calls an action of a plug-in, or a team's workflow. */
+  public boolean declared(Node node) {
+    return node.step instanceof Step.Action && facts(node).declared().isPresent();
+  }
+
+  /** Whether the step runs a script. */
+  public boolean script(Node node) {
+    return detached(node) && !declared(node);
+  }
+
   /** Whether a gate around the step covers it: it changes something, or runs a team's code. */
   public boolean approvable(Node node) {
     return changes(node) || (detached(node) && node.role != Node.Role.GUARD);

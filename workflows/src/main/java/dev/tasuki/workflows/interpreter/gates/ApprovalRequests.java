@@ -155,9 +155,13 @@ final class ApprovalRequests {
     }
     gate.risk = risk.word();
     for (GateMemory.Part part : gate.parts) {
+      Node covered = run.tree.node(part.path());
       if (canPreview(part) && !part.looked()) {
         gate.awaited.add(part.path());
-        run.calls.look(Purpose.GATE_LOOK, node.path, run.tree.node(part.path()), part.input());
+        run.calls.look(Purpose.GATE_LOOK, node.path, covered, part.input());
+      } else if (!part.looked() && run.tree.declared(covered)) {
+        gate.awaited.add(part.path());
+        run.calls.identify(node.path, covered, part.input());
       }
     }
     run.call(
@@ -177,7 +181,7 @@ final class ApprovalRequests {
   /** The facts of a script are its place and identity, which do not depend on its variables. */
   private boolean canPreview(GateMemory.Part part) {
     Node node = run.tree.node(part.path());
-    return run.tree.detached(node)
+    return run.tree.script(node)
         ? Collections.disjoint(part.deferred().keySet(), run.facts(node).targetFields())
         : part.deferred().isEmpty();
   }
@@ -247,7 +251,7 @@ final class ApprovalRequests {
                     part.input(),
                     part.deferred(),
                     facts,
-                    true)
+                    canPreview(part))
                 : part);
     gate.awaited.remove(path);
     open(node);

@@ -15,6 +15,7 @@ import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.state.GateMemory;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -131,7 +132,10 @@ final class Approvals {
 
   SortedMap<String, Object> approvalFacts(Node node, Look look) {
     SortedMap<String, Object> facts = new TreeMap<>(look.facts());
-    facts.keySet().retainAll(run.facts(node).approvalFacts());
+    // A new version of a plug-in may rest on other facts than the pinned one.
+    if (!run.tree.declared(node)) {
+      facts.keySet().retainAll(run.facts(node).approvalFacts());
+    }
     return facts;
   }
 
@@ -198,10 +202,18 @@ final class Approvals {
     GateMemory.Part part = approved.get();
     SortedMap<String, Object> checked = new TreeMap<>(input);
     checked.keySet().removeAll(part.deferred().keySet());
+    if (run.memory.follows(RuleChange.REPLACED_EXPRESSION_IS_APPROVED_AGAIN)) {
+      checked.putAll(run.step(node).changed());
+    }
     List<Text> differences = new ArrayList<>(compare(node.path, part.input(), checked));
     differences.addAll(changedVariables(part, input));
-    if (look.isPresent() && part.looked()) {
-      FactChange.between(part.facts(), approvalFacts(node, look.get()))
+    if (look.isPresent()) {
+      SortedMap<String, Object> found = approvalFacts(node, look.get());
+      if (!part.looked()) {
+        // Without a preview, approvers saw at most the implementation.
+        found.keySet().retainAll(part.facts().keySet());
+      }
+      FactChange.between(part.facts(), found)
           .forEach(change -> differences.add(change.inWords(node.path + " ", 200)));
     }
     return differences;

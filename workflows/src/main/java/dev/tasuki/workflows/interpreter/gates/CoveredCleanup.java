@@ -158,6 +158,13 @@ final class CoveredCleanup {
                 deferred.put(first(to), expression);
               }
             });
+    inverse
+        .fromOutput()
+        .forEach(
+            (to, from) -> {
+              known.remove(to);
+              deferred.put(to, "output." + from);
+            });
     return new GateMemory.Aside(node.path, "undo", inverse.action(), node.path, known, deferred);
   }
 

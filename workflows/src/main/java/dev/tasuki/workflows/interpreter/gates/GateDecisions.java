@@ -4,6 +4,7 @@ import dev.tasuki.catalogue.Risk;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.policy.Quorum;
+import dev.tasuki.runbook.definition.OnDenied;
 import dev.tasuki.runs.signed.DecisionRecord;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.Signed;
@@ -209,7 +210,9 @@ final class GateDecisions {
   private void denied(Node node, DecisionRecord decision) {
     List<Node> waiters = run.gate(node).waiters.stream().map(run.tree::node).toList();
     Text said = Text.of("run.denied", decision.person().name(), decision.reason());
-    switch (node.gate().orElseThrow().onDenied()) {
+    // A denied repeat does not say whether the lost attempt happened.
+    boolean doubt = waiters.stream().anyMatch(run::inDoubt);
+    switch (doubt ? OnDenied.HOLD : node.gate().orElseThrow().onDenied()) {
       case UNDO -> {
         waiters.forEach(waiter -> run.over(waiter, StepState.DENIED, said));
         run.step(node).deny();

@@ -126,6 +126,11 @@ public final class Gatekeeper {
   public boolean confirmFacts(Node node, Look look) {
     StepMemory step = run.step(node);
     Node gate = node.gatekeeper().orElseThrow();
+    if (run.memory.follows(RuleChange.PREVIEWED_STEP_WAITS_FOR_A_REOPENED_GATE)
+        && run.gate(gate).state != GateMemory.State.PASSED) {
+      ask(gate, node, run.gate(gate).whyAskedAnew());
+      return false;
+    }
     List<Text> differences = approvals.differences(gate, node, step.input, Optional.of(look));
     if (!differences.isEmpty()) {
       ask(gate, node, differences);

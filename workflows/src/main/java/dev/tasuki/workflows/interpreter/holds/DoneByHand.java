@@ -110,6 +110,7 @@ final class DoneByHand {
     SortedMap<String, Object> filled = before(node);
     if (node.action().keep().isEmpty()) {
       filled.putAll(answer.typed(command.fields()));
+      run.undoValues.entered(node, filled);
       if (!command.fields().isEmpty()) {
         // The note counts fields by position, so it does not fit the changed answer.
         filled.remove(AbsentFields.KEY);

@@ -36,6 +36,9 @@ final class HeldInputs {
     if (hold.code() == RunbookError.EVIDENCE_LOST && run.tree.changes(node)) {
       return Optional.of(Text.of("retry.only-evidence"));
     }
+    if (run.inDoubt(node) && (hold.kind() != Hold.Kind.UNKNOWN || run.step(node).probeOwed)) {
+      return Optional.of(Text.of("retry.may-have-happened"));
+    }
     return switch (hold.kind()) {
       case STEP -> Optional.empty();
       case UNKNOWN ->
@@ -48,19 +51,22 @@ final class HeldInputs {
           run.memory.follows(RuleChange.INPUTS_CHANGE_AT_A_HELD_GATE)
               ? Optional.empty()
               : Optional.of(Text.of("retry.awaits-approval"));
-      case GROUP, MAX_DURATION, RESET, FREEZE, UNDO_ASKED, DEBT ->
+      case GROUP, MAX_DURATION, RESET, FREEZE, UNDO_ASKED, UNDO_VALUES, DEBT ->
           Optional.of(Text.of("retry.not-failed"));
     };
   }
 
   /** Inputs that a retry may change: all but those that decide what the action does. */
   List<String> changeable(Node node, Hold hold) {
+    if (hold.kind() == Hold.Kind.UNDO_VALUES) {
+      return run.undoValues.unknown(node);
+    }
     if (unchangeable(node, hold).isPresent()) {
       return List.of();
     }
     TreeSet<String> names = new TreeSet<>(input(node).keySet());
     run.facts(node).chosenBy().forEach(names::remove);
-    if (run.tree.detached(node)) {
+    if (run.tree.script(node)) {
       names.retainAll(OPEN_IN_SCRIPTS);
     }
     return List.copyOf(names);

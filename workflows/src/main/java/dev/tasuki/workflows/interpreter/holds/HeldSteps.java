@@ -148,15 +148,16 @@ public final class HeldSteps {
   }
 
   /** Changes nothing. */
-  public void checkInputs(CommandRecord command, ChangedInputs inputs) {
+  public void checkInputs(CommandRecord command) {
     Optional<Node> node = run.tree.find(command.step());
     boolean counted = run.clicks.told(command.clickId(), command.person()).isPresent();
     if (counted || command.wayOn() != WayOn.RETRY || command.fields().isEmpty()) {
       return;
     }
-    if (node.isPresent() && node.get().step instanceof Step.Action action) {
+    if (node.isPresent() && node.get().step instanceof Step.Action) {
       List<Text> wrong =
-          inputs.complaints(action.action(), heldInputs.input(node.get()), command.fields());
+          ChangedInputs.complaintsInRun(
+              run.facts(node.get()), heldInputs.input(node.get()), command.fields());
       if (!wrong.isEmpty()) {
         throw new RunbookException(RunbookError.PARAMETER_INVALID, Text.join("\n- ", wrong));
       }
@@ -259,9 +260,7 @@ public final class HeldSteps {
     StepMemory step = run.step(node);
     String said = command.person().name() + ": " + command.reason();
     if (step.unknown) {
-      if (step.attempts == 1) {
-        step.began = false;
-      }
+      step.ruleOutLostAttempt();
       run.ends.stopped(node, Text.of("order.did-not-happen", said));
       return Text.of("answer.not");
     }

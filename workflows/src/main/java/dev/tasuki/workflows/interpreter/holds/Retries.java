@@ -1,5 +1,6 @@
 package dev.tasuki.workflows.interpreter.holds;
 
+import dev.tasuki.catalogue.ContractSchema;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.definition.Step;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +47,10 @@ final class Retries {
 
   /** Changes nothing. Whether values fit the action is for the catalogue to say. */
   void check(Node node, Hold hold, CommandRecord command) {
+    if (hold.kind() == Hold.Kind.UNDO_VALUES) {
+      checkUndoValues(node, command.fields().keySet());
+      return;
+    }
     if (command.fields().isEmpty()) {
       return;
     }
@@ -61,13 +67,31 @@ final class Retries {
     }
   }
 
+  /** A bare retry is refused even if all values are optional, because absence is a value too. */
+  private void checkUndoValues(Node undo, Set<String> given) {
+    List<String> unknown = run.undoValues.unknown(undo);
+    List<String> required = new ArrayList<>(unknown);
+    run.facts(undo).declared().stream()
+        .flatMap(contract -> contract.inputs().stream())
+        .filter(ContractSchema.Input::optional)
+        .forEach(input -> required.remove(input.name()));
+    if (given.isEmpty() || !given.containsAll(required) || !unknown.containsAll(given)) {
+      throw new RunbookException(
+          RunbookError.PARAMETER_INVALID,
+          Text.of("undo.values-expected", String.join(", ", unknown)));
+    }
+  }
+
   Text carryOut(Node node, Signed<CommandRecord> order) {
     StepMemory step = run.step(node);
     Hold hold = step.hold.orElseThrow();
     step.hold = Optional.empty();
     step.say(Text.EMPTY);
     step.showRunning();
-    if (!order.body().fields().isEmpty()) {
+    if (hold.kind() == Hold.Kind.UNDO_VALUES) {
+      run.undoValues.supplied(node, order.body().fields());
+      noteInputs(node, order.body());
+    } else if (!order.body().fields().isEmpty()) {
       changed(node, step, order);
       if (hold.kind() == Hold.Kind.GATE) {
         gates.askAgain(node);
@@ -88,10 +112,15 @@ final class Retries {
     if (step.unknown) {
       // To try it with other inputs says, too, that the last attempt did not happen.
       step.unknown = false;
-      step.began = step.began && step.attempts > 1;
+      step.began = step.began && step.attempts > 1 && !step.untouchedBefore;
     }
     step.change(order, step.began && run.tree.changes(node));
     run.memory.changers.add(command.person().name());
+    noteInputs(node, command);
+    fresh(node, step);
+  }
+
+  private void noteInputs(Node node, CommandRecord command) {
     run.note(
         Text.of(
             "retry.inputs-changed",
@@ -99,7 +128,6 @@ final class Retries {
             node.path,
             command.at(),
             ValueText.of(command.fields())));
-    fresh(node, step);
   }
 
   /**
@@ -155,7 +183,7 @@ final class Retries {
         step.enter();
       }
       case FREEZE -> attempts.goOn(node);
-      case UNDO_ASKED -> unwinder.ordered(node);
+      case UNDO_ASKED, UNDO_VALUES -> unwinder.ordered(node);
       case DEBT -> unwinder.retry(node);
       case STEP -> {
         if (hold.code() == RunbookError.EVIDENCE_LOST && run.tree.changes(node)) {
@@ -169,7 +197,13 @@ final class Retries {
   }
 
   private void fresh(Node node, StepMemory step) {
-    step.newGroup();
+    if (run.inDoubt(node)) {
+      // A new token could make the change a second time.
+      step.deadline = Optional.empty();
+    } else {
+      run.undoValues.beforeAnotherChange(node);
+      step.newGroup();
+    }
     step.holdsSince = Optional.empty();
     step.backToStart();
     if (step.gaveUp) {

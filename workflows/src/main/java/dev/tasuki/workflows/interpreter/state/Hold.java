@@ -48,6 +48,9 @@ public record Hold(
     /** The catalogue wants a person to order its undo. */
     @JsonProperty("undo-asked")
     UNDO_ASKED,
+    /** An undo needs an output of its change, which is not known. */
+    @JsonProperty("undo-values")
+    UNDO_VALUES,
     /** An undo failed. */
     @JsonProperty("debt")
     DEBT

@@ -51,7 +51,11 @@ public enum RuleChange {
   /** The steps of the runbook's own {@code finally} are in the view, also without settings. */
   OWN_FINALLY_IS_SHOWN(8),
   /** A connection test gets a gate, and an optional one never holds up an approval request. */
-  CONNECTION_TEST_IS_APPROVED(9);
+  CONNECTION_TEST_IS_APPROVED(9),
+  /** Before, a step went on if a parallel one had voided the approval during its preview. */
+  PREVIEWED_STEP_WAITS_FOR_A_REOPENED_GATE(9),
+  /** Before, a retry could replace an input that was approved as an expression without asking. */
+  REPLACED_EXPRESSION_IS_APPROVED_AGAIN(9);
 
   /** The rules of the first release, which have none of these changes. */
   public static final int FIRST = 1;

@@ -59,6 +59,9 @@ public final class StepMemory {
   /** What it gives, unless it is {@link #output}; as {@link Kept} writes it. */
   public Optional<Object> value = Optional.empty();
 
+  /** The outputs that its undo takes; absent while they are unknown, or if it takes none. */
+  public Optional<SortedMap<String, Object>> forUndo = Optional.empty();
+
   /** Digest of its input and answer where they have been sealed. */
   public Optional<String> sealed = Optional.empty();
 
@@ -77,8 +80,14 @@ public final class StepMemory {
   /** Some attempt was taken by a worker: the step may have changed something. */
   public boolean began;
 
+  /** For a declared action: it had changed nothing before the attempts that are now in question. */
+  public boolean untouchedBefore;
+
   /** Nobody knows yet whether the last attempt happened. */
   public boolean unknown;
+
+  /** The worker lacked the plug-in for the last probe, so a retry probes again. */
+  public boolean probeOwed;
 
   /** Of all groups together, for users. */
   public int attempts;
@@ -103,8 +112,11 @@ public final class StepMemory {
    */
   public List<Ran> earlier = new ArrayList<>();
 
-  /** Attempts with other inputs than the present ones. */
-  public record Ran(SortedMap<String, Object> input, Optional<Approval> approval) {}
+  /** Attempts with other inputs, or another output, than the present ones. */
+  public record Ran(
+      SortedMap<String, Object> input,
+      Optional<Approval> approval,
+      Optional<SortedMap<String, Object>> forUndo) {}
 
   /** Input → its changed value. */
   public SortedMap<String, Object> changed() {
@@ -211,13 +223,23 @@ public final class StepMemory {
   /** From now on it runs with other inputs, by order of a person. */
   public void change(Signed<CommandRecord> order, boolean mayHaveChanged) {
     if (mayHaveChanged) {
-      earlier.add(new Ran(input, approval));
+      earlier.add(new Ran(input, approval, forUndo));
     }
     changes.add(order);
+    forUndo = Optional.empty();
     began = false;
     approval = Optional.empty();
     facts = Optional.empty();
     hint = Optional.empty();
+  }
+
+  /** Sets aside what the step has changed so far, to be undone after what it changes next. */
+  public void keepForSeparateUndo() {
+    if (happened()) {
+      earlier.add(new Ran(input, approval, forUndo));
+    }
+    began = false;
+    forUndo = Optional.empty();
   }
 
   /** The attempts before a change of inputs are the next to be taken back. */
@@ -225,6 +247,7 @@ public final class StepMemory {
     Ran ran = earlier.removeLast();
     input = ran.input();
     approval = ran.approval();
+    forUndo = ran.forUndo();
     output = Optional.empty();
     value = Optional.empty();
     began = true;
@@ -247,6 +270,13 @@ public final class StepMemory {
   /** Whether it may have with the inputs that it has now. */
   public boolean happened() {
     return began && !(state == StepState.DONE && !changed);
+  }
+
+  /** A probe or a responder has said that the lost attempt had no effect. */
+  public void ruleOutLostAttempt() {
+    if (attempts == 1 || untouchedBefore) {
+      began = false;
+    }
   }
 
   /** A handler says that it did not act, for a reason that costs the step no attempt. */

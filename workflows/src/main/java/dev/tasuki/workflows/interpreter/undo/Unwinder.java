@@ -78,10 +78,13 @@ public final class Unwinder {
     if (run.paused() || (change && asks(steps.getFirst())) || !locks.readyToUndo(node)) {
       return false;
     }
-    undo.state = UndoState.RUNNING;
     if (change && !run.step(node).happened()) {
       run.step(node).goBack();
     }
+    if (asksForValues(steps.getFirst())) {
+      return false;
+    }
+    undo.state = UndoState.RUNNING;
     while (undo.cursor < steps.size()) {
       Node step = steps.get(undo.cursor);
       if (!walk.advance(step)) {
@@ -129,6 +132,29 @@ public final class Unwinder {
           false);
     }
     return asked;
+  }
+
+  /** Holds an undo that needs an output which its change never gave. Returns whether it is held. */
+  private boolean asksForValues(Node undo) {
+    StepMemory step = run.step(undo);
+    List<String> unknown = run.undoValues.unknown(undo);
+    if (unknown.isEmpty() || step.over() || run.dryRun.on()) {
+      return false;
+    }
+    if (step.hold.isEmpty()) {
+      step.input = run.undoValues.inputs(undo);
+      run.ends.hold(
+          undo,
+          Hold.Kind.UNDO_VALUES,
+          RunbookError.UNDO_VALUES_UNKNOWN,
+          Text.of(
+              "undo.values-unknown",
+              run.templates.label(undo.origin.orElseThrow()),
+              undo.action().action(),
+              String.join(", ", unknown)),
+          false);
+    }
+    return true;
   }
 
   /** A person has ordered an undo that is asked for. */

@@ -40,6 +40,18 @@ final class Stopping {
   }
 
   boolean cancel(Node node) {
+    if (!stop(node)) {
+      return false;
+    }
+    StepMemory step = run.step(node);
+    if (run.inDoubt(node) && !step.over() && !(step.phase() instanceof StepPhase.Holding)) {
+      run.ends.holdUnknown(node, Text.of("stopping.attempt-lost"));
+      return held(node, step);
+    }
+    return true;
+  }
+
+  private boolean stop(Node node) {
     StepMemory step = run.step(node);
     return switch (step.phase()) {
       case StepPhase.Idle _ -> step.reread.map(r -> cancel(run.tree.node(r))).orElse(true);

@@ -4,6 +4,7 @@ import static dev.tasuki.runs.view.asked.CardRow.Place.DETAIL;
 
 import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.catalogue.declared.DeclaredAction;
 import dev.tasuki.runs.view.parts.CoveredStep;
 import dev.tasuki.values.message.Text;
 import java.util.List;
@@ -51,6 +52,9 @@ public record AskedChange(
     String dryRun = ChangeWords.dryRun(step.fidelity(), language);
     CardRows details = new CardRows(language, times);
     details.add(DETAIL, "action", step.action());
+    if (step.facts().get(DeclaredAction.IMPLEMENTATION) instanceof String implementation) {
+      details.add(DETAIL, "implementation", implementation);
+    }
     if (ChangeWords.canBeUndone(step.undoText())) {
       details.add(DETAIL, "undo", step.undoText().in(language));
     }

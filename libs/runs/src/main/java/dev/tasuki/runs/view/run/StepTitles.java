@@ -56,6 +56,8 @@ public final class StepTitles {
           Map.entry("run.undo-failed", List.of(0)),
           Map.entry("run.unknown", List.of(0)),
           Map.entry("undo.may-harm", List.of(0, 1)),
+          Map.entry("undo.values-unknown", List.of(0)),
+          Map.entry("approval.repeat-in-doubt", List.of(0)),
           Map.entry("undo.finally-failed", List.of(0)));
 
   /** By key, the argument that lists paths with commas, perhaps in brackets. */

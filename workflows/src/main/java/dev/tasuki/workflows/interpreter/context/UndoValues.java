@@ -1,0 +1,96 @@
+package dev.tasuki.workflows.interpreter.context;
+
+import dev.tasuki.attempt.ActionAnswer;
+import dev.tasuki.protocol.activity.Keeping;
+import dev.tasuki.runbook.input.FilledAnswer;
+import dev.tasuki.values.type.ValueType;
+import dev.tasuki.workflows.interpreter.state.StepMemory;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Remembers the outputs of a change that its undo takes as inputs. They are unknown if the change
+ * gave no answer, which differs from an answer that lacks an optional field.
+ */
+public final class UndoValues {
+  private final Run run;
+
+  UndoValues(Run run) {
+    this.run = run;
+  }
+
+  /** The names of the outputs that the step's undo takes. */
+  List<String> outputs(Node change) {
+    return change.undo.stream()
+        .filter(undo -> undo.role == Node.Role.INVERSE)
+        .flatMap(undo -> run.tree.inverse(undo).fromOutput().values().stream())
+        .toList();
+  }
+
+  /** Takes the values from the answer of a change or of its probe. */
+  public void answered(Node change, ActionAnswer answer) {
+    if (outputs(change).isEmpty()
+        || (answer.kept() && !answer.output().containsKey(Keeping.FOR_UNDO))) {
+      return;
+    }
+    FilledAnswer types = FilledAnswer.whole(run.facts(change).output());
+    remember(
+        change,
+        answer.kept()
+            ? StepBindings.byName(answer.output().get(Keeping.FOR_UNDO))
+            : answer.output(),
+        outputs(change).stream()
+            .filter(name -> !(types.type(name) instanceof ValueType.Maybe))
+            .toList());
+  }
+
+  /** Takes the values from an output that a responder has entered, if it has all of them. */
+  public void entered(Node change, SortedMap<String, Object> output) {
+    remember(change, output, outputs(change));
+  }
+
+  private void remember(Node change, SortedMap<String, Object> output, List<String> required) {
+    List<String> names = outputs(change);
+    if (!names.isEmpty() && output.keySet().containsAll(required)) {
+      SortedMap<String, Object> values = new TreeMap<>(output);
+      values.keySet().retainAll(names);
+      run.step(change).forUndo = Optional.of(values);
+    }
+  }
+
+  /** The inputs of an undo for which a responder has to be asked. */
+  public List<String> unknown(Node undo) {
+    return undo.role == Node.Role.INVERSE && changeOf(undo).forUndo.isEmpty()
+        ? List.copyOf(run.tree.inverse(undo).fromOutput().keySet())
+        : List.of();
+  }
+
+  /** Takes a responder's values for the {@link #unknown} inputs. */
+  public void supplied(Node undo, SortedMap<String, Object> inputs) {
+    SortedMap<String, Object> values = new TreeMap<>();
+    run.tree
+        .inverse(undo)
+        .fromOutput()
+        .forEach((input, output) -> values.compute(output, (_, _) -> inputs.get(input)));
+    changeOf(undo).forUndo = Optional.of(values);
+  }
+
+  /** The inputs of an inverse, without the {@link #unknown} ones. */
+  public SortedMap<String, Object> inputs(Node undo) {
+    StepMemory change = changeOf(undo);
+    return run.tree.inverse(undo).inputs(change.input, change.forUndo.orElseGet(TreeMap::new));
+  }
+
+  /** A step is about to act anew. Its next output will not describe what it has changed so far. */
+  public void beforeAnotherChange(Node change) {
+    if (!outputs(change).isEmpty()) {
+      run.step(change).keepForSeparateUndo();
+    }
+  }
+
+  private StepMemory changeOf(Node undo) {
+    return run.step(undo.origin.orElseThrow());
+  }
+}
