@@ -10,6 +10,7 @@ import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.containers.ContainerCluster;
 import dev.tasuki.sandbox.containers.ImageRegistry;
 import dev.tasuki.sandbox.process.ProgramOutput;
+import dev.tasuki.testing.PluginJars;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +32,7 @@ final class HelmRelease {
       payloads: { storageClass: shared }
       journal: { claim: journal }
       runbooks: { configMap: runbooks }
+      plugins: { volume: { configMap: { name: plugins } } }
       pods:
         javaOptions: -XX:MaxRAMPercentage=60 -XX:+ExitOnOutOfMemoryError -XX:TieredStopAtLevel=1
         resources: { requests: { cpu: 100m, memory: 400Mi }, limits: { memory: 1Gi } }
@@ -76,7 +78,23 @@ final class HelmRelease {
           owner: "@sre-oncall"
           target: cluster
           steps:
-            - finish: { outcome: done, message: Nothing to do. }
+            - { id: ask, action: team.version }
+            - finish: { outcome: done, message: "Kubernetes is at ${steps.ask.gitVersion}." }
+      """;
+
+  private static final String PLUG_IN =
+      """
+      package team;
+      import dev.tasuki.sdk.*;
+      @Action(name = "team.version", summary = "Reads the version.", target = Action.Target.CLUSTER)
+      public final class Version implements Read<Version.Input, Version.Output> {
+        public record Input() {}
+        public record Output(String gitVersion) {}
+        public Output read(Input input, Context context) throws Exception {
+          var url = context.kubernetes().server().resolve("/version");
+          return context.kubernetes().send(java.net.http.HttpRequest.newBuilder(url)).as(Output.class);
+        }
+      }
       """;
 
   private final Sandbox sandbox;
@@ -109,6 +127,10 @@ final class HelmRelease {
             "generic",
             "sandbox",
             "--from-file=" + secrets());
+    Path jar = PluginJars.compiled(folder.resolve("team.jar"), PLUG_IN);
+    cluster
+        .kubectl()
+        .run("--namespace=" + NAMESPACE, "create", "configmap", "plugins", "--from-file=" + jar);
     return helm("install", values());
   }
 

@@ -4,6 +4,7 @@ import static dev.tasuki.e2e.containers.HelmRelease.NAMESPACE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.e2e.ManualStart;
 import dev.tasuki.e2e.OnlyInKillMatrix;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.RunPage;
@@ -100,10 +101,12 @@ final class InClusterIT {
   }
 
   @Test
-  void theRunbooksOfAConfigMapAreLoaded() {
+  void aRunbookAndAPlugInFromConfigMapsRunWithTheIdentityOfThePod() {
     try (ChildProcess _ = forward("service/tasuki-starter")) {
-      assertThat(sandbox.api().get("/api/v1/runbooks", sandbox.person(DemoPerson.JIRO)).body())
-          .contains("our-own");
+      String run = ManualStart.execute(sandbox, "our-own", Map.of(), "to try the plug-in");
+
+      assertThat(Json.write(await(run, view -> view.state() == RunState.DONE)))
+          .contains("Kubernetes is at v1.");
     }
   }
 
