@@ -18,14 +18,6 @@
     <sdk.descriptor>META-INF/maven/${project.groupId}/${project.artifactId}</sdk.descriptor>
   </properties>
 
-  <dependencies>
-    <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
-      <scope>test</scope>
-    </dependency>
-  </dependencies>
-
   <build>
     <resources>
       <resource>

@@ -64,9 +64,7 @@ def main() -> None:
         sys.exit('The SDK is not compiled. Run "mvn -pl sdk compile" first.')
     jdk = subprocess.check_output([HOME / "tasuki", "--print-java-home"], text=True).strip()
     command = [f"{jdk}/bin/javac", "-Xprint", "-cp", str(CLASSES)]
-    printed = subprocess.check_output(
-        command + [name.replace("/", ".") for name in names], text=True
-    )
+    printed = subprocess.check_output(command + [name.replace("/", ".") for name in names], text=True)
     types = re.split("^(?=package )", printed, flags=re.MULTILINE)[1:]
     shutil.rmtree(BASELINE, ignore_errors=True)
     BASELINE.mkdir()

@@ -45,7 +45,8 @@ public final class Preview {
    * requests a new approval. So leave out what changes by itself, such as the time or the length of
    * a busy queue. The change and its probe get the facts back from {@link Context#before}.
    *
-   * @param value a small value that {@link Json#of} accepts; it must not be null or absent
+   * @param value a small value that {@link Json#of} accepts; it must not be null or absent, and all
+   *     facts together must fit into 16 KiB
    */
   public Preview fact(String name, Object value) {
     Object plain = Json.of(value).value();

@@ -89,7 +89,11 @@ record TestedChange<I extends Record, O extends Record>(
       throw new AssertionError("apply returned null. Return a record, which can be empty.");
     }
     try {
-      return Json.of(Json.of(output).as(output.getClass()));
+      Json stored = Json.of(Json.of(output).as(output.getClass()));
+      if (stored.asMap().values().stream().anyMatch(Json::isNull)) {
+        throw new IllegalArgumentException("A field of the type Json is null.");
+      }
+      return stored;
     } catch (IllegalArgumentException e) {
       throw new AssertionError(
           "The output "

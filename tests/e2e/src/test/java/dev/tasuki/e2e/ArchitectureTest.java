@@ -146,7 +146,8 @@ final class ArchitectureTest {
         Pattern.compile("([\\w-]+)/target/(classes/|[^/]+\\.jar!)")
             .matcher(type.getSource().orElseThrow().getUri().toString());
     assertThat(module.find()).as("%s comes from a module", type.getName()).isTrue();
-    return "dev.tasuki." + module.group(1).replace("runbook-defs", "runbook");
+    return "dev.tasuki."
+        + module.group(1).replace("runbook-defs", "runbook").replace("bundled-actions", "bundled");
   }
 
   /** These read what earlier releases stored without a key. New data has keys, so add no class. */
@@ -242,6 +243,15 @@ final class ArchitectureTest {
   }
 
   @Test
+  void theSdkUsesOnlyTheJdkAndTheBundledActionsUseOnlyItsApi() {
+    DescribedPredicate<JavaClass> jdk =
+        resideInAnyPackage("", "java..", "javax..", "org.jspecify..");
+    assertUseNone(in("sdk"), not(in("sdk").or(jdk)));
+    assertUseNone(
+        in("bundled"), not(in("bundled").or(jdk).or(resideInAnyPackage("dev.tasuki.sdk"))));
+  }
+
+  @Test
   void nothingUsesTheBench() {
     assertUseNone(not(in("bench")), in("bench"));
   }
@@ -275,9 +285,9 @@ final class ArchitectureTest {
         ACTIVITIES.or(in("worker")).or(resideInAnyPackage("software.amazon..", "io.fabric8..")));
   }
 
-  /** The sandbox and the bench call only their own servers. */
+  /** The sandbox, the bench and the SDK's test kit call only their own servers. */
   private static Stream<JavaCodeUnitAccess<?>> callsOfTheProduct() {
-    return MAIN.that(not(in("sandbox", "bench", "harness"))).stream()
+    return MAIN.that(not(in("sandbox", "bench", "harness", "sdk.testing"))).stream()
         .flatMap(type -> type.getCodeUnitAccessesFromSelf().stream());
   }
 
@@ -393,6 +403,8 @@ final class ArchitectureTest {
                 // Nested classes have it in their names, and those that Micronaut generates.
                 .filter(type -> !type.getName().contains("$"))
                 .filter(type -> !type.isAnnotatedWith(Deprecated.class))
+                // A plug-in sees only the SDK, so that may use the shortest names.
+                .filter(not(in("sdk")))
                 .map(JavaClass::getSimpleName)
                 .filter(name -> !name.equals("package-info")))
         .doesNotHaveDuplicates();
