@@ -76,9 +76,9 @@
                     <arg value="${project.build.directory}/apidocs"/>
                     <arg line="dev.tasuki.sdk dev.tasuki.sdk.testing"/>
                   </java>
-                  <!-- A time without a zone gives the same bytes in every time zone. -->
-                  <zip destfile="${sdk.files}-sources.jar" basedir="${project.build.sourceDirectory}" modificationtime="2026-01-01T00:00:00"/>
-                  <zip destfile="${sdk.files}-javadoc.jar" basedir="${project.build.directory}/apidocs" excludes="**/fonts/**" modificationtime="2026-01-01T00:00:00"/>
+                  <!-- Ant reads this form as local time, which gives the same bytes in every time zone. -->
+                  <zip destfile="${sdk.files}-sources.jar" basedir="${project.build.sourceDirectory}" modificationtime="01/01/2026 12:00 PM"/>
+                  <zip destfile="${sdk.files}-javadoc.jar" basedir="${project.build.directory}/apidocs" excludes="**/fonts/**" modificationtime="01/01/2026 12:00 PM"/>
                 </sequential>
                 <attachartifact file="${sdk.files}-sources.jar" classifier="sources"/>
                 <attachartifact file="${sdk.files}-javadoc.jar" classifier="javadoc"/>
