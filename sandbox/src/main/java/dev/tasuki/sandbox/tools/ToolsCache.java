@@ -208,7 +208,11 @@ public final class ToolsCache {
 
   /** A Python environment with the packages of {@code tools/NAME/requirements.txt}. */
   public Path pythonWith(String name) {
-    Path pinned = home.resolve("tools").resolve(name).resolve("requirements.txt");
+    return pythonWith(name, home.resolve("tools").resolve(name).resolve("requirements.txt"));
+  }
+
+  /** A Python environment with the packages that a file pins by their hashes. */
+  public Path pythonWith(String name, Path pinned) {
     return cache.of(name, List.of(pinned), ready -> install(pinned, ready));
   }
 
