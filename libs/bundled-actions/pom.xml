@@ -18,4 +18,40 @@
       <artifactId>tasuki-sdk</artifactId>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <!-- The SDK's processor, which is on the class path, writes the contracts. -->
+          <proc>full</proc>
+        </configuration>
+      </plugin>
+      <plugin>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>arrows</id>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <bannedDependencies>
+                  <message>These actions use only the SDK, as a team's plug-in does.</message>
+                  <excludes>
+                    <exclude>dev.tasuki:*:*:*:compile</exclude>
+                  </excludes>
+                  <includes>
+                    <include>dev.tasuki:tasuki-sdk</include>
+                  </includes>
+                </bannedDependencies>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -2,7 +2,6 @@ package dev.tasuki.activities.shipped;
 
 import dev.tasuki.activities.aws.ReplaceInstanceHandler;
 import dev.tasuki.activities.aws.call.AwsCalls;
-import dev.tasuki.activities.aws.diagnosis.ListAlarmsHandler;
 import dev.tasuki.activities.aws.generic.CallAwsHandler;
 import dev.tasuki.activities.aws.generic.ParameterSecrets;
 import dev.tasuki.activities.aws.generic.ReadMetricHandler;
@@ -77,6 +76,7 @@ import dev.tasuki.activities.kubernetes.workload.ScaleHandler;
 import dev.tasuki.activities.kubernetes.workload.SetResourcesHandler;
 import dev.tasuki.activities.kubernetes.workload.StartCronJobHandler;
 import dev.tasuki.activities.kubernetes.workload.WorkloadHealthHandler;
+import dev.tasuki.activities.plugin.ContextSources;
 import dev.tasuki.activities.recipient.TaskHandler;
 import dev.tasuki.activities.systems.monitoring.MonitoringApis;
 import dev.tasuki.activity.ActionHandler;
@@ -105,6 +105,9 @@ public final class ShippedHandlers {
       MonitoringApis monitoring) {
     InstantSource clock = InstantSource.system();
     GitRepositories repositories = new GitRepositories(monitoring.systems());
+    ContextSources sources =
+        new ContextSources(
+            clusters, aws, monitoring.systems().guard().outbound(), installation.secrets());
     ToolJob tool = new ToolJob(clusters, works);
     List<ActionHandler<?, ?>> handlers =
         List.of(
@@ -132,7 +135,6 @@ public final class ShippedHandlers {
             new HelmHistoryHandler(tool),
             new HelmRollbackHandler(tool),
             new InspectSecretHandler(clusters),
-            new ListAlarmsHandler(aws),
             new ListObjectsHandler(clusters),
             new NetCheckHandler(clusters, works, clock),
             new NodeLogsHandler(clusters, uploads, clock),
@@ -182,6 +184,7 @@ public final class ShippedHandlers {
         .with(GitHandlers.on(clusters, repositories, clock))
         .with(installation.onDatabases(monitoring.systems(), aws, clusters))
         .with(handlers)
+        .with(BundledHandlers.on(sources))
         .with(TypedAwsHandlers.on(aws, clock));
   }
 

@@ -5,7 +5,6 @@ import dev.tasuki.activities.aws.action.ec2.GrowVolumeHandler;
 import dev.tasuki.activities.aws.action.ec2.IsolateInstanceHandler;
 import dev.tasuki.activities.aws.action.ec2.ReleaseInstanceHandler;
 import dev.tasuki.activities.aws.action.ec2.SnapshotSetHandler;
-import dev.tasuki.activities.aws.action.efs.CopyAccessPointHandler;
 import dev.tasuki.activities.aws.action.eks.UpdateAddonHandler;
 import dev.tasuki.activities.aws.action.eks.UpdateClusterHandler;
 import dev.tasuki.activities.aws.action.eks.UpdateNodegroupHandler;
@@ -52,7 +51,6 @@ public final class TypedAwsHandlers {
         new ComposedReadHandler<>(ComposedRead.RESTORE_ACCESS, aws, clock),
         new ComposedReadHandler<>(ComposedRead.RULE_FIX, aws, clock),
         new ContainPrincipalHandler(steps),
-        new CopyAccessPointHandler(steps),
         new CutOverDatabaseHandler(steps),
         new DeactivateAccessKeyHandler(steps),
         new DiagnoseAwsHandler(aws, clock),

@@ -9,6 +9,7 @@ import dev.tasuki.activities.dispatch.ChangedTarget.Scene;
 import dev.tasuki.activities.dispatch.ChangedTarget.Then;
 import dev.tasuki.activities.kubernetes.drain.ChangedDrains;
 import dev.tasuki.activities.kubernetes.node.ChangedNodes;
+import dev.tasuki.activities.shipped.BundledHandlers;
 import dev.tasuki.activities.shipped.ShippedHandlers;
 import dev.tasuki.activities.shipped.SystemHandlers;
 import dev.tasuki.activities.shipped.TypedAwsHandlers;
@@ -177,7 +178,9 @@ class ChangedTargetIT {
         // InterruptedAwsActionsIT has a row for each of these, and changes each of its facts.
         .filter(
             contract ->
-                TypedAwsHandlers.on(SdkCalls.NONE, InstantSource.system()).stream()
+                Stream.concat(
+                        TypedAwsHandlers.on(SdkCalls.NONE, InstantSource.system()).stream(),
+                        BundledHandlers.on(SdkCalls.NONE).stream())
                     .noneMatch(handler -> handler.contract().name().equals(contract.name())))
         .filter(contract -> !ON_A_REAL_CONTROL_PLANE.containsKey(contract.name()))
         .toList();

@@ -4,10 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.activities.aws.QueuedAws;
 import dev.tasuki.activities.dispatch.Calls;
+import dev.tasuki.activities.dispatch.HandlerList;
 import dev.tasuki.activities.dispatch.RecordingAttempt;
-import dev.tasuki.catalogue.aws.ListAlarms;
-import dev.tasuki.catalogue.aws.ListAlarms.Alarm;
+import dev.tasuki.activities.shipped.BundledHandlers;
+import dev.tasuki.activity.ActionHandler;
+import dev.tasuki.bundled.ListAlarms;
+import dev.tasuki.bundled.ListAlarms.Alarm;
+import dev.tasuki.runbook.input.Inputs;
+import dev.tasuki.values.json.Json;
 import java.util.Collections;
+import java.util.Set;
+import java.util.TreeMap;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -24,8 +31,13 @@ final class ListAlarmsHandlerTest {
   }
 
   private ListAlarms.Output list() {
-    return new ListAlarmsHandler(aws.calls())
-        .read(new ListAlarms.Input(""), new RecordingAttempt(Calls.of("a", "b")));
+    HandlerList handlers = new HandlerList(BundledHandlers.on(aws.calls()), Set.of());
+    return Json.convert(output(handlers.find("aws.alarms").orElseThrow()), ListAlarms.Output.class);
+  }
+
+  private static <I extends Record> Object output(ActionHandler<I, ?> handler) {
+    I input = Inputs.decode(handler.contract(), new TreeMap<>());
+    return handler.act(input, new RecordingAttempt(Calls.of("a", "b"))).output();
   }
 
   private static String alarm(String name, String namespace, String dimension, String value) {
@@ -45,7 +57,7 @@ final class ListAlarmsHandlerTest {
             alarm("b", "AWS/Usage", "Service", "EC2"),
             alarm("c", "AWS/Usage", "Service", "Step Functions"),
             alarm("d", "Shop", "QueueName", "orders"),
-            "<member><AlarmName>math</AlarmName></member>",
+            "<member><AlarmName>math</AlarmName><Threshold>1.0E10</Threshold><StateUpdatedTimestamp>2026-11-22T10:30:00.123Z</StateUpdatedTimestamp></member>",
             alarm("TargetTracking-low", "AWS/DynamoDB", "TableName", "carts"));
 
     assertThat(found.alarms())

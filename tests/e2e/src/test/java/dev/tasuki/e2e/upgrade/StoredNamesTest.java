@@ -3,7 +3,12 @@ package dev.tasuki.e2e.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JavaType;
+import dev.tasuki.catalogue.ActionContract;
+import dev.tasuki.catalogue.ContractSchema;
+import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.catalogue.TypeName;
+import dev.tasuki.catalogue.declared.DeclaredAction;
+import dev.tasuki.values.type.ValueType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,12 +39,15 @@ final class StoredNamesTest {
   void noStoredNameDisappears() throws IOException {
     SortedSet<String> lines = new TreeSet<>(Files.readAllLines(FILE));
     Set<StoredName> listed = new HashSet<>();
-    List<String> gone = lines.stream().filter(line -> !follow(line, listed)).toList();
+    Set<String> declared = ofDeclaredActions();
+    List<String> gone =
+        lines.stream().filter(line -> !declared.contains(line) && !follow(line, listed)).toList();
     assertThat(gone)
         .as("stored names that are gone; keep each with @JsonProperty or its other annotation")
         .isEmpty();
     if (Boolean.getBoolean("tasuki.write-docs")) {
       lines.addAll(unlisted(listed));
+      lines.addAll(declared);
       Files.write(FILE, lines);
     }
     assertThat(lines).isNotEmpty();
@@ -64,6 +72,39 @@ final class StoredNamesTest {
   private static void collect(JavaType type, Set<JavaType> types) {
     if (types.add(type)) {
       StoredName.in(type).values().forEach(inner -> collect(inner, types));
+    }
+  }
+
+  /** The lines of the shipped actions whose contracts are data, and so have no Java types. */
+  private static Set<String> ofDeclaredActions() {
+    Set<String> lines = new HashSet<>();
+    for (ActionContract<?, ?> contract : StandardCatalogue.get().all()) {
+      if (DeclaredAction.of(contract).isPresent()) {
+        ContractSchema schema = ContractSchema.of(contract);
+        String argument = "action " + contract.name() + " argument 0";
+        lines.add(argument);
+        schema
+            .inputs()
+            .forEach(input -> addLines(argument + THEN + "." + input.name(), input.type(), lines));
+        addLines("action " + contract.name() + " result", schema.output(), lines);
+      }
+    }
+    return lines;
+  }
+
+  private static void addLines(String path, ValueType type, Set<String> lines) {
+    lines.add(path);
+    switch (type) {
+      case ValueType.Listing list -> addLines(path, list.of(), lines);
+      case ValueType.Mapping map -> addLines(path, map.of(), lines);
+      case ValueType.Maybe maybe -> addLines(path, maybe.of(), lines);
+      case ValueType.Structure record -> {
+        lines.add(path + THEN + ":" + record.name());
+        record
+            .fields()
+            .forEach(field -> addLines(path + THEN + "." + field.name(), field.type(), lines));
+      }
+      default -> {}
     }
   }
 

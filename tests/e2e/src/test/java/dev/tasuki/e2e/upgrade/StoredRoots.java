@@ -11,6 +11,7 @@ import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.attempt.RunReference;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.catalogue.declared.DeclaredAction;
 import dev.tasuki.catalogue.kubernetes.Kind;
 import dev.tasuki.protocol.activity.ActivityNames;
 import dev.tasuki.protocol.activity.Announced;
@@ -170,7 +171,9 @@ final class StoredRoots {
   }
 
   private void action(ActionContract<?, ?> contract) {
-    call("action " + contract.name(), contract.output(), contract.input());
+    if (DeclaredAction.of(contract).isEmpty()) {
+      call("action " + contract.name(), contract.output(), contract.input());
+    }
   }
 
   private void activity(String name, Class<?> argument, Class<?> result) {

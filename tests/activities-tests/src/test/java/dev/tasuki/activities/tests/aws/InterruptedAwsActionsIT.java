@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tasuki.activities.aws.sdk.SdkCalls;
 import dev.tasuki.activities.kubernetes.view.Tree;
+import dev.tasuki.activities.shipped.BundledHandlers;
 import dev.tasuki.activities.shipped.TypedAwsHandlers;
 import dev.tasuki.activities.tests.aws.InterruptedStep.Mishap;
 import dev.tasuki.activities.tests.aws.InterruptedStep.SentCall;
@@ -68,11 +69,13 @@ class InterruptedAwsActionsIT {
   void everyHandlerHasARow() {
     assertThat(ActionRow.ALL.stream().map(row -> row.text("action")).distinct())
         .containsExactlyInAnyOrderElementsOf(
-            TypedAwsHandlers.on(SdkCalls.NONE, InstantSource.system()).stream()
+            Stream.concat(
+                    TypedAwsHandlers.on(SdkCalls.NONE, InstantSource.system()).stream(),
+                    BundledHandlers.on(SdkCalls.NONE).stream())
                 .map(handler -> handler.contract().name())
                 // These only read and resume nothing, and have tests of their own.
                 .filter(name -> ComposedRead.of(name).isEmpty())
-                .filter(name -> !name.matches(".*[.](diagnose|verify|trace-path)"))
+                .filter(name -> !name.matches(".*[.](alarms|diagnose|verify|trace-path)"))
                 .toList());
   }
 

@@ -9,6 +9,7 @@ import dev.tasuki.activities.aws.call.AwsCalls;
 import dev.tasuki.activities.aws.call.AwsError;
 import dev.tasuki.activities.aws.call.NoAwsAnswer;
 import dev.tasuki.activities.dispatch.AuditIds;
+import dev.tasuki.activities.shipped.BundledHandlers;
 import dev.tasuki.activities.shipped.TypedAwsHandlers;
 import dev.tasuki.activity.ActionHandler;
 import dev.tasuki.activity.Attempt;
@@ -41,6 +42,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * A step as a run drives it: attempts that hand on their notes, probes, and a clock that pauses
@@ -83,7 +85,7 @@ final class InterruptedStep implements Attempt, AwsCalls, InstantSource {
     this.account = account;
     this.input = input;
     this.handler =
-        TypedAwsHandlers.on(this, this).stream()
+        Stream.concat(TypedAwsHandlers.on(this, this).stream(), BundledHandlers.on(this).stream())
             .filter(one -> one.contract().name().equals(action))
             .findFirst()
             .orElseThrow();
