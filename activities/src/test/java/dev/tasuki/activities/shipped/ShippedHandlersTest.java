@@ -73,6 +73,8 @@ class ShippedHandlersTest {
     assertThat(WRITTEN)
         .filteredOn(
             type -> !type.getPackageName().equals(PostMessageHandler.class.getPackageName()))
+        // There is one for each workflow of tasuki.yml.
+        .filteredOn(type -> !type.getSimpleName().equals("WorkflowHandler"))
         .extracting(JavaClass::getName)
         .containsExactlyInAnyOrderElementsOf(
             shipped.all().stream()
@@ -102,6 +104,8 @@ class ShippedHandlersTest {
         .flatExtracting(JavaClass::getMethods)
         .filteredOn(method -> Set.of("act", "look").contains(method.getName()))
         .extracting(JavaMethod::getFullName)
+        // In the SDK, the preview is a method of its own, which this handler's prepare calls too.
+        .filteredOn(name -> !name.contains(".SdkChangeHandler.look("))
         .isEmpty();
   }
 
