@@ -246,6 +246,29 @@ class PluginVersionsTest {
   }
 
   @Test
+  void writtenUndoAndFinallyStepsRunWithANewJarUnderTheEarlierApproval() {
+    plugin.afterWrite.add(() -> run.install(jar("v2", Repeat.ASK)));
+    run.start(
+        jar("v1", Repeat.ASK),
+        """
+        - id: all
+          gate: Flip it?
+          steps:
+            - id: flip
+              action: flags.set
+              with: { flag: a, value: new }
+              undo:
+                - { id: back, action: flags.set, with: { flag: a, value: undone } }
+          finally:
+            - { id: tidy, action: flags.set, with: { flag: b, value: tidied } }
+        """
+            + FAIL);
+    run.approve();
+
+    assertEnds(RunState.REFUSED, "v1 a=new", "v2 b=tidied", "v2 a=undone");
+  }
+
+  @Test
   void anAbortAtTheApprovalOfARepeatAsksWhatHappened() {
     plugin.beforeWrite.add(lostWhileInstalling(jar("v2", Repeat.TOKEN)));
     run.start(jar("v1", Repeat.TOKEN), SET);
