@@ -328,6 +328,11 @@ public final class Sandbox implements AutoCloseable {
         + URLEncoder.encode(run, StandardCharsets.UTF_8);
   }
 
+  /** Creates a namespace in Temporal, unless it exists. */
+  public void ensureNamespace(String name) {
+    TemporalServer.ensureNamespace(options.ports().temporalHttp(), name);
+  }
+
   /** {@code host:port} of Temporal. */
   public String temporalAddress() {
     return "127.0.0.1:" + options.ports().temporal();

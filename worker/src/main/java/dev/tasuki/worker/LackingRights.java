@@ -5,6 +5,7 @@ import dev.tasuki.activities.aws.ConfiguredAccounts;
 import dev.tasuki.activities.dispatch.EngineActivity;
 import dev.tasuki.activities.kubernetes.access.ClusterCheckup;
 import dev.tasuki.activities.kubernetes.access.ConfiguredClusters;
+import dev.tasuki.catalogue.Catalogue;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.runner.Runner;
 import dev.tasuki.configuration.targets.Account;
@@ -15,6 +16,8 @@ import dev.tasuki.protocol.approval.RightsRequest;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.iam.LeastRights;
+import dev.tasuki.runbook.input.UnknownActions;
+import dev.tasuki.runbook.pinned.ActionFacts;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runbook.runner.RunnerCalls;
 import dev.tasuki.runbook.runner.RunnerRoles;
@@ -44,6 +47,20 @@ record LackingRights(
     RightsRequest request = configuration.keys().verifier().verify(sent.signed());
     Target target = request.target();
     var _ = new StepTargets(configuration).run(new TargetRequest(target.name()));
+    Catalogue catalogue = configuration.catalogue();
+    List<String> unknown =
+        request.runbook().actions().values().stream()
+            .map(ActionFacts::name)
+            .filter(action -> catalogue.find(action).isEmpty())
+            .map(
+                action ->
+                    "worker: "
+                        + UnknownActions.explained(action, catalogue).in(configuration.language()))
+            .toList();
+    if (!unknown.isEmpty()) {
+      return new RightsRequest.Lacking(unknown);
+    }
+
     List<Runner> runners = RunnerCalls.runnersOf(request.runbook(), configuration.runners());
     return new RightsRequest.Lacking(
         Stream.concat(

@@ -5,6 +5,7 @@ import dev.tasuki.catalogue.Catalogue;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.ContractSchema;
 import dev.tasuki.catalogue.Inverse;
+import dev.tasuki.catalogue.declared.DeclaredAction;
 import dev.tasuki.catalogue.http.HttpRequest;
 import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.problem.RunbookException;
@@ -87,10 +88,21 @@ final class ManualCommands {
     SortedMap<String, Object> input = input(contract, with);
     List<String> manual =
         contract.choose(with) instanceof ContractFacts facts ? facts.manual() : contract.manual();
+    if (contract.choose(with) instanceof ContractFacts facts && facts.own()) {
+      if (manual.isEmpty()) {
+        String summary = DeclaredAction.text(contract, contract.summary()).in(language);
+        return List.of(
+            new Line(
+                Text.of("cli.manual.own", contract.name(), written(with), summary).in(language),
+                false));
+      }
+      // An optional input that is left out must not turn the other values into placeholders.
+      facts.schema().inputs().forEach(field -> input.putIfAbsent(field.name(), ""));
+    }
     return manual.stream()
         .map(
             line ->
-                Character.isLowerCase(line.charAt(0))
+                line.matches("(?s)[a-z./].*")
                     ? new Line(filled(line, input, with), true)
                     : new Line(filled(Text.ofContract(line).in(language), input, with), false))
         .toList();

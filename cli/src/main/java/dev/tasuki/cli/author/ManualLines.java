@@ -1,8 +1,6 @@
 package dev.tasuki.cli.author;
 
-import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Catalogue;
-import dev.tasuki.catalogue.declared.DeclaredAction;
 import dev.tasuki.cli.author.ManualCommands.Line;
 import dev.tasuki.runbook.definition.Cover;
 import dev.tasuki.runbook.definition.FormField;
@@ -309,12 +307,12 @@ final class ManualLines {
   private void action(Step.Action step) {
     List<Line> typed = commands.of(step);
     if (typed.isEmpty()) {
-      ActionContract<?, ?> contract = commands.contract(step.action());
+
       comment(
           Text.of(
                   "cli.manual.none",
                   step.action(),
-                  DeclaredAction.text(contract, contract.summary()).in(language))
+                  Text.ofContract(commands.contract(step.action()).summary()).in(language))
               .in(language));
     }
     for (Line line : typed) {

@@ -1,6 +1,7 @@
 package dev.tasuki.catalogue;
 
 import dev.tasuki.values.problem.Problem;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -18,8 +19,10 @@ public final class Catalogue {
    * What is wrong with the plug-ins and workflows that were left out.
    *
    * @param byAction those of the problems whose action is known, which that of a damaged jar is not
+   * @param folder where plug-ins were looked for
    */
-  public record Refused(List<Problem> problems, Map<String, Problem> byAction) {
+  public record Refused(
+      List<Problem> problems, Map<String, Problem> byAction, Optional<Path> folder) {
     public Refused {
       problems = List.copyOf(problems);
       byAction = Map.copyOf(byAction);
@@ -43,7 +46,7 @@ public final class Catalogue {
         throw new IllegalArgumentException("two contracts are named " + contract.name());
       }
     }
-    return new Catalogue(byName, new Refused(List.of(), Map.of()));
+    return new Catalogue(byName, new Refused(List.of(), Map.of(), Optional.empty()));
   }
 
   /** The same with this contract in the place of the one of its name. */

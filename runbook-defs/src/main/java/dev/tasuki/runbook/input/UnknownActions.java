@@ -36,7 +36,10 @@ public final class UnknownActions {
                 problem ->
                     Text.of("action.perhaps-unusable", problem.place().file(), problem.text())
                         .then(problem.hintText()));
-    Text elsewhere = broken.orElseGet(() -> Text.of("action.unknown.hint"));
+    Text elsewhere =
+        broken
+            .or(() -> refused.folder().map(folder -> Text.of("action.in-no-jar", folder)))
+            .orElseGet(() -> Text.of("action.unknown.hint"));
 
     Optional<String> near =
         NearestName.of(name, catalogue.all().stream().map(ActionContract::name).toList());

@@ -1,5 +1,6 @@
 package dev.tasuki.runbook.testing;
 
+import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.aws.operation.AwsSpelling;
 import dev.tasuki.catalogue.aws.state.ComposedRead;
 import dev.tasuki.catalogue.aws.state.ComposedRequest;
@@ -192,9 +193,10 @@ final class ReplyParser {
 
   private Optional<Reply> reply(String key, YamlNode node, List<ActionFacts> types) {
     if (node instanceof Mapping map) {
-      if (map.entry("error").isPresent() && (!isField("error", types) || isError(map))) {
+      SortedMap<String, RunbookError> errors = errors(types);
+      if (map.entry("error").isPresent() && (!isField("error", types) || isError(map, errors))) {
         return MappingReader.of(node, Text.of("subject.error", key), context.problems)
-            .flatMap(this::error);
+            .flatMap(reader -> error(reader, errors));
       }
       if (map.entry("crash").isPresent() && !isField("crash", types)) {
         return MappingReader.of(node, Text.of("subject.crash", key), context.problems)
@@ -216,12 +218,12 @@ final class ReplyParser {
    * Whether the mapping scripts an error. This holds even if the result has an "error" field, since
    * no test sets only that field to an error keyword.
    */
-  private static boolean isError(Mapping map) {
+  private static boolean isError(Mapping map, SortedMap<String, RunbookError> errors) {
     return map.entries().stream()
             .allMatch(entry -> entry.name().equals("error") || entry.name().equals("message"))
         && map.entry("error")
             .filter(
-                entry -> entry.value() instanceof Scalar word && ERRORS.containsKey(word.text()))
+                entry -> entry.value() instanceof Scalar word && errors.containsKey(word.text()))
             .isPresent();
   }
 
@@ -233,11 +235,20 @@ final class ReplyParser {
                     && structure.fields().stream().anyMatch(field -> field.name().equals(name)));
   }
 
-  private Optional<Reply> error(MappingReader reader) {
+  /** Only a workflow or a script can fail after it has started, and so count as a change. */
+  private static SortedMap<String, RunbookError> errors(List<ActionFacts> types) {
+    SortedMap<String, RunbookError> errors = new TreeMap<>(ERRORS);
+    if (types.stream().anyMatch(type -> type.repeat() == Repeat.ATTACH)) {
+      errors.put("failed", RunbookError.SCRIPT_FAILED);
+    }
+    return errors;
+  }
+
+  private Optional<Reply> error(MappingReader reader, SortedMap<String, RunbookError> errors) {
     Optional<String> message = reader.text("message");
     Optional<Reply> error =
         reader
-            .word("error", ERRORS)
+            .word("error", errors)
             .map(
                 code ->
                     new Reply.Fails(

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** A real control plane as the cluster of a sandbox, with simulated or real nodes. */
 public final class RealCluster implements KubernetesCluster {
@@ -87,6 +88,14 @@ public final class RealCluster implements KubernetesCluster {
     accounts.replace(WORKER, roles.read(), rights.read());
     accounts.replace(WORKER + "-changes", roles.change(), rights.change());
     rights = roles;
+  }
+
+  /** Adds to what the worker may do. */
+  public void allowAlso(ClusterRoles more) {
+    allow(
+        new ClusterRoles(
+            Stream.concat(rights.read().stream(), more.read().stream()).distinct().toList(),
+            Stream.concat(rights.change().stream(), more.change().stream()).distinct().toList()));
   }
 
   /** Says of a node whether it takes pods, as somebody else than a run would. */

@@ -1,15 +1,17 @@
 package dev.tasuki.sandbox.demo;
 
 import dev.tasuki.catalogue.declared.DeclaredAction;
+import dev.tasuki.catalogue.permission.ClusterRoles;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
-import dev.tasuki.configuration.plugin.OwnActions;
+import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.library.FileWatch;
 import dev.tasuki.runbook.library.RunbookFolders;
 import dev.tasuki.runbook.library.SingleFiles;
 import dev.tasuki.runs.terminal.TerminalText;
+import dev.tasuki.sandbox.controlplane.RealCluster;
 import dev.tasuki.sandbox.scenario.OpenSandbox;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problem;
@@ -88,20 +90,16 @@ final class OwnRunbooks {
       throw new RunbookException(
           RunbookError.CONFIGURATION_INVALID, Text.literal("\n" + loaded.text(screen.language())));
     }
-    OwnActions own = loaded.configuration().get().ownActions();
+    TasukiConfiguration configuration = loaded.configuration().get();
     if (wanted.isPresent() && !wanted.equals(inForce)) {
       apply(wanted.get());
-      List<String> actions = own.all().stream().map(DeclaredAction::name).toList();
-      if (!actions.isEmpty()) {
-        screen.line(
-            Text.of("demo.up.settings.actions", String.join(", ", actions)).in(screen.language()));
-      }
+      prepareOwnActions(configuration);
     }
     if (folders.isEmpty() && settings.isEmpty()) {
       return;
     }
     List<Problem> problems = new ArrayList<>(unreadable.sorted());
-    problems.addAll(own.problems());
+    problems.addAll(configuration.ownActions().problems());
     problems.addAll(SingleFiles.check(files, List.of(), loaded.configuration()));
     SourceTexts sources =
         new SourceTexts(Stream.concat(files.stream(), loaded.source().stream()).toList());
@@ -111,6 +109,35 @@ final class OwnRunbooks {
       screen.line(
           Text.of(sound ? "demo.up.loaded" : "demo.up.left-out", files.size())
               .in(screen.language()));
+    }
+  }
+
+  /** Gives plug-ins their rights in the cluster, and workflows their namespaces. */
+  private void prepareOwnActions(TasukiConfiguration configuration) {
+    List<DeclaredAction> actions = configuration.ownActions().all();
+    if (actions.isEmpty()) {
+      return;
+    }
+    List<String> names = actions.stream().map(DeclaredAction::name).toList();
+    screen.line(
+        Text.of("demo.up.settings.actions", String.join(", ", names)).in(screen.language()));
+
+    if (open.sandbox().kubernetes() instanceof RealCluster cluster) {
+      cluster.allowAlso(
+          ClusterRoles.of(
+              actions.stream().map(one -> one.contract().facts(new TreeMap<>())).toList()));
+    }
+
+    String address = open.sandbox().temporalAddress();
+    List<String> namespaces =
+        configuration.workflows().values().stream()
+            .filter(workflow -> workflow.route().address().equals(address))
+            .map(workflow -> workflow.route().namespace())
+            .distinct()
+            .toList();
+    for (String namespace : namespaces) {
+      open.sandbox().ensureNamespace(namespace);
+      screen.line(Text.of("demo.up.settings.namespace", namespace, address).in(screen.language()));
     }
   }
 

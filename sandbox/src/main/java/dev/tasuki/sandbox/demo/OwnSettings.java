@@ -39,7 +39,8 @@ final class OwnSettings {
           "workflows");
 
   private static final String FILE = "file:";
-  private static final List<String> PATHS = List.of("certificate-authority", "folder");
+  private static final List<String> PATHS =
+      List.of("certificate", "certificate-authority", "folder");
 
   private final Path file;
   private Optional<String> seen = Optional.empty();
@@ -133,6 +134,7 @@ final class OwnSettings {
     all.path("systems").forEach(this::resolvePaths);
     resolvePaths(all.path("outbound"));
     all.path("probes").findParents("certificate-authority").forEach(this::resolvePaths);
+    all.path("workflows").forEach(workflow -> resolvePaths(workflow.at("/temporal/tls")));
     resolvePaths(all.path("plugins"));
     all.path("plugins").forEach(plugin -> resolveSecrets(plugin.path("secrets")));
     all.path("systems").forEach(this::resolveSecrets);
@@ -157,7 +159,9 @@ final class OwnSettings {
   /** Resolves paths against the user's settings file instead of the sandbox's. */
   private void resolvePaths(JsonNode settings) {
     for (String key : PATHS) {
-      if (settings instanceof ObjectNode mapping && mapping.path(key).isTextual()) {
+      if (settings instanceof ObjectNode mapping
+          && mapping.path(key).isTextual()
+          && !mapping.path(key).asText().matches("(env|file):.*")) {
         mapping.put(key, file.resolveSibling(mapping.get(key).asText()).toString());
       }
     }

@@ -1,10 +1,14 @@
 package dev.tasuki.sandbox.process;
 
 import dev.tasuki.runs.view.RunAttribute;
+import dev.tasuki.values.json.Json;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 
 /**
@@ -86,6 +90,15 @@ public final class TemporalServer {
     return ChildProcess.start(
             new ChildProcess.Launch("Temporal server", command, new TreeMap<>(), options.log()))
         .awaitReady(PATIENCE, () -> Http.ok(ready));
+  }
+
+  /** Creates a namespace, unless it exists. */
+  public static void ensureNamespace(int httpPort, String name) {
+    String all = "http://127.0.0.1:" + httpPort + "/api/v1/namespaces";
+    if (!Http.ok(all + "/" + URLEncoder.encode(name, StandardCharsets.UTF_8))) {
+      Http.post(
+          all, Json.write(Map.of("namespace", name, "workflowExecutionRetentionPeriod", "86400s")));
+    }
   }
 
   private static void setting(List<String> command, String flag, String value) {

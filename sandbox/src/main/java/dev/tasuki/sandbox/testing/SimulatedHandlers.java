@@ -24,6 +24,7 @@ import dev.tasuki.protocol.lock.LockAnswer;
 import dev.tasuki.protocol.lock.LockRequest;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.input.GivenInputs;
+import dev.tasuki.runbook.input.Inputs;
 import dev.tasuki.runbook.pinned.ActionFacts;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runbook.testing.Reply;
@@ -151,6 +152,7 @@ final class SimulatedHandlers implements DynamicActivity {
     if (ActivityNames.isLook(name)) {
       return new Look(new TreeMap<>(), List.of(), Fidelity.NONE);
     }
+    requireInputs(facts, call);
     String path = path(call);
     if (ActivityNames.isProbe(name)) {
       return probe(path, call, facts);
@@ -162,6 +164,18 @@ final class SimulatedHandlers implements DynamicActivity {
     boolean ownProbe =
         !facts.risk().changes() && paths.find(path).map(StepPath::changes).orElse(false);
     return ownProbe ? ownProbe(path, call, facts) : act(path, call, facts);
+  }
+
+  /** The inputs of an own action's undo come from an output, so the check has not seen them. */
+  private void requireInputs(ActionFacts facts, ActionCall call) {
+    if (facts.declared().isEmpty()) {
+      return;
+    }
+    try {
+      var _ = Inputs.decode(catalogue.find(facts.name()).orElseThrow(), call.input());
+    } catch (RunbookException e) {
+      throw failure(facts, e.error(), e.text());
+    }
   }
 
   private String path(ActionCall call) {

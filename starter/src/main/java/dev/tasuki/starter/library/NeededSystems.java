@@ -1,11 +1,11 @@
 package dev.tasuki.starter.library;
 
-import dev.tasuki.catalogue.declared.ActionOrigin;
 import dev.tasuki.catalogue.declared.DeclaredAction;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.plugin.OwnActions;
 import dev.tasuki.configuration.systems.NamedSystems;
 import dev.tasuki.configuration.systems.SystemKind;
+import dev.tasuki.configuration.workflow.DeclaredWorkflow;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Target;
@@ -32,7 +32,7 @@ import java.util.function.Function;
  */
 public final class NeededSystems {
   private final NamedSystems systems;
-  private final OwnActions own;
+  private final TasukiConfiguration configuration;
   private final PinnedRunbook runbook;
   private final Function<String, Optional<Target>> targets;
 
@@ -48,7 +48,7 @@ public final class NeededSystems {
       PinnedRunbook runbook,
       Function<String, Optional<Target>> targets) {
     this.systems = configuration.systems();
-    this.own = configuration.ownActions();
+    this.configuration = configuration;
     this.runbook = runbook;
     this.targets = targets;
   }
@@ -101,7 +101,12 @@ public final class NeededSystems {
   }
 
   private void call(Step step, String action, Map<String, Object> with, Optional<Target> target) {
-    target.ifPresent(known -> checkPlugin(step, action, known));
+    Optional<Text> elsewhere = target.flatMap(known -> whyNotOn(known, action));
+    if (elsewhere.isPresent()) {
+      throw new RunbookException(
+          RunbookError.SYSTEM_MISSING,
+          Text.of("start.refused", step.name(), action, elsewhere.get()));
+    }
 
     Need need = need(action, with);
     SystemKind[] kinds = need.kinds().toArray(SystemKind[]::new);
@@ -123,20 +128,21 @@ public final class NeededSystems {
     }
   }
 
-  private void checkPlugin(Step step, String action, Target target) {
-    for (DeclaredAction declared : own.all()) {
-      if (declared.name().equals(action)
-          && declared.origin() instanceof ActionOrigin.PluginJar
-          && !own.settings(declared.plugin()).serves(target)) {
-        throw new RunbookException(
-            RunbookError.SYSTEM_MISSING,
-            Text.of(
-                "start.refused",
-                step.name(),
-                action,
-                Text.of("action.plugin-not-here", declared.plugin(), target.name())));
-      }
+  /** Empty unless it is a plug-in's action or a workflow, and limited to other targets. */
+  private Optional<Text> whyNotOn(Target target, String action) {
+    DeclaredWorkflow workflow = configuration.workflows().get(action);
+    if (workflow != null) {
+      return workflow.serves(target)
+          ? Optional.empty()
+          : Optional.of(Text.of("action.not-here", "workflows." + action, target.name()));
     }
+    OwnActions own = configuration.ownActions();
+    return own.all().stream()
+        .filter(declared -> declared.name().equals(action))
+        .map(DeclaredAction::plugin)
+        .filter(plugin -> !own.settings(plugin).serves(target))
+        .findFirst()
+        .map(plugin -> Text.of("action.not-here", "plugins." + plugin, target.name()));
   }
 
   private static Need need(String action, Map<String, Object> with) {

@@ -20,6 +20,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.sandbox.process.ProgramOutput;
 import java.io.IOException;
@@ -178,6 +179,39 @@ final class ArchitectureTest {
             "TemporalFailures",
             "Text",
             "TextForm");
+  }
+
+  /** Code that reads the shipped catalogue does not see a team's plug-ins and workflows. */
+  @Test
+  void onlyCodeThatMeansShippedActionsReadsTheirCatalogue() {
+    assertThat(
+            MAIN.get(StandardCatalogue.class).getAccessesToSelf().stream()
+                .map(access -> access.getOriginOwner().getSimpleName())
+                .distinct())
+        .as("use TasukiConfiguration.catalogue(), or the contracts that the run has pinned")
+        .contains("TasukiConfiguration")
+        .isSubsetOf(
+            // These add own actions to it, or use it if there is no configuration.
+            "ChangedInputs",
+            "Library",
+            "PolicyReader",
+            "RunbookTestRunner",
+            "StandardCatalogue",
+            "TasukiConfiguration",
+            // These tell shipped names from others.
+            "ContractFacts",
+            "HandlerList",
+            "PluginProject",
+            "UsableActions",
+            // These implement shipped actions, or write steps that call them.
+            "BenchRunbooks",
+            "BundledHandlers",
+            "DraftStep",
+            "HandlerContracts",
+            "Importer",
+            "RealCluster",
+            "RingUnits",
+            "RingWatch");
   }
 
   @Test

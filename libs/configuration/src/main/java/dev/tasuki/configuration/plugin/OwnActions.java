@@ -92,17 +92,17 @@ public final class OwnActions {
 
   /** What is wrong with the folder, its jars, the names and the undos. */
   public List<Problem> problems() {
-    return usable().refused().problems();
+    return usable().refused(folder).problems();
   }
 
   /** Returns why an action that a jar or tasuki.yml declares is not among {@link #all}. */
   public Optional<Problem> whyUnusable(String action) {
-    return Optional.ofNullable(usable().refused().byAction().get(action));
+    return Optional.ofNullable(usable().refused(folder).byAction().get(action));
   }
 
   /** Returns the catalogue with these actions added. */
   public Catalogue declaredIn(Catalogue catalogue) {
-    Catalogue extended = catalogue.withRefused(usable().refused());
+    Catalogue extended = catalogue.withRefused(usable().refused(folder));
     for (DeclaredAction action : all()) {
       extended = extended.with(action.contract());
     }

@@ -11,9 +11,11 @@ import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problem;
 import java.io.File;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -56,8 +58,8 @@ final class UsableActions {
     return List.copyOf(usable.values());
   }
 
-  Catalogue.Refused refused() {
-    return new Catalogue.Refused(problems, dropped);
+  Catalogue.Refused refused(Optional<Path> folder) {
+    return new Catalogue.Refused(problems, dropped, folder);
   }
 
   private void admit(String name, List<DeclaredAction> claims) {
