@@ -7,21 +7,15 @@ import dev.tasuki.activities.outbound.AddressGuard;
 import dev.tasuki.activities.probe.ProbeHosts;
 import dev.tasuki.activities.probe.ProbeSecrets;
 import dev.tasuki.activities.probe.SqlProbeHandler;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.attempt.ActionCall;
-import dev.tasuki.attempt.RunReference;
 import dev.tasuki.catalogue.probe.SqlProbe;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.configuration.systems.ProbeSettings;
 import dev.tasuki.configuration.systems.ProbeSettings.AllowedHosts;
 import dev.tasuki.configuration.systems.ProbeSettings.DatabaseTls;
-import dev.tasuki.protocol.activity.Lineage;
-import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,18 +38,6 @@ final class ProbedDatabase {
   Duration timeout = AMPLE;
   boolean write;
 
-  private record Reading(ActionCall call, Map<String, Object> lastProgress) implements Attempt {
-    @Override
-    public void fence() {
-      throw new AssertionError("a probe changes nothing");
-    }
-
-    @Override
-    public void progress(Map<String, Object> progress) {}
-
-    @Override
-    public void pause(Duration duration) {}
-  }
 
   /** Its user is {@code probe}. */
   ProbedDatabase(String engine, int port, Path certificate, String database, String password) {
@@ -77,21 +59,6 @@ final class ProbedDatabase {
             "",
             tls,
             Optional.of("tasuki_probe"));
-    ActionCall call =
-        new ActionCall(
-            new TreeMap<>(),
-            Target.none(),
-            new RunReference("run", "run-1", "probe"),
-            Mode.EXECUTE,
-            "ask",
-            1,
-            1,
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            new Lineage(Optional.empty(), Instant.EPOCH),
-            List.of());
     SqlProbe.Output output =
         new SqlProbeHandler(
                 new ProbeHosts(
@@ -101,7 +68,7 @@ final class ProbedDatabase {
             .read(
                 new SqlProbe.Input(
                     engine, host, port, database, "secret:env/DB", query, write, timeout),
-                new Reading(call, Map.of()));
+                ReadingAttempt.on(Target.none()));
     assertThat(output.toString()).doesNotContain(password);
     return output;
   }

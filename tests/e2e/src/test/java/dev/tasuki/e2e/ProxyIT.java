@@ -4,10 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.activities.aws.sdk.SdkCalls;
+import dev.tasuki.activities.dispatch.HandlerList;
 import dev.tasuki.activities.kubernetes.access.ConfiguredClusters;
 import dev.tasuki.activities.kubernetes.access.EksTokens;
 import dev.tasuki.activities.kubernetes.access.Identity;
 import dev.tasuki.activities.outbound.Systems;
+import dev.tasuki.activities.plugin.ContextSources;
+import dev.tasuki.activities.plugin.LoadedPlugins;
+import dev.tasuki.catalogue.declared.DeclaredInput;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.outbound.Outbound;
@@ -18,11 +23,13 @@ import dev.tasuki.e2e.outbound.AwsIdentity;
 import dev.tasuki.e2e.outbound.CompanyProxy;
 import dev.tasuki.journal.chain.JournalStore;
 import dev.tasuki.journal.store.Journals;
+import dev.tasuki.record.Target;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.fake.LoopbackHttp;
 import dev.tasuki.sandbox.process.ProgramOutput;
 import dev.tasuki.sandbox.slack.FakeSlack;
+import dev.tasuki.testing.PluginJars;
 import dev.tasuki.values.json.Json;
 import io.fabric8.kubernetes.client.http.WebSocket;
 import java.io.IOException;
@@ -39,6 +46,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -269,7 +277,49 @@ final class ProxyIT {
     }
   }
 
-  /** Every endpoint that the SDK may ask is this one, on the loopback interface. */
+  @Test
+void aPluginsClientsGoThroughIt() throws IOException {
+PluginJars.compiled(folder.resolve("plugins/own.jar"), """
+        package example;
+        import dev.tasuki.sdk.*;
+        import java.net.URI;
+        import java.net.http.HttpRequest;
+        @Action(name = "own.get", summary = "Reads.", target = Action.Target.CLUSTER)
+        public class Get implements Read<Get.In, Get.Out> {
+          public record In() {}
+          public record Out(Json service, Json cluster, String kubeconfig) {}
+          public Out read(In in, Context c) throws Exception {
+            return new Out(
+                c.send(HttpRequest.newBuilder(URI.create(c.setting("url")))),
+                c.kubernetes().send(HttpRequest.newBuilder(c.kubernetes().server())),
+                c.kubernetes().kubeconfig());
+          }
+        }
+        """);
+try (LoopbackHttp server = LoopbackHttp.start(0, _ -> Optional.of(LoopbackHttp.Response.text(200, "7")))) {
+TasukiConfiguration configuration = read("""
+              plugins: { folder: plugins, own: { settings: { url: "%s" } } }
+              clusters: { a: { region: ap-northeast-1, eks: { cluster: a }, endpoint: "%s", certificate-authority: "%s" } }
+              """.formatted(proxy.https("flags", server.url()), proxy.https("own-cluster", server.url()), proxy.authority()));
+
+assertThat(readByPlugin(configuration, CompanyProxy.PASSWORD)).contains("service=7", "cluster=7", "proxy-url").doesNotContain(CompanyProxy.PASSWORD);
+assertThat(proxy.tunnelled()).contains("flags", "own-cluster");
+assertThatThrownBy(() -> readByPlugin(configuration, "not-the-password")).hasMessageContaining("the proxy refused the login");
+}
+}
+
+private static String readByPlugin(TasukiConfiguration configuration, String password) {
+Secrets secrets = Secrets.of(proxy.variables(password));
+Outbound outbound = Outbound.of(configuration.outbound(), secrets);
+try (LoadedPlugins plugins = LoadedPlugins.load(configuration.ownActions());
+ ConfiguredClusters clusters = new ConfiguredClusters(configuration.clusters(), (_, _) -> new EksTokens.Token("any", Instant.MAX), outbound)) {
+return new HandlerList(plugins.handlers(new ContextSources(clusters, SdkCalls.NONE, outbound, secrets)), Set.of())
+.of(configuration.ownActions().all().getFirst().contract())
+.act(new DeclaredInput(new TreeMap<>()), ReadingAttempt.on(new Target("a", "cluster", "", "", "test", ""))).output().toString();
+}
+}
+
+/** Every endpoint that the SDK may ask is this one, on the loopback interface. */
   private static Optional<LoopbackHttp.Response> credentials(LoopbackHttp.Request request) {
     Instant expires = Instant.now().plusSeconds(7200).truncatedTo(ChronoUnit.SECONDS);
     String json =

@@ -8,18 +8,27 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import dev.tasuki.activities.aws.AccountCheckup;
 import dev.tasuki.activities.aws.call.AwsCall;
+import dev.tasuki.activities.kubernetes.access.ConfiguredClusters;
+import dev.tasuki.activities.tests.plugin.ContextUser;
 import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.targets.Account;
+import dev.tasuki.journal.aws.AwsHttp;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.record.Mode;
 import dev.tasuki.runbook.iam.LeastRights;
 import dev.tasuki.runbook.library.Library;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.sandbox.aws.AwsRequest;
+import dev.tasuki.sandbox.aws.FakeAwsSetup;
+import dev.tasuki.sdk.Context;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -27,6 +36,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
+import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.sts.StsClient;
 
 class AccountAccessIT {
   private static final String STOP = "ec2 StopInstances instanceIds: [i-00000001]";
@@ -260,4 +272,48 @@ class AccountAccessIT {
         .contains("rds:FailoverDBCluster")
         .endsWith("; needed by db-failover");
   }
+
+private String inAnAction(ContextUser.Use use) {
+return ContextUser.run(new ConfiguredClusters(new TreeMap<>()), shop.calls, shop.step(), use);
+}
+
+@Test
+void anOwnActionsSdkGetsTheRoleThatChangesOnlyInApply() throws IOException {
+shop.close();
+shop = new AccountUnderTest(FakeAwsSetup.beforeMoto(), folder, AccountUnderTest.ROLES);
+List<String> callers = new ArrayList<>();
+
+String output = inAnAction((context, _) -> {
+Context.AwsCredentials given = context.aws().credentials();
+String token = given.sessionToken().orElseThrow();
+try (StsClient sts = StsClient.builder().httpClientBuilder(AwsHttp.builder(Outbound.UNSET)).region(Region.of(context.aws().region())).endpointOverride(given.endpoint().orElseThrow())
+ .credentialsProvider(() -> AwsSessionCredentials.create(given.accessKeyId(), given.secretAccessKey(), token)).build()) {
+callers.add(sts.getCallerIdentity().arn().replaceFirst(".*/tasuki-", ""));
+}
+return given.secretAccessKey() + " " + token;
+});
+
+assertThat(output).contains("[secret] [secret]");
+assertThat(callers).containsExactly("read/stop.shop.7f@1b2c3d4e", "change/stop.shop.7f@1b2c3d4e");
+assertThat(assumed("SourceIdentity")).containsOnly("approved-by=aiko");
+assertThat(assumed("Policy")).allMatch(policy -> policy.contains("sqs:CreateQueue"));
+assertThat(inAnAction((context, applies) -> {
+if (applies) {
+context.aws().change("sqs", "CreateQueue", Map.of("queueName", "own-action"));
+}
+return context.aws().readAll("sqs", "ListQueues", Map.of(), 100).toString();
+})).contains("/own-action");
+}
+
+@Test
+void anOwnActionChangesOnlyInApplyAndOnlyTheApprovedAccount() {
+Map<String, Object> stop = AccountUnderTest.call(STOP).params();
+shop.approvedId = "210987654321";
+
+assertThatThrownBy(() -> inAnAction((context, _) -> context.aws().read("ec2", "StopInstances", stop).toString())).hasMessageContaining("can change something");
+assertThatThrownBy(() -> inAnAction((context, _) -> context.aws().change("ec2", "StopInstances", stop).toString())).hasMessageContaining("only apply");
+assertThatThrownBy(() -> inAnAction((context, _) -> context.aws().credentials().accessKeyId())).hasMessageContaining("meant for account");
+assertThatThrownBy(() -> inAnAction((context, _) -> context.aws().inRegion("us-west-2").credentials().accessKeyId())).hasMessageContaining("allows eu-west-1");
+assertThat(shop.asked("StopInstances")).isEmpty();
+}
 }
