@@ -2,6 +2,7 @@ package dev.tasuki.activities.plugin;
 
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.values.json.Json;
 import java.util.Map;
 import java.util.Optional;
@@ -12,22 +13,31 @@ import java.util.TreeMap;
  * change is applied.
  *
  * @param token tells it from the note of an earlier attempt group
+ * @param input a digest of the inputs
  * @param before the facts from before the change
  * @param approval a digest of the approved facts with which they were compared
  * @param returned whether {@code apply} has returned
  */
-record ChangeNote(String token, Map<String, Object> before, String approval, boolean returned) {
+record ChangeNote(
+    String token, String input, Map<String, Object> before, String approval, boolean returned) {
   private static final String KEY = "change";
 
   static ChangeNote of(ActionCall call, Map<String, Object> before) {
-    return new ChangeNote(call.token(), before, approvalOf(call), false);
+    return new ChangeNote(call.token(), Json.digest(call.input()), before, approvalOf(call), false);
   }
 
-  static Optional<ChangeNote> ofLostAttempt(ActionCall call) {
+  /**
+   * An idempotent change can be approved anew while its outcome is unknown, as after a new jar.
+   * That changes its token, but its undo still needs the old values.
+   */
+  static Optional<ChangeNote> ofLostAttempt(ActionCall call, Repeat repeat) {
     return call.hint()
         .map(hint -> hint.get(KEY))
         .map(note -> Json.convert(note, ChangeNote.class))
-        .filter(note -> call.made(note.token));
+        .filter(
+            note ->
+                call.made(note.token)
+                    || (repeat == Repeat.SAFE && note.input.equals(Json.digest(call.input()))));
   }
 
   private static String approvalOf(ActionCall call) {
@@ -35,11 +45,11 @@ record ChangeNote(String token, Map<String, Object> before, String approval, boo
   }
 
   boolean hasApprovalOf(ActionCall call) {
-    return approval.equals(approvalOf(call));
+    return call.made(token) && approval.equals(approvalOf(call));
   }
 
   ChangeNote afterReturn() {
-    return new ChangeNote(token, before, approval, true);
+    return new ChangeNote(token, input, before, approval, true);
   }
 
   void writeTo(Attempt attempt) {

@@ -8,6 +8,9 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Target;
 import dev.tasuki.sdk.Json;
 import dev.tasuki.values.message.Text;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -15,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Calls the methods of one action, with its records, its context and its time limit. */
 final class SdkAction {
+  /** The run gives a preview or a probe one minute, and sends no heartbeat that would end it. */
+  private static final Duration LONGEST_LOOK = Duration.ofSeconds(55);
+
   private final ActionCode code;
   private final PluginSettings settings;
   private final PluginSecrets secrets;
@@ -61,8 +67,10 @@ final class SdkAction {
    * Runs the invocation, and closes its context. A failure is reported as if nothing was changed.
    */
   <T> T call(DeclaredInput input, ActionContext context, Invocation<T> invocation) {
+    Duration limit = declared().timing().attempt();
+    boolean looks = declared().risk().changes() && !context.guard().applies();
     return threads.call(
-        declared().timing().attempt(),
+        looks ? Collections.min(List.of(limit, LONGEST_LOOK)) : limit,
         () -> {
           try {
             T result = invocation.with(bound(input, context));

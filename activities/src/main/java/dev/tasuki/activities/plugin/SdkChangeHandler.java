@@ -13,6 +13,7 @@ import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.declared.ActionOrigin;
+import dev.tasuki.catalogue.declared.DeclaredAction;
 import dev.tasuki.catalogue.declared.DeclaredInput;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -90,7 +91,8 @@ record SdkChangeHandler(SdkAction action, Change<Record, Record> code)
     ActionCall call = attempt.call();
     Look now = look(input, attempt);
     Optional<ChangeNote> lost =
-        ChangeNote.ofLostAttempt(call).filter(note -> mayHaveChanged(note, now, input, attempt));
+        ChangeNote.ofLostAttempt(call, action.declared().repeat())
+            .filter(note -> mayHaveChanged(note, now, input, attempt));
     ChangeNote note = ChangeNote.of(call, lost.map(ChangeNote::before).orElse(now.facts()));
     // The lost attempt has compared the facts, and its own effect may have altered them since.
     boolean compared = !isShipped() && lost.filter(one -> one.hasApprovalOf(call)).isPresent();
@@ -104,7 +106,8 @@ record SdkChangeHandler(SdkAction action, Change<Record, Record> code)
   private boolean mayHaveChanged(ChangeNote lost, Look now, DeclaredInput input, Attempt attempt) {
     return switch (action.declared().repeat()) {
       case SAFE, TOKEN ->
-          Json.write(lost.before()).equals(Json.write(now.facts()))
+          !attempt.call().made(lost.token())
+              || Json.write(lost.before()).equals(Json.write(now.facts()))
               || !(probe(input, attempt) instanceof ProbeAnswer.DidNotHappen);
       case PROBE, ASK, ATTACH -> false;
     };
@@ -181,13 +184,12 @@ record SdkChangeHandler(SdkAction action, Change<Record, Record> code)
   @Override
   public ProbeAnswer probe(DeclaredInput input, Attempt lost) {
     ActionCall call = lost.call();
-    Optional<ChangeNote> note = ChangeNote.ofLostAttempt(call);
+    Optional<ChangeNote> note = ChangeNote.ofLostAttempt(call, action.declared().repeat());
     boolean reset = call.group() == ActionCall.ANY_GROUP;
-    // After a reset, the approval was given anew, so its facts may be from after the change.
+
     ActionContext context =
         action.context(
-            CallGuard.reading(lost),
-            note.map(ChangeNote::before).or(() -> call.approvedFacts().filter(_ -> !reset)));
+            CallGuard.reading(lost), note.map(ChangeNote::before).or(() -> approvedBefore(call)));
     return action.call(
         input,
         context,
@@ -208,5 +210,16 @@ record SdkChangeHandler(SdkAction action, Change<Record, Record> code)
               ? new ProbeAnswer.CannotTell(Text.of("plugin-code.token-unknown", name()))
               : new ProbeAnswer.DidNotHappen(Text.of("plugin-code.not-found", name()));
         });
+  }
+
+  /**
+   * Returns the approved facts if they can replace a missing note. They must be complete, and not
+   * from an approval after a reset, which may have seen the change.
+   */
+  private Optional<Map<String, Object>> approvedBefore(ActionCall call) {
+    Map<String, Object> facts = new TreeMap<>(call.approvedFacts().orElseGet(TreeMap::new));
+    facts.remove(DeclaredAction.IMPLEMENTATION);
+    boolean complete = !facts.isEmpty() && action.declared().approvalFacts().isEmpty();
+    return complete && call.group() != ActionCall.ANY_GROUP ? Optional.of(facts) : Optional.empty();
   }
 }

@@ -36,19 +36,34 @@ final class PluginActivityTest {
 
   @BeforeAll
   static void start(@TempDir Path folder) throws IOException {
-    PluginJars.compiled(folder.resolve("own.jar"),
-        CompiledPlugin.change("Good", """
+    PluginJars.compiled(
+        folder.resolve("own.jar"),
+        CompiledPlugin.change(
+            "Good",
+            """
             public Probe<Out> probe(In in, Context c) { return Probe.happened(new Out("" + c.before())); }
-            """, """
+            """,
+            """
             switch (how) {
               case "refuse": c.fence(); throw new Refusal("It is locked.");
               case "huge": return "a".repeat(100_000);
               default: return how;
             }
             """),
-        CompiledPlugin.change("Broken", "static int port = Integer.parseInt(\"eighty\");", "return how;"));
+        CompiledPlugin.change(
+            "Broken", "static int port = Integer.parseInt(\"eighty\");", "return how;"));
     plugins = LoadedPlugins.load(OwnActions.NONE.withFolder(folder));
-    temporal = new ThroughTemporal(new ActionActivity(CompiledPlugin.handlers(plugins, new RecordingHandler()), List.of(), CREDENTIALS, _ -> {}, List.of(), Optional.empty(), Optional.empty(), Journal.NONE));
+    temporal =
+        new ThroughTemporal(
+            new ActionActivity(
+                CompiledPlugin.handlers(plugins, new RecordingHandler()),
+                List.of(),
+                CREDENTIALS,
+                _ -> {},
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Journal.NONE));
   }
 
   @Test
@@ -56,7 +71,11 @@ final class PluginActivityTest {
     ActionCall call = Calls.of("how", "done");
     Look look = temporal.call(ActivityNames.lookOf("own.good"), call, Look.class);
 
-    assertThat(temporal.call("own.good", Calls.approved(call, look.facts()), ActionAnswer.class).output()).containsEntry("text", "done");
+    assertThat(
+            temporal
+                .call("own.good", Calls.approved(call, look.facts()), ActionAnswer.class)
+                .output())
+        .containsEntry("text", "done");
   }
 
   @Test
@@ -73,16 +92,27 @@ final class PluginActivityTest {
     FailureDetails failure = temporal.failureOf("own.good", call);
 
     assertThat(failure.code()).isEqualTo(RunbookError.OUTCOME_UNKNOWN.id());
-    assertThat(temporal.call(ActivityNames.probeOf("own.good"), Calls.hinted(call, failure.noted()), ProbeAnswer.class))
-        .isEqualTo(new ProbeAnswer.Happened(new ActionAnswer(new TreeMap<>(Map.of("text", "{\"count\":3}")), true)));
+    assertThat(
+            temporal.call(
+                ActivityNames.probeOf("own.good"),
+                Calls.hinted(call, failure.noted()),
+                ProbeAnswer.class))
+        .isEqualTo(
+            new ProbeAnswer.Happened(
+                new ActionAnswer(new TreeMap<>(Map.of("text", "{\"count\":3}")), true)));
   }
 
   @Test
   void anUndoDoesNotRestoreAMaskedValue() {
     CREDENTIALS.aside = true;
     try {
-      assertThat(temporal.failureOf("own.good", Calls.of("how", "key=[secret]")).message()).contains("masked");
-      assertThat(temporal.call("own.good", Calls.of("how", "key=secret"), ActionAnswer.class).changed()).isTrue();
+      assertThat(temporal.failureOf("own.good", Calls.of("how", "key=[secret]")).message())
+          .contains("masked");
+      assertThat(
+              temporal
+                  .call("own.good", Calls.of("how", "key=secret"), ActionAnswer.class)
+                  .changed())
+          .isTrue();
     } finally {
       CREDENTIALS.aside = false;
     }
@@ -95,12 +125,17 @@ final class PluginActivityTest {
 
     assertThat(failure.message()).contains(why);
     assertThat(failure.untouched()).isTrue();
-    assertThat(temporal.call("kubernetes.cordon", Calls.of("node", "n1"), ActionAnswer.class).changed()).isTrue();
+    assertThat(
+            temporal
+                .call("kubernetes.cordon", Calls.of("node", "n1"), ActionAnswer.class)
+                .changed())
+        .isTrue();
   }
 
   @Test
   void aNameThatTwoHandlersHaveIsRefused() {
-    HandlerList both = CompiledPlugin.handlers(plugins, plugins.handlers(CompiledPlugin.UNCONNECTED).getFirst());
+    HandlerList both =
+        CompiledPlugin.handlers(plugins, plugins.handlers(CompiledPlugin.UNCONNECTED).getFirst());
 
     assertThat(both.find("own.good")).isEmpty();
     assertThat(both.missing("own.good")).hasMessageContaining("remove one");

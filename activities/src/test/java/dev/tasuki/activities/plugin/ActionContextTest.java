@@ -11,7 +11,6 @@ import dev.tasuki.activities.plugin.ChangeUnderTest.Output;
 import dev.tasuki.activity.ActionHandler;
 import dev.tasuki.attempt.Look;
 import dev.tasuki.catalogue.declared.DeclaredInput;
-import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.plugin.PluginSettings;
 import dev.tasuki.configuration.secret.SecretReference;
 import dev.tasuki.problem.RunbookError;
@@ -27,7 +26,6 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -50,21 +48,27 @@ final class ActionContextTest {
   private final List<String> received = new CopyOnWriteArrayList<>();
 
   @AutoClose
-  private final LoopbackServer server = new LoopbackServer(exchange -> {
-    String answer = exchange.getRequestURI().getPath().substring(1);
-    received.add(exchange.getRequestMethod());
-    switch (answer) {
-      case "cut" -> exchange.close();
-      case "stall" -> {
-        exchange.sendResponseHeaders(200, 10);
-        exchange.getResponseBody().flush();
-      }
-      default -> LoopbackServer.answer(exchange, Integer.parseInt(answer), "application/json", "{}");
-    }
-  });
+  private final LoopbackServer server =
+      new LoopbackServer(
+          exchange -> {
+            String answer = exchange.getRequestURI().getPath().substring(1);
+            received.add(exchange.getRequestMethod());
+            switch (answer) {
+              case "cut" -> exchange.close();
+              case "stall" -> {
+                exchange.sendResponseHeaders(200, 10);
+                exchange.getResponseBody().flush();
+              }
+              default ->
+                  LoopbackServer.answer(
+                      exchange, Integer.parseInt(answer), "application/json", "{}");
+            }
+          });
 
   private HttpRequest request(String method, String answer) {
-    return HttpRequest.newBuilder(URI.create(server.url() + "/" + answer)).method(method, BodyPublishers.noBody()).build();
+    return HttpRequest.newBuilder(URI.create(server.url() + "/" + answer))
+        .method(method, BodyPublishers.noBody())
+        .build();
   }
 
   private Output send(Context context, String method, String answer) throws Exception {
@@ -74,14 +78,23 @@ final class ActionContextTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"GET, 200, TARGET_INVALID", "PUT, 403, TARGET_INVALID", "PUT, 200, OUTCOME_UNKNOWN", "POST, 303, OUTCOME_UNKNOWN", "POST, 503, OUTCOME_UNKNOWN", "POST, 200 403, OUTCOME_UNKNOWN"})
-  void aRefusalCountsOnlyIfNoRequestCanHaveChangedAnything(String method, String answers, RunbookError error) {
-    change.apply = context -> {
-      for (String answer : answers.split(" ", -1)) {
-        send(context, method, answer);
-      }
-      throw new Refusal("It is locked.");
-    };
+  @CsvSource({
+    "GET, 200, TARGET_INVALID",
+    "PUT, 403, TARGET_INVALID",
+    "PUT, 200, OUTCOME_UNKNOWN",
+    "POST, 303, OUTCOME_UNKNOWN",
+    "POST, 503, OUTCOME_UNKNOWN",
+    "POST, 200 403, OUTCOME_UNKNOWN"
+  })
+  void aRefusalCountsOnlyIfNoRequestCanHaveChangedAnything(
+      String method, String answers, RunbookError error) {
+    change.apply =
+        context -> {
+          for (String answer : answers.split(" ", -1)) {
+            send(context, method, answer);
+          }
+          throw new Refusal("It is locked.");
+        };
 
     assertThat(change.fails(error, attempt)).contains("It is locked.");
   }
@@ -89,20 +102,22 @@ final class ActionContextTest {
   @ParameterizedTest
   @CsvSource({"1, TARGET_INVALID", "2, OUTCOME_UNKNOWN"})
   void anActionIsBelievedAboutOneRequestOfItsOwnClient(int requests, RunbookError error) {
-    change.apply = context -> {
-      IntStream.range(0, requests).forEach(_ -> context.fence());
-      throw new Refusal("It is locked.");
-    };
+    change.apply =
+        context -> {
+          IntStream.range(0, requests).forEach(_ -> context.fence());
+          throw new Refusal("It is locked.");
+        };
 
     change.fails(error, attempt);
   }
 
   @Test
   void aChangeIsNotResentWhenAReusedConnectionIsCut() {
-    change.apply = context -> {
-      send(context, "GET", "200");
-      return send(context, "PUT", "cut");
-    };
+    change.apply =
+        context -> {
+          send(context, "GET", "200");
+          return send(context, "PUT", "cut");
+        };
 
     change.fails(RunbookError.OUTCOME_UNKNOWN, attempt);
     assertThat(received).containsExactly("GET", "PUT");
@@ -112,69 +127,100 @@ final class ActionContextTest {
   void theRequestTimeoutCoversTheBody() {
     change.apply = context -> send(context, "PUT", "stall");
 
-    assertThat(change.fails(RunbookError.OUTCOME_UNKNOWN, attempt, "\"requestTimeout\": \"PT1S\"")).contains("HttpTimeoutException");
+    assertThat(change.fails(RunbookError.OUTCOME_UNKNOWN, attempt, "\"requestTimeout\": \"PT1S\""))
+        .contains("HttpTimeoutException");
   }
 
   @Test
   void aChangeThatDoesNotWaitForItsRequestIsNotDone() {
-    change.apply = context -> {
-      var _ = context.http().sendAsync(request("PUT", "stall"), BodyHandlers.ofString());
-      return DONE;
-    };
+    change.apply =
+        context -> {
+          var _ = context.http().sendAsync(request("PUT", "stall"), BodyHandlers.ofString());
+          return DONE;
+        };
 
     assertThat(change.fails(RunbookError.OUTCOME_UNKNOWN, attempt)).contains("wait for each");
   }
 
   @Test
   void aFailedFenceStopsTheChangeEvenIfTheActionIgnoresIt() {
-    change.apply = context -> {
-      send(context, "PUT", "200");
-      assertThatThrownBy(() -> send(context, "POST", "200"));
-      attempt.refusedAfter(9);
-      assertThatThrownBy(() -> send(context, "DELETE", "200"));
-      return DONE;
-    };
+    change.apply =
+        context -> {
+          send(context, "PUT", "200");
+          assertThatThrownBy(() -> send(context, "POST", "200"));
+          attempt.refusedAfter(9);
+          assertThatThrownBy(() -> send(context, "DELETE", "200"));
+          return DONE;
+        };
 
-    assertThat(change.fails(RunbookError.OUTCOME_UNKNOWN, attempt.refusedAfter(2))).contains("refused by the test");
+    assertThat(change.fails(RunbookError.OUTCOME_UNKNOWN, attempt.refusedAfter(2)))
+        .contains("refused by the test");
     assertThat(received).containsExactly("PUT");
   }
 
   @Test
-  void codeThatIsInterruptedAtItsTimeoutSendsNothingMore() {
-    CompletableFuture<HttpClient> kept = new CompletableFuture<>();
-    change.apply = context -> {
-      HttpClient http = context.http();
-      assertThatThrownBy(new CountDownLatch(1)::await).isInstanceOf(InterruptedException.class);
-      kept.complete(http);
-      return DONE;
-    };
-    // The first client of a JVM can take longer than the timeout.
-    Outbound.UNSET.http(Duration.ofSeconds(1)).close();
+  void aCallEndsAtItsTimeout() {
+    change.preview = _ -> new CompletableFuture<Preview>().get();
 
-    assertThat(change.fails(RunbookError.OUTCOME_UNKNOWN, attempt, "\"timeout\": \"PT2S\"", "\"requestTimeout\": \"PT1S\"")).contains("within 2s");
-    assertThatThrownBy(() -> kept.join().send(request("PUT", "200"), BodyHandlers.ofString())).hasMessageContaining("has ended");
+    assertThat(
+            change.fails(
+                RunbookError.TARGET_TRANSIENT,
+                attempt,
+                "\"timeout\": \"PT1S\"",
+                "\"requestTimeout\": \"PT1S\""))
+        .contains("within 1s");
+  }
+
+  @Test
+  void anAbortInterruptsTheActionWhichSendsNothingMore() {
+    Thread activity = Thread.currentThread();
+    CompletableFuture<HttpClient> kept = new CompletableFuture<>();
+    change.apply =
+        context -> {
+          HttpClient http = context.http();
+          activity.interrupt();
+          assertThatThrownBy(new CountDownLatch(1)::await).isInstanceOf(InterruptedException.class);
+          kept.complete(http);
+          return DONE;
+        };
+
+    assertThat(change.fails(RunbookError.OUTCOME_UNKNOWN, attempt)).contains("interrupted");
+    assertThatThrownBy(() -> kept.join().send(request("PUT", "200"), BodyHandlers.ofString()))
+        .hasMessageContaining("has ended");
     assertThat(received).isEmpty();
   }
 
   private Path secret(Path folder, String value) throws IOException {
     Path file = Files.writeString(Files.createTempFile(folder, "token", ""), value);
-    change.settings = new PluginSettings(new TreeMap<>(), new TreeMap<>(Map.of("token", new SecretReference("file:" + file))), List.of());
+    change.settings =
+        new PluginSettings(
+            new TreeMap<>(),
+            new TreeMap<>(Map.of("token", new SecretReference("file:" + file))),
+            List.of());
     return file;
   }
 
   @Test
-  void aRotatedSecretIsUsedAndBothValuesAreMaskedEverywhere(@TempDir Path folder) throws IOException {
+  void aRotatedSecretIsUsedAndBothValuesAreMaskedEverywhere(@TempDir Path folder)
+      throws IOException {
     Path file = secret(folder, "walrus-one");
     List<String> seen = new CopyOnWriteArrayList<>();
-    change.preview = context -> {
-      seen.add(context.secret("secret:flags/token"));
-      return Preview.of("Uses " + seen).ja("使用 " + seen).fact("state", Map.of(seen.getLast(), seen));
-    };
-    change.apply = context -> {
-      context.progress("Using " + seen);
-      return new Output("password-reset=on " + seen);
-    };
-    change.probe = _ -> { throw new IllegalStateException(new IOException("bad " + seen)); };
+    change.preview =
+        context -> {
+          seen.add(context.secret("secret:flags/token"));
+          return Preview.of("Uses " + seen)
+              .ja("使用 " + seen)
+              .fact("state", Map.of(seen.getLast(), seen));
+        };
+    change.apply =
+        context -> {
+          context.progress("Using " + seen);
+          return new Output("password-reset=on " + seen);
+        };
+    change.probe =
+        _ -> {
+          throw new IllegalStateException(new IOException("bad " + seen));
+        };
     ActionHandler<DeclaredInput, Object> handler = change.handler();
 
     Look look = handler.look(INPUT, attempt);
@@ -183,8 +229,13 @@ final class ActionContextTest {
 
     assertThat(seen).containsExactly("walrus-one", "walrus-two");
     assertThat(output).isEqualTo(Map.of("previous", "password-reset=on [[secret], [secret]]"));
-    assertThat(Json.write(List.of(look, attempt.lastProgress()))).contains("使用", "Using").doesNotContain("walrus");
-    assertThatThrownBy(() -> handler.probe(INPUT, attempt)).hasNoCause().hasMessageContaining("bad").hasMessageNotContaining("walrus");
+    assertThat(Json.write(List.of(look, attempt.lastProgress())))
+        .contains("使用", "Using")
+        .doesNotContain("walrus");
+    assertThatThrownBy(() -> handler.probe(INPUT, attempt))
+        .hasNoCause()
+        .hasMessageContaining("bad")
+        .hasMessageNotContaining("walrus");
   }
 
   @Test
@@ -201,7 +252,8 @@ final class ActionContextTest {
     secret(folder, "walrus");
     change.preview = context -> Preview.of(context.secret(name));
 
-    assertThat(change.fails(RunbookError.SECRET_UNRESOLVED, attempt)).contains("plugins.flags.secrets");
+    assertThat(change.fails(RunbookError.SECRET_UNRESOLVED, attempt))
+        .contains("plugins.flags.secrets");
   }
 
   @Test

@@ -46,10 +46,11 @@ final class ChangeUnderTest implements Change<ChangeUnderTest.Input, ChangeUnder
   PluginSettings settings = PluginSettings.NONE;
   Method<Preview> preview = _ -> Preview.of("Sets it.").fact("state", state);
   Method<Probe<Output>> probe = _ -> Probe.cannotTell("No probe.");
-  Method<Output> apply = context -> {
-    state = "on";
-    return previous(context);
-  };
+  Method<Output> apply =
+      context -> {
+        state = "on";
+        return previous(context);
+      };
 
   static Output previous(Context context) {
     return new Output(context.before().get("state").asString());
@@ -57,12 +58,23 @@ final class ChangeUnderTest implements Change<ChangeUnderTest.Input, ChangeUnder
 
   /** Takes members of the contract file. */
   ActionHandler<DeclaredInput, Object> handler(String... members) {
-    String output = """
+    String output =
+        """
         "output": {"type": "record", "fields": [{"name": "previous", "type": "string"}]}""";
-    String contract = PluginJars.contract("flags.set", Stream.concat(Stream.of(output), Stream.of(members)).toArray(String[]::new));
-    DeclaredAction action = ContractFile.read(contract.getBytes(StandardCharsets.UTF_8), name -> new ActionOrigin.PluginJar(Path.of("flags.jar"), "sha256:0", name));
-    return SdkHandlers.of(new SdkAction(new ActionCode(action, this, Input.class), settings,
-        new PluginSecrets("flags", settings.secrets(), Secrets.of(Map.of())), CompiledPlugin.UNCONNECTED));
+    String contract =
+        PluginJars.contract(
+            "flags.set",
+            Stream.concat(Stream.of(output), Stream.of(members)).toArray(String[]::new));
+    DeclaredAction action =
+        ContractFile.read(
+            contract.getBytes(StandardCharsets.UTF_8),
+            name -> new ActionOrigin.PluginJar(Path.of("flags.jar"), "sha256:0", name));
+    return SdkHandlers.of(
+        new SdkAction(
+            new ActionCode(action, this, Input.class),
+            settings,
+            new PluginSecrets("flags", settings.secrets(), Secrets.of(Map.of())),
+            CompiledPlugin.UNCONNECTED));
   }
 
   Hand.Outcome<Object> act(Attempt attempt, String... members) {
@@ -71,7 +83,8 @@ final class ChangeUnderTest implements Change<ChangeUnderTest.Input, ChangeUnder
 
   /** Asserts that an attempt fails with this error, and returns the message. */
   String fails(RunbookError error, Attempt attempt, String... members) {
-    RunbookException failure = Assertions.catchThrowableOfType(RunbookException.class, () -> act(attempt, members));
+    RunbookException failure =
+        Assertions.catchThrowableOfType(RunbookException.class, () -> act(attempt, members));
     assertThat(failure).isNotNull();
     assertThat(failure.error()).as(failure.getMessage()).isEqualTo(error);
     return failure.text().english();

@@ -14,11 +14,19 @@ import java.util.TreeMap;
 
 /** Sources of plug-ins, and a worker without targets for them. */
 public final class CompiledPlugin {
-  public static final ContextSources UNCONNECTED = new ContextSources(new ConfiguredClusters(new TreeMap<>()), SdkCalls.NONE, Outbound.UNSET, Secrets.of(Map.of()));
+  public static final ContextSources UNCONNECTED =
+      new ContextSources(
+          new ConfiguredClusters(new TreeMap<>()),
+          SdkCalls.NONE,
+          Outbound.UNSET,
+          Secrets.of(Map.of()));
 
   private CompiledPlugin() {}
 
-  /** Returns the change {@code own.NAME} in lower case, whose output is the text that the body returns. */
+  /**
+   * Returns the change {@code own.NAME} in lower case, whose output is the text that the body
+   * returns.
+   */
   public static String change(String name, String members, String body) {
     return """
         package example;
@@ -32,10 +40,12 @@ public final class CompiledPlugin {
           public Out apply(In in, Context c) throws Exception { return new Out(text(in.how(), c)); }
           private String text(String how, Context c) throws Exception { %4$s }
         }
-        """.formatted(name, name.toLowerCase(Locale.ROOT), members, body);
+        """
+        .formatted(name, name.toLowerCase(Locale.ROOT), members, body);
   }
 
   public static HandlerList handlers(LoadedPlugins plugins, ActionHandler<?, ?>... others) {
-    return new HandlerList(List.of(others), Set.of()).withPlugins(plugins.handlers(UNCONNECTED), plugins::whyUnusable);
+    return new HandlerList(List.of(others), Set.of())
+        .withPlugins(plugins.handlers(UNCONNECTED), plugins::whyUnusable);
   }
 }

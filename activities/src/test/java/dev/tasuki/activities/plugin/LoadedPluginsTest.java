@@ -45,15 +45,20 @@ final class LoadedPluginsTest {
 
   @BeforeAll
   static void compile(@TempDir Path build) throws IOException {
-    Path jar = PluginJars.compiled(build.resolve("own.jar"),
-        """
+    Path jar =
+        PluginJars.compiled(
+            build.resolve("own.jar"),
+            """
         package com.fasterxml.jackson.databind;
         public class ObjectMapper implements Runnable {
           public void run() {}
           public String toString() { return "another version"; }
         }
         """,
-        change("Good", "", """
+            change(
+                "Good",
+                "",
+                """
             return switch (how) {
               case "library" -> new com.fasterxml.jackson.databind.ObjectMapper().toString();
               case "service" -> java.util.ServiceLoader.load(Runnable.class).findFirst().get().toString();
@@ -61,9 +66,15 @@ final class LoadedPluginsTest {
               default -> Class.forName(how).getSimpleName();
             };
             """),
-        change("Throws", "public Throws() { throw new IllegalStateException(\"no licence\"); }", "return how;"),
-        change("Static", "static int port = Integer.parseInt(\"eighty\");", "return how;"),
-        change("Hangs", "public Hangs() throws Exception { Thread.currentThread().join(); }", "return how;"));
+            change(
+                "Throws",
+                "public Throws() { throw new IllegalStateException(\"no licence\"); }",
+                "return how;"),
+            change("Static", "static int port = Integer.parseInt(\"eighty\");", "return how;"),
+            change(
+                "Hangs",
+                "public Hangs() throws Exception { Thread.currentThread().join(); }",
+                "return how;"));
     try (ZipFile zip = new ZipFile(jar.toFile())) {
       for (ZipEntry entry : zip.stream().toList()) {
         COMPILED.put(entry.getName(), zip.getInputStream(entry).readAllBytes());
@@ -73,7 +84,9 @@ final class LoadedPluginsTest {
 
   /** Writes a jar with the actions whose names match, and reads its contracts. */
   private OwnActions install(String actions) throws IOException {
-    entries.keySet().removeIf(name -> name.endsWith(".json") && !name.matches(".*own.(" + actions + ").json"));
+    entries
+        .keySet()
+        .removeIf(name -> name.endsWith(".json") && !name.matches(".*own.(" + actions + ").json"));
     PluginJars.ofEntries(folder.resolve("own.jar"), entries);
     OwnActions own = OwnActions.NONE.withFolder(folder);
     assertThat(own.problems()).isEmpty();
@@ -87,8 +100,12 @@ final class LoadedPluginsTest {
   private String apply(LoadedPlugins plugins, String how) {
     ActionCall call = Calls.of("how", how);
     @SuppressWarnings("unchecked")
-    var handler = (ActionHandler<DeclaredInput, Object>) plugins.handlers(CompiledPlugin.UNCONNECTED).getFirst();
-    return String.valueOf(Json.tree(handler.act(new DeclaredInput(call.input()), new RecordingAttempt(call)).output()).get("text"));
+    var handler =
+        (ActionHandler<DeclaredInput, Object>)
+            plugins.handlers(CompiledPlugin.UNCONNECTED).getFirst();
+    return String.valueOf(
+        Json.tree(handler.act(new DeclaredInput(call.input()), new RecordingAttempt(call)).output())
+            .get("text"));
   }
 
   private static String failureOf(LoadedPlugins plugins) {
@@ -100,7 +117,9 @@ final class LoadedPluginsTest {
 
   @Test
   void aPluginSeesTheJdkTheWorkersSdkAndAPrivateCopyOfItsJar() throws IOException {
-    entries.put("META-INF/services/java.lang.Runnable", "com.fasterxml.jackson.databind.ObjectMapper".getBytes(UTF_8));
+    entries.put(
+        "META-INF/services/java.lang.Runnable",
+        "com.fasterxml.jackson.databind.ObjectMapper".getBytes(UTF_8));
     entries.put("example/設定 #1%.txt", "content".getBytes(UTF_8));
     try (InputStream shaded = Change.class.getResourceAsStream("Change.class")) {
       entries.put("dev/tasuki/sdk/Change.class", shaded.readAllBytes());
@@ -114,7 +133,8 @@ final class LoadedPluginsTest {
       assertThat(apply(plugins, "service")).isEqualTo("another version");
       assertThat(apply(plugins, "resource")).isEqualTo("content");
       assertThat(apply(plugins, "java.sql.Driver")).isEqualTo("Driver");
-      assertThatThrownBy(() -> apply(plugins, Attempt.class.getName())).hasMessageContaining("Attempt is missing");
+      assertThatThrownBy(() -> apply(plugins, Attempt.class.getName()))
+          .hasMessageContaining("Attempt is missing");
     }
   }
 
@@ -122,11 +142,16 @@ final class LoadedPluginsTest {
   void aLibraryOutsideTheJarIsMissingEvenIfTheManifestNamesIt() throws IOException {
     Path other = PluginJars.ofEntries(temporary.resolve("library.jar"), entries);
     entries.remove(LIBRARY);
-    entries.put("META-INF/MANIFEST.MF", ("Manifest-Version: 1.0\nClass-Path: " + other + "\n").getBytes(UTF_8));
+    entries.put(
+        "META-INF/MANIFEST.MF",
+        ("Manifest-Version: 1.0\nClass-Path: " + other + "\n").getBytes(UTF_8));
 
     try (LoadedPlugins plugins = load(install("good"))) {
-      assertThatThrownBy(() -> apply(plugins, "library")).hasMessageContainingAll("ObjectMapper is missing", "shade")
-          .isInstanceOfSatisfying(RunbookException.class, e -> assertThat(e.error()).isEqualTo(RunbookError.OUTCOME_UNKNOWN));
+      assertThatThrownBy(() -> apply(plugins, "library"))
+          .hasMessageContainingAll("ObjectMapper is missing", "shade")
+          .isInstanceOfSatisfying(
+              RunbookException.class,
+              e -> assertThat(e.error()).isEqualTo(RunbookError.OUTCOME_UNKNOWN));
     }
   }
 
@@ -134,7 +159,8 @@ final class LoadedPluginsTest {
   void anActionThatCannotBeConstructedLeavesTheOthersWorking() throws IOException {
     try (LoadedPlugins plugins = load(install("good|throws|static"))) {
       assertThat(plugins.failures()).containsOnlyKeys("own.throws", "own.static");
-      assertThat(plugins.whyUnusable("own.throws").orElseThrow().english()).contains("own.jar", "no licence");
+      assertThat(plugins.whyUnusable("own.throws").orElseThrow().english())
+          .contains("own.jar", "no licence");
       assertThat(plugins.whyUnusable("own.static").orElseThrow().english()).contains("eighty");
       assertThat(apply(plugins, "library")).isEqualTo("another version");
     }
@@ -142,7 +168,8 @@ final class LoadedPluginsTest {
 
   @Test
   void aConstructorThatHangsIsGivenUp() throws IOException {
-    assertThat(failureOf(LoadedPlugins.load(install("hangs"), temporary, Duration.ofMillis(200)))).contains("did not return");
+    assertThat(failureOf(LoadedPlugins.load(install("hangs"), temporary, Duration.ofMillis(200))))
+        .contains("did not return");
   }
 
   @Test
@@ -155,9 +182,21 @@ final class LoadedPluginsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"disruptive, reversible, risk", "ask, safe, idempotent", "how, why, inputs", "none, cluster, target", "PT10S, PT1S, requestTimeout", "example.Good, example.Throws, name", "example.Good, java.lang.String, @Action"})
-  void aClassThatDiffersFromItsContractIsNotConstructed(String from, String to, String part) throws IOException {
-    entries.computeIfPresent(CONTRACT, (_, json) -> new String(json, UTF_8).replace('"' + from + '"', '"' + to + '"').getBytes(UTF_8));
+  @CsvSource({
+    "disruptive, reversible, risk",
+    "ask, safe, idempotent",
+    "how, why, inputs",
+    "none, cluster, target",
+    "PT10S, PT1S, requestTimeout",
+    "example.Good, example.Throws, name",
+    "example.Good, java.lang.String, @Action"
+  })
+  void aClassThatDiffersFromItsContractIsNotConstructed(String from, String to, String part)
+      throws IOException {
+    entries.computeIfPresent(
+        CONTRACT,
+        (_, json) ->
+            new String(json, UTF_8).replace('"' + from + '"', '"' + to + '"').getBytes(UTF_8));
 
     assertThat(failureOf(load(install("good")))).contains("differ in \"" + part);
   }

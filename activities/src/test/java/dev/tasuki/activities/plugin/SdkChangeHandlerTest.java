@@ -30,7 +30,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 final class SdkChangeHandlerTest {
   private static final String IDEMPOTENT = "\"repeat\": \"safe\"";
-  private static final ActionCall APPROVED = Calls.approved(CALL, new TreeMap<>(Map.of("state", "off")));
+  private static final ActionCall APPROVED =
+      Calls.approved(CALL, new TreeMap<>(Map.of("state", "off")));
 
   private final ChangeUnderTest change = new ChangeUnderTest();
   private final RecordingAttempt attempt = new RecordingAttempt(APPROVED);
@@ -39,11 +40,12 @@ final class SdkChangeHandlerTest {
   private ActionCall afterLoss(ActionCall call) {
     RecordingAttempt lost = new RecordingAttempt(call);
     ChangeUnderTest.Method<Output> usual = change.apply;
-    change.apply = context -> {
-      usual.call(context);
-      context.progress("half-way");
-      throw new IOException("cut");
-    };
+    change.apply =
+        context -> {
+          usual.call(context);
+          context.progress("half-way");
+          throw new IOException("cut");
+        };
     change.fails(RunbookError.OUTCOME_UNKNOWN, lost);
     change.apply = usual;
     return next(lost);
@@ -61,13 +63,15 @@ final class SdkChangeHandlerTest {
   void aChangeIsAppliedOnlyWithTheApprovedFacts() {
     assertThat(change.act(attempt)).isEqualTo(new Hand.Outcome<>(Map.of("previous", "off"), true));
 
-    assertThat(change.fails(RunbookError.APPROVAL_STALE, new RecordingAttempt(APPROVED))).contains("state");
+    assertThat(change.fails(RunbookError.APPROVAL_STALE, new RecordingAttempt(APPROVED)))
+        .contains("state");
     assertThat(change.applied).hasValue(1);
   }
 
   @Test
   void nothingIsAppliedInADryRunWithoutTheFenceOrWithoutAnIdentity() {
-    change.fails(RunbookError.NOT_ALLOWED, new RecordingAttempt(Calls.with(CALL, "mode", Mode.DRY_RUN)));
+    change.fails(
+        RunbookError.NOT_ALLOWED, new RecordingAttempt(Calls.with(CALL, "mode", Mode.DRY_RUN)));
     change.fails(RunbookError.FENCED, new RecordingAttempt(CALL).refusedAfter(0));
     change.fails(RunbookError.TARGET_UNCONFIGURED, attempt, "\"target\": \"cluster\"");
     change.fails(RunbookError.TARGET_UNCONFIGURED, attempt, "\"target\": \"account\"");
@@ -77,9 +81,15 @@ final class SdkChangeHandlerTest {
 
   static Stream<ChangeUnderTest.Method<Output>> faults() {
     return Stream.of(
-        _ -> { throw new ConnectException("the second request"); },
-        _ -> { throw new StackOverflowError(); },
-        _ -> { throw new Failure(Failure.Kind.NOT_FOUND, "It is gone."); },
+        _ -> {
+          throw new ConnectException("the second request");
+        },
+        _ -> {
+          throw new StackOverflowError();
+        },
+        _ -> {
+          throw new Failure(Failure.Kind.NOT_FOUND, "It is gone.");
+        },
         context -> new Output(context.setting("absent")),
         _ -> new Output(null),
         _ -> null);
@@ -111,15 +121,24 @@ final class SdkChangeHandlerTest {
     change.probe = context -> Probe.happened(ChangeUnderTest.previous(context));
     ActionCall lost = afterLoss(CALL);
 
-    assertThat(probe(lost)).isEqualTo(probe(APPROVED)).isEqualTo(new ProbeAnswer.Happened(new ActionAnswer(new TreeMap<>(Map.of("previous", "off")), true)));
-    for (ActionCall other : List.of(CALL, Calls.with(lost, "group", 2), Calls.afterReset(APPROVED))) {
+    assertThat(probe(lost))
+        .isEqualTo(probe(APPROVED))
+        .isEqualTo(
+            new ProbeAnswer.Happened(
+                new ActionAnswer(new TreeMap<>(Map.of("previous", "off")), true)));
+    for (ActionCall other :
+        List.of(CALL, Calls.with(lost, "group", 2), Calls.afterReset(APPROVED))) {
       assertThatThrownBy(() -> probe(other)).hasMessageContaining("not known");
     }
   }
 
   @Test
   void afterAResetATokenProvesAChangeButNotItsAbsence() {
-    change.probe = context -> context.token().equals(change.state) ? Probe.happened(new Output("")) : Probe.didNotHappen();
+    change.probe =
+        context ->
+            context.token().equals(change.state)
+                ? Probe.happened(new Output(""))
+                : Probe.didNotHappen();
     assertThat(probe(Calls.afterReset(CALL))).isInstanceOf(ProbeAnswer.CannotTell.class);
 
     change.state = CALL.token();
@@ -131,34 +150,61 @@ final class SdkChangeHandlerTest {
     ActionCall repeat = afterLoss(APPROVED);
     change.apply = context -> context.unchanged(ChangeUnderTest.previous(context));
 
-    assertThat(change.act(new RecordingAttempt(repeat), IDEMPOTENT)).isEqualTo(new Hand.Outcome<>(Map.of("previous", "off"), true));
+    assertThat(change.act(new RecordingAttempt(repeat), IDEMPOTENT))
+        .isEqualTo(new Hand.Outcome<>(Map.of("previous", "off"), true));
     assertThat(change.act(new RecordingAttempt(CALL), IDEMPOTENT).changed()).isFalse();
+  }
+
+  @Test
+  void theOldValueOutlastsANewApprovalButNotOtherInputs() {
+    ActionCall anew =
+        Calls.with(
+            Calls.approved(afterLoss(APPROVED), new TreeMap<>(Map.of("state", "on"))), "group", 2);
+    ActionCall other = Calls.with(anew, "input", Map.of("flag", "search"));
+
+    assertThat(change.act(new RecordingAttempt(anew), IDEMPOTENT).output())
+        .isEqualTo(Map.of("previous", "off"));
+    assertThat(change.act(new RecordingAttempt(other), IDEMPOTENT).output())
+        .isEqualTo(Map.of("previous", "on"));
   }
 
   @Test
   void aRepeatAsksAgainIfTheLostAttemptCannotHaveAlteredTheFacts() {
     ActionCall repeat = afterLoss(APPROVED);
 
-    change.fails(RunbookError.APPROVAL_STALE, new RecordingAttempt(repeat), "\"repeat\": \"probe\"");
-    change.fails(RunbookError.APPROVAL_STALE, new RecordingAttempt(Calls.repeated(APPROVED)), IDEMPOTENT);
-    change.fails(RunbookError.APPROVAL_STALE, new RecordingAttempt(Calls.approved(repeat, new TreeMap<>(Map.of("state", "newer")))), IDEMPOTENT);
+    change.fails(
+        RunbookError.APPROVAL_STALE, new RecordingAttempt(repeat), "\"repeat\": \"probe\"");
+    change.fails(
+        RunbookError.APPROVAL_STALE, new RecordingAttempt(Calls.repeated(APPROVED)), IDEMPOTENT);
+    change.fails(
+        RunbookError.APPROVAL_STALE,
+        new RecordingAttempt(Calls.approved(repeat, new TreeMap<>(Map.of("state", "newer")))),
+        IDEMPOTENT);
     change.probe = _ -> Probe.didNotHappen();
     change.fails(RunbookError.APPROVAL_STALE, new RecordingAttempt(repeat), IDEMPOTENT);
   }
 
   @Test
   void aPreviewIsBoundedAndCannotPassTheFence() {
-    change.preview = _ -> Stream.iterate(Preview.of("a\n\u202e".repeat(9_000)), preview -> preview.effect("More.")).skip(50).findFirst().orElseThrow();
-    assertThat(change.handler().look(INPUT, attempt).effects()).hasSize(20)
+    change.preview =
+        _ ->
+            Stream.iterate(
+                    Preview.of("a\n\u202e".repeat(9_000)), preview -> preview.effect("More."))
+                .skip(50)
+                .findFirst()
+                .orElseThrow();
+    assertThat(change.handler().look(INPUT, attempt).effects())
+        .hasSize(20)
         .allSatisfy(line -> assertThat(line).hasSizeLessThan(700).doesNotContain("\n", "\u202e"));
 
     change.preview = _ -> Preview.of("Sets it.").fact("state", "a".repeat(20_000));
     assertThat(change.fails(RunbookError.OWN_ACTION_INVALID, attempt)).contains("exceed");
 
-    change.preview = context -> {
-      context.fence();
-      return Preview.of("Sets it.");
-    };
+    change.preview =
+        context -> {
+          context.fence();
+          return Preview.of("Sets it.");
+        };
     assertThat(change.fails(RunbookError.OWN_ACTION_INVALID, attempt)).contains("only apply");
     assertThat(attempt.fences()).isZero();
   }

@@ -38,7 +38,6 @@ final class ProbedDatabase {
   Duration timeout = AMPLE;
   boolean write;
 
-
   /** Its user is {@code probe}. */
   ProbedDatabase(String engine, int port, Path certificate, String database, String password) {
     this.engine = engine;

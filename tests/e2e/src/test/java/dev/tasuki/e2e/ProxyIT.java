@@ -278,8 +278,10 @@ final class ProxyIT {
   }
 
   @Test
-void aPluginsClientsGoThroughIt() throws IOException {
-PluginJars.compiled(folder.resolve("plugins/own.jar"), """
+  void aPluginsClientsGoThroughIt() throws IOException {
+    PluginJars.compiled(
+        folder.resolve("plugins/own.jar"),
+        """
         package example;
         import dev.tasuki.sdk.*;
         import java.net.URI;
@@ -296,30 +298,50 @@ PluginJars.compiled(folder.resolve("plugins/own.jar"), """
           }
         }
         """);
-try (LoopbackHttp server = LoopbackHttp.start(0, _ -> Optional.of(LoopbackHttp.Response.text(200, "7")))) {
-TasukiConfiguration configuration = read("""
+    try (LoopbackHttp server =
+        LoopbackHttp.start(0, _ -> Optional.of(LoopbackHttp.Response.text(200, "7")))) {
+      TasukiConfiguration configuration =
+          read(
+              """
               plugins: { folder: plugins, own: { settings: { url: "%s" } } }
               clusters: { a: { region: ap-northeast-1, eks: { cluster: a }, endpoint: "%s", certificate-authority: "%s" } }
-              """.formatted(proxy.https("flags", server.url()), proxy.https("own-cluster", server.url()), proxy.authority()));
+              """
+                  .formatted(
+                      proxy.https("flags", server.url()),
+                      proxy.https("own-cluster", server.url()),
+                      proxy.authority()));
 
-assertThat(readByPlugin(configuration, CompanyProxy.PASSWORD)).contains("service=7", "cluster=7", "proxy-url").doesNotContain(CompanyProxy.PASSWORD);
-assertThat(proxy.tunnelled()).contains("flags", "own-cluster");
-assertThatThrownBy(() -> readByPlugin(configuration, "not-the-password")).hasMessageContaining("the proxy refused the login");
-}
-}
+      assertThat(readByPlugin(configuration, CompanyProxy.PASSWORD))
+          .contains("service=7", "cluster=7", "proxy-url")
+          .doesNotContain(CompanyProxy.PASSWORD);
+      assertThat(proxy.tunnelled()).contains("flags", "own-cluster");
+      assertThatThrownBy(() -> readByPlugin(configuration, "not-the-password"))
+          .hasMessageContaining("the proxy refused the login");
+    }
+  }
 
-private static String readByPlugin(TasukiConfiguration configuration, String password) {
-Secrets secrets = Secrets.of(proxy.variables(password));
-Outbound outbound = Outbound.of(configuration.outbound(), secrets);
-try (LoadedPlugins plugins = LoadedPlugins.load(configuration.ownActions());
- ConfiguredClusters clusters = new ConfiguredClusters(configuration.clusters(), (_, _) -> new EksTokens.Token("any", Instant.MAX), outbound)) {
-return new HandlerList(plugins.handlers(new ContextSources(clusters, SdkCalls.NONE, outbound, secrets)), Set.of())
-.of(configuration.ownActions().all().getFirst().contract())
-.act(new DeclaredInput(new TreeMap<>()), ReadingAttempt.on(new Target("a", "cluster", "", "", "test", ""))).output().toString();
-}
-}
+  private static String readByPlugin(TasukiConfiguration configuration, String password) {
+    Secrets secrets = Secrets.of(proxy.variables(password));
+    Outbound outbound = Outbound.of(configuration.outbound(), secrets);
+    try (LoadedPlugins plugins = LoadedPlugins.load(configuration.ownActions());
+        ConfiguredClusters clusters =
+            new ConfiguredClusters(
+                configuration.clusters(),
+                (_, _) -> new EksTokens.Token("any", Instant.MAX),
+                outbound)) {
+      return new HandlerList(
+              plugins.handlers(new ContextSources(clusters, SdkCalls.NONE, outbound, secrets)),
+              Set.of())
+          .of(configuration.ownActions().all().getFirst().contract())
+          .act(
+              new DeclaredInput(new TreeMap<>()),
+              ReadingAttempt.on(new Target("a", "cluster", "", "", "test", "")))
+          .output()
+          .toString();
+    }
+  }
 
-/** Every endpoint that the SDK may ask is this one, on the loopback interface. */
+  /** Every endpoint that the SDK may ask is this one, on the loopback interface. */
   private static Optional<LoopbackHttp.Response> credentials(LoopbackHttp.Request request) {
     Instant expires = Instant.now().plusSeconds(7200).truncatedTo(ChronoUnit.SECONDS);
     String json =

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** An attempt of a read outside any run. */
-  record ReadingAttempt(ActionCall call, Map<String, Object> lastProgress) implements Attempt {
-static Attempt on(Target target) {
+record ReadingAttempt(ActionCall call, Map<String, Object> lastProgress) implements Attempt {
+  static Attempt on(Target target) {
     ActionCall call =
         new ActionCall(
             new TreeMap<>(),
@@ -31,17 +31,17 @@ static Attempt on(Target target) {
             Optional.empty(),
             new Lineage(Optional.empty(), Instant.EPOCH),
             List.of());
-return new ReadingAttempt(call, Map.of());
-}
-
-    @Override
-    public void fence() {
-      throw new AssertionError("a read changes nothing");
-    }
-
-    @Override
-    public void progress(Map<String, Object> progress) {}
-
-    @Override
-    public void pause(Duration duration) {}
+    return new ReadingAttempt(call, Map.of());
   }
+
+  @Override
+  public void fence() {
+    throw new AssertionError("a read changes nothing");
+  }
+
+  @Override
+  public void progress(Map<String, Object> progress) {}
+
+  @Override
+  public void pause(Duration duration) {}
+}

@@ -273,47 +273,75 @@ class AccountAccessIT {
         .endsWith("; needed by db-failover");
   }
 
-private String inAnAction(ContextUser.Use use) {
-return ContextUser.run(new ConfiguredClusters(new TreeMap<>()), shop.calls, shop.step(), use);
-}
+  private String inAnAction(ContextUser.Use use) {
+    return ContextUser.run(new ConfiguredClusters(new TreeMap<>()), shop.calls, shop.step(), use);
+  }
 
-@Test
-void anOwnActionsSdkGetsTheRoleThatChangesOnlyInApply() throws IOException {
-shop.close();
-shop = new AccountUnderTest(FakeAwsSetup.beforeMoto(), folder, AccountUnderTest.ROLES);
-List<String> callers = new ArrayList<>();
+  @Test
+  void anOwnActionsSdkGetsTheRoleThatChangesOnlyInApply() throws IOException {
+    shop.close();
+    shop = new AccountUnderTest(FakeAwsSetup.beforeMoto(), folder, AccountUnderTest.ROLES);
+    List<String> callers = new ArrayList<>();
 
-String output = inAnAction((context, _) -> {
-Context.AwsCredentials given = context.aws().credentials();
-String token = given.sessionToken().orElseThrow();
-try (StsClient sts = StsClient.builder().httpClientBuilder(AwsHttp.builder(Outbound.UNSET)).region(Region.of(context.aws().region())).endpointOverride(given.endpoint().orElseThrow())
- .credentialsProvider(() -> AwsSessionCredentials.create(given.accessKeyId(), given.secretAccessKey(), token)).build()) {
-callers.add(sts.getCallerIdentity().arn().replaceFirst(".*/tasuki-", ""));
-}
-return given.secretAccessKey() + " " + token;
-});
+    String output =
+        inAnAction(
+            (context, _) -> {
+              Context.AwsCredentials given = context.aws().credentials();
+              String token = given.sessionToken().orElseThrow();
+              try (StsClient sts =
+                  StsClient.builder()
+                      .httpClientBuilder(AwsHttp.builder(Outbound.UNSET))
+                      .region(Region.of(context.aws().region()))
+                      .endpointOverride(given.endpoint().orElseThrow())
+                      .credentialsProvider(
+                          () ->
+                              AwsSessionCredentials.create(
+                                  given.accessKeyId(), given.secretAccessKey(), token))
+                      .build()) {
+                callers.add(sts.getCallerIdentity().arn().replaceFirst(".*/tasuki-", ""));
+              }
+              return given.secretAccessKey() + " " + token;
+            });
 
-assertThat(output).contains("[secret] [secret]");
-assertThat(callers).containsExactly("read/stop.shop.7f@1b2c3d4e", "change/stop.shop.7f@1b2c3d4e");
-assertThat(assumed("SourceIdentity")).containsOnly("approved-by=aiko");
-assertThat(assumed("Policy")).allMatch(policy -> policy.contains("sqs:CreateQueue"));
-assertThat(inAnAction((context, applies) -> {
-if (applies) {
-context.aws().change("sqs", "CreateQueue", Map.of("queueName", "own-action"));
-}
-return context.aws().readAll("sqs", "ListQueues", Map.of(), 100).toString();
-})).contains("/own-action");
-}
+    assertThat(output).contains("[secret] [secret]");
+    assertThat(callers)
+        .containsExactly("read/stop.shop.7f@1b2c3d4e", "change/stop.shop.7f@1b2c3d4e");
+    assertThat(assumed("SourceIdentity")).containsOnly("approved-by=aiko");
+    assertThat(assumed("Policy")).allMatch(policy -> policy.contains("sqs:CreateQueue"));
+    assertThat(
+            inAnAction(
+                (context, applies) -> {
+                  if (applies) {
+                    context.aws().change("sqs", "CreateQueue", Map.of("queueName", "own-action"));
+                  }
+                  return context.aws().readAll("sqs", "ListQueues", Map.of(), 100).toString();
+                }))
+        .contains("/own-action");
+  }
 
-@Test
-void anOwnActionChangesOnlyInApplyAndOnlyTheApprovedAccount() {
-Map<String, Object> stop = AccountUnderTest.call(STOP).params();
-shop.approvedId = "210987654321";
+  @Test
+  void anOwnActionChangesOnlyInApplyAndOnlyTheApprovedAccount() {
+    Map<String, Object> stop = AccountUnderTest.call(STOP).params();
+    shop.approvedId = "210987654321";
 
-assertThatThrownBy(() -> inAnAction((context, _) -> context.aws().read("ec2", "StopInstances", stop).toString())).hasMessageContaining("can change something");
-assertThatThrownBy(() -> inAnAction((context, _) -> context.aws().change("ec2", "StopInstances", stop).toString())).hasMessageContaining("only apply");
-assertThatThrownBy(() -> inAnAction((context, _) -> context.aws().credentials().accessKeyId())).hasMessageContaining("meant for account");
-assertThatThrownBy(() -> inAnAction((context, _) -> context.aws().inRegion("us-west-2").credentials().accessKeyId())).hasMessageContaining("allows eu-west-1");
-assertThat(shop.asked("StopInstances")).isEmpty();
-}
+    assertThatThrownBy(
+            () ->
+                inAnAction(
+                    (context, _) -> context.aws().read("ec2", "StopInstances", stop).toString()))
+        .hasMessageContaining("can change something");
+    assertThatThrownBy(
+            () ->
+                inAnAction(
+                    (context, _) -> context.aws().change("ec2", "StopInstances", stop).toString()))
+        .hasMessageContaining("only apply");
+    assertThatThrownBy(() -> inAnAction((context, _) -> context.aws().credentials().accessKeyId()))
+        .hasMessageContaining("meant for account");
+    assertThatThrownBy(
+            () ->
+                inAnAction(
+                    (context, _) ->
+                        context.aws().inRegion("us-west-2").credentials().accessKeyId()))
+        .hasMessageContaining("allows eu-west-1");
+    assertThat(shop.asked("StopInstances")).isEmpty();
+  }
 }

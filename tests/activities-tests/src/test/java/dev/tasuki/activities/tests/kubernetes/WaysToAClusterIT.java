@@ -71,7 +71,8 @@ class WaysToAClusterIT {
             "",
             "",
             "",
-            access, Optional.of(access),
+            access,
+            Optional.of(access),
             Optional.empty(),
             List.of(),
             Optional.empty());
@@ -80,21 +81,35 @@ class WaysToAClusterIT {
             new TreeMap<>(Map.of("real", cluster)),
             (_, _) -> new EksTokens.Token(reader.token(), Instant.MAX))) {
       assertThat(clusters.of("real", Identity.READ).nodes().list().getItems()).isNotNull();
-assertThat(ContextUser.run(clusters, SdkCalls.NONE, RealAttempt.ungated(), (context, _) -> listInAnAction(context.kubernetes())))
-  .contains("[secret]").doesNotContain(reader.token());
+      assertThat(
+              ContextUser.run(
+                  clusters,
+                  SdkCalls.NONE,
+                  RealAttempt.ungated(),
+                  (context, _) -> listInAnAction(context.kubernetes())))
+          .contains("[secret]")
+          .doesNotContain(reader.token());
     }
   }
 
   /** Lists nodes with the JDK's client and with fabric8, and returns the kubeconfig. */
-private static String listInAnAction(Context.Kubernetes cluster) throws Exception {
-assertThat(cluster.send(HttpRequest.newBuilder(cluster.server().resolve("/api/v1/nodes"))).get("kind").asString()).isEqualTo("NodeList");
-try (KubernetesClient own = new KubernetesClientBuilder().withConfig(Config.fromKubeconfig(cluster.kubeconfig())).build()) {
-assertThat(own.nodes().list().getKind()).isEqualTo("NodeList");
-}
-return cluster.kubeconfig();
-}
+  private static String listInAnAction(Context.Kubernetes cluster) throws Exception {
+    assertThat(
+            cluster
+                .send(HttpRequest.newBuilder(cluster.server().resolve("/api/v1/nodes")))
+                .get("kind")
+                .asString())
+        .isEqualTo("NodeList");
+    try (KubernetesClient own =
+        new KubernetesClientBuilder()
+            .withConfig(Config.fromKubeconfig(cluster.kubeconfig()))
+            .build()) {
+      assertThat(own.nodes().list().getKind()).isEqualTo("NodeList");
+    }
+    return cluster.kubeconfig();
+  }
 
-private static ClusterAccess onEks(Optional<Authority> authority, Optional<String> proxy) {
+  private static ClusterAccess onEks(Optional<Authority> authority, Optional<String> proxy) {
     return new ClusterAccess(
         new Login.Eks("shop", "eu-west-1", Optional.empty()),
         Optional.empty(),
@@ -149,29 +164,58 @@ private static ClusterAccess onEks(Optional<Authority> authority, Optional<Strin
                         unsent -> assertThat(unsent.message()).contains("is not trusted")));
   }
 
-@Test
-void anOwnActionChangesOnlyInApplyAndTheAuditLogHasItsRequest() throws IOException {
-ControlPlane plane = SharedControlPlane.running();
-Logins logins = plane.logins("own-action", List.of(new Permission.Rbac("", "configmaps", List.of("list", "create"))));
-Files.writeString(folder.resolve("kubeconfig"), logins.kubeconfig("real"));
-Path file = Files.writeString(folder.resolve("tasuki.yml"), "clusters: { real: { kubeconfig: kubeconfig, context: real, change: { context: real-changes } } }");
-RealAttempt attempt = RealAttempt.ungated();
-List<Integer> statuses = new ArrayList<>();
+  @Test
+  void anOwnActionChangesOnlyInApplyAndTheAuditLogHasItsRequest() throws IOException {
+    ControlPlane plane = SharedControlPlane.running();
+    Logins logins =
+        plane.logins(
+            "own-action",
+            List.of(new Permission.Rbac("", "configmaps", List.of("list", "create"))));
+    Files.writeString(folder.resolve("kubeconfig"), logins.kubeconfig("real"));
+    Path file =
+        Files.writeString(
+            folder.resolve("tasuki.yml"),
+            "clusters: { real: { kubeconfig: kubeconfig, context: real, change: { context: real-changes } } }");
+    RealAttempt attempt = RealAttempt.ungated();
+    List<Integer> statuses = new ArrayList<>();
 
-try (ConfiguredClusters clusters = new ConfiguredClusters(ConfigurationReader.read(file, new TreeMap<>()).configuration().orElseThrow().clusters());
-  ConnectProxy other = new ConnectProxy()) {
-ContextUser.run(clusters, SdkCalls.NONE, attempt, (context, _) -> {
-Context.Kubernetes cluster = context.kubernetes();
-URI maps = cluster.server().resolve("/api/v1/namespaces/default/configmaps");
-HttpRequest create = HttpRequest.newBuilder(maps).header("Content-Type", "application/json").POST(HttpRequest.BodyPublishers.ofString("{\"metadata\": {\"generateName\": \"own-\"}}")).build();
-statuses.add(cluster.http().send(create, HttpResponse.BodyHandlers.discarding()).statusCode());
-assertThatThrownBy(() -> cluster.send(HttpRequest.newBuilder(URI.create(other.url())))).hasMessageContaining("only to the API server");
-return cluster.send(HttpRequest.newBuilder(maps)).get("kind").asString();
-});
-}
+    try (ConfiguredClusters clusters =
+            new ConfiguredClusters(
+                ConfigurationReader.read(file, new TreeMap<>())
+                    .configuration()
+                    .orElseThrow()
+                    .clusters());
+        ConnectProxy other = new ConnectProxy()) {
+      ContextUser.run(
+          clusters,
+          SdkCalls.NONE,
+          attempt,
+          (context, _) -> {
+            Context.Kubernetes cluster = context.kubernetes();
+            URI maps = cluster.server().resolve("/api/v1/namespaces/default/configmaps");
+            HttpRequest create =
+                HttpRequest.newBuilder(maps)
+                    .header("Content-Type", "application/json")
+                    .POST(
+                        HttpRequest.BodyPublishers.ofString(
+                            "{\"metadata\": {\"generateName\": \"own-\"}}"))
+                    .build();
+            statuses.add(
+                cluster.http().send(create, HttpResponse.BodyHandlers.discarding()).statusCode());
+            assertThatThrownBy(() -> cluster.send(HttpRequest.newBuilder(URI.create(other.url()))))
+                .hasMessageContaining("only to the API server");
+            return cluster.send(HttpRequest.newBuilder(maps)).get("kind").asString();
+          });
+    }
 
-assertThat(statuses).containsExactly(403, 201);
-assertThat(attempt.auditIds()).hasSize(1);
-assertThat(Await.until(Duration.ofMinutes(1), () -> plane.changes().stream().anyMatch(event -> attempt.auditIds().contains(event.id())))).isTrue();
-}
+    assertThat(statuses).containsExactly(403, 201);
+    assertThat(attempt.auditIds()).hasSize(1);
+    assertThat(
+            Await.until(
+                Duration.ofMinutes(1),
+                () ->
+                    plane.changes().stream()
+                        .anyMatch(event -> attempt.auditIds().contains(event.id()))))
+        .isTrue();
+  }
 }

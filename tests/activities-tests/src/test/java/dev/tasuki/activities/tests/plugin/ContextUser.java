@@ -24,8 +24,14 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** A change that runs a test's code with the context of its preview, and then with that of apply. */
-@Action(name = "own.use", summary = "Uses its context.", target = Action.Target.CLUSTER, risk = Risk.REVERSIBLE)
+/**
+ * A change that runs a test's code with the context of its preview, and then with that of apply.
+ */
+@Action(
+    name = "own.use",
+    summary = "Uses its context.",
+    target = Action.Target.CLUSTER,
+    risk = Risk.REVERSIBLE)
 public final class ContextUser implements Change<ContextUser.Input, ContextUser.Output> {
   private static final Map<String, Use> USES = new ConcurrentHashMap<>();
 
@@ -39,14 +45,25 @@ public final class ContextUser implements Change<ContextUser.Input, ContextUser.
 
   /** Returns the output as the run would get it. */
   public static String run(KubernetesClients clusters, AwsCalls aws, Attempt attempt, Use use) {
-    String contract = PluginJars.contract("own.use", """
+    String contract =
+        PluginJars.contract(
+            "own.use",
+            """
         "target": "cluster", "permissions": [{"system": "iam", "action": "sqs:CreateQueue"}],
         "output": {"type": "record", "fields": [{"name": "text", "type": "string"}]}""");
-    DeclaredAction action = ContractFile.read(contract.getBytes(StandardCharsets.UTF_8), _ -> new ActionOrigin.Bundled(ContextUser.class.getName()));
+    DeclaredAction action =
+        ContractFile.read(
+            contract.getBytes(StandardCharsets.UTF_8),
+            _ -> new ActionOrigin.Bundled(ContextUser.class.getName()));
     String key = UUID.randomUUID().toString();
     USES.put(key, use);
-    return SdkHandlers.of(action, ContextUser.class.getClassLoader(), new ContextSources(clusters, aws, Outbound.UNSET, Secrets.of(Map.of())))
-        .act(new DeclaredInput(new TreeMap<>(Map.of("flag", key))), attempt).output().toString();
+    return SdkHandlers.of(
+            action,
+            ContextUser.class.getClassLoader(),
+            new ContextSources(clusters, aws, Outbound.UNSET, Secrets.of(Map.of())))
+        .act(new DeclaredInput(new TreeMap<>(Map.of("flag", key))), attempt)
+        .output()
+        .toString();
   }
 
   @Override
