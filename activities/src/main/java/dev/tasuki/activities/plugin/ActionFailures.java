@@ -11,6 +11,7 @@ import dev.tasuki.values.problem.ProxyRefusal;
 import java.lang.reflect.InvocationTargetException;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -68,12 +69,14 @@ final class ActionFailures {
   }
 
   static Text describe(Throwable thrown, CallMask mask) {
+    Optional<ProxyRefusal> refusal = ProxyRefusal.in(thrown);
+    if (refusal.isPresent()) {
+      return refusal.get().withAdvice();
+    }
     List<Throwable> causes =
         Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(MOST_CAUSES).toList();
     for (Throwable cause : causes) {
-      if (cause instanceof ProxyRefusal refusal) {
-        return refusal.withAdvice();
-      }
+
       if (cause instanceof UnsupportedClassVersionError) {
         return Text.of("plugin-code.too-new", Runtime.version().feature());
       }
