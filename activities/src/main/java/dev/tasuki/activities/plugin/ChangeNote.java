@@ -15,15 +15,13 @@ import java.util.TreeMap;
  * @param token tells it from the note of an earlier attempt group
  * @param input a digest of the inputs
  * @param before the facts from before the change
- * @param approval a digest of the approved facts with which they were compared
  * @param returned whether {@code apply} has returned
  */
-record ChangeNote(
-    String token, String input, Map<String, Object> before, String approval, boolean returned) {
+record ChangeNote(String token, String input, Map<String, Object> before, boolean returned) {
   private static final String KEY = "change";
 
   static ChangeNote of(ActionCall call, Map<String, Object> before) {
-    return new ChangeNote(call.token(), Json.digest(call.input()), before, approvalOf(call), false);
+    return new ChangeNote(call.token(), Json.digest(call.input()), before, false);
   }
 
   /**
@@ -40,16 +38,8 @@ record ChangeNote(
                     || (repeat == Repeat.SAFE && note.input.equals(Json.digest(call.input()))));
   }
 
-  private static String approvalOf(ActionCall call) {
-    return call.approvedFacts().map(Json::digest).orElse("");
-  }
-
-  boolean hasApprovalOf(ActionCall call) {
-    return call.made(token) && approval.equals(approvalOf(call));
-  }
-
   ChangeNote afterReturn() {
-    return new ChangeNote(token, input, before, approval, true);
+    return new ChangeNote(token, input, before, true);
   }
 
   void writeTo(Attempt attempt) {

@@ -52,10 +52,7 @@ record SdkChangeHandler(SdkAction action, Change<Record, Record> code)
     return action.declared().name();
   }
 
-  /**
-   * A shipped action sends only through its context, so its errors say what happened, and its facts
-   * leave out its own effect. Neither is known of a plug-in.
-   */
+  /** A shipped action sends only through its context, so its errors say what happened. */
   private boolean isShipped() {
     return action.declared().origin() instanceof ActionOrigin.Bundled;
   }
@@ -90,27 +87,26 @@ record SdkChangeHandler(SdkAction action, Change<Record, Record> code)
   public Prepared<Object> prepare(DeclaredInput input, Attempt attempt) {
     ActionCall call = attempt.call();
     Look now = look(input, attempt);
+    Repeat repeat = action.declared().repeat();
+    // Any other class is repeated only if the lost attempt had no effect.
     Optional<ChangeNote> lost =
-        ChangeNote.ofLostAttempt(call, action.declared().repeat())
-            .filter(note -> mayHaveChanged(note, now, input, attempt));
+        ChangeNote.ofLostAttempt(call, repeat)
+            .filter(_ -> repeat == Repeat.SAFE || repeat == Repeat.TOKEN);
+    if (lost.isPresent() && !Json.write(lost.get().before()).equals(Json.write(now.facts()))) {
+      // Only the probe can tell the lost attempt's effect from someone else's change.
+      ProbeAnswer found = probe(input, attempt);
+      if (found instanceof ProbeAnswer.Happened(ActionAnswer answer)) {
+        return Prepared.nothing(
+            call.approvedFacts().orElse(now.facts()), now.effectTexts(), answer.output(), true);
+      }
+      if (found instanceof ProbeAnswer.DidNotHappen && call.made(lost.get().token())) {
+        lost = Optional.empty();
+      }
+    }
     ChangeNote note = ChangeNote.of(call, lost.map(ChangeNote::before).orElse(now.facts()));
-    // The lost attempt has compared the facts, and its own effect may have altered them since.
-    boolean compared = !isShipped() && lost.filter(one -> one.hasApprovalOf(call)).isPresent();
+    boolean repeats = lost.isPresent();
     return Prepared.inSteps(
-        compared ? call.approvedFacts().orElse(now.facts()) : now.facts(),
-        now::effectTexts,
-        () -> apply(input, attempt, note, lost.isPresent()));
-  }
-
-  /** Whether a lost attempt may have had an effect. If not, someone else has altered the facts. */
-  private boolean mayHaveChanged(ChangeNote lost, Look now, DeclaredInput input, Attempt attempt) {
-    return switch (action.declared().repeat()) {
-      case SAFE, TOKEN ->
-          !attempt.call().made(lost.token())
-              || Json.write(lost.before()).equals(Json.write(now.facts()))
-              || !(probe(input, attempt) instanceof ProbeAnswer.DidNotHappen);
-      case PROBE, ASK, ATTACH -> false;
-    };
+        now.facts(), now::effectTexts, () -> apply(input, attempt, note, repeats));
   }
 
   private Outcome<Object> apply(

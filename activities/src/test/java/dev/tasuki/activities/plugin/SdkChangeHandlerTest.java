@@ -146,8 +146,8 @@ final class SdkChangeHandlerTest {
   }
 
   @Test
-  void anIdempotentChangeIsRepeatedOverItsOwnEffectAndKeepsTheOldValue() {
-    ActionCall repeat = afterLoss(APPROVED);
+  void anUngatedChangeIsRepeatedOverItsOwnEffectAndKeepsTheOldValue() {
+    ActionCall repeat = afterLoss(CALL);
     change.apply = context -> context.unchanged(ChangeUnderTest.previous(context));
 
     assertThat(change.act(new RecordingAttempt(repeat), IDEMPOTENT))
@@ -169,19 +169,17 @@ final class SdkChangeHandlerTest {
   }
 
   @Test
-  void aRepeatAsksAgainIfTheLostAttemptCannotHaveAlteredTheFacts() {
-    ActionCall repeat = afterLoss(APPROVED);
+  void aRepeatOverAlteredFactsAsksAgainUnlessTheProbeFindsTheChange() {
+    RecordingAttempt repeat = new RecordingAttempt(afterLoss(APPROVED));
 
-    change.fails(
-        RunbookError.APPROVAL_STALE, new RecordingAttempt(repeat), "\"repeat\": \"probe\"");
-    change.fails(
-        RunbookError.APPROVAL_STALE, new RecordingAttempt(Calls.repeated(APPROVED)), IDEMPOTENT);
-    change.fails(
-        RunbookError.APPROVAL_STALE,
-        new RecordingAttempt(Calls.approved(repeat, new TreeMap<>(Map.of("state", "newer")))),
-        IDEMPOTENT);
+    change.fails(RunbookError.APPROVAL_STALE, repeat, IDEMPOTENT);
     change.probe = _ -> Probe.didNotHappen();
-    change.fails(RunbookError.APPROVAL_STALE, new RecordingAttempt(repeat), IDEMPOTENT);
+    change.fails(RunbookError.APPROVAL_STALE, repeat, IDEMPOTENT);
+    change.probe = context -> Probe.happened(ChangeUnderTest.previous(context));
+
+    assertThat(change.act(repeat, IDEMPOTENT))
+        .isEqualTo(new Hand.Outcome<>(Map.of("previous", "off"), true));
+    assertThat(change.applied).hasValue(1);
   }
 
   @Test
