@@ -58,8 +58,8 @@ public @interface Action {
 
   /**
    * Whether applying the change twice has the same effect and output as applying it once. If so,
-   * Tasuki repeats it after an interruption. Take old values from {@link Context#before}, because a
-   * repeat finds the new ones at the target.
+   * Tasuki repeats it after an interruption, as long as the approved facts hold. Take old values
+   * from {@link Context#before}, because a repeat finds the new ones at the target.
    */
   boolean idempotent() default false;
 
@@ -70,7 +70,10 @@ public @interface Action {
    */
   String tokenLifetime() default "";
 
-  /** The time limit of one call of the action, including its waits. */
+  /**
+   * The time limit of one call of the action, including its waits. A preview or a probe gets at
+   * most 55 seconds.
+   */
   String timeout() default "45s";
 
   /**

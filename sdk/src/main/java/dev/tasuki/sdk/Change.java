@@ -48,6 +48,10 @@ package dev.tasuki.sdk;
  *   <li>Otherwise, Tasuki holds the run and asks a responder.
  * </ol>
  *
+ * <p>If the preview's facts have changed before a repeat, only a probe can tell your change from
+ * someone else's. Unless it finds your change, a changed fact voids the approval, and Tasuki asks
+ * again. So write a probe, or leave the change's own effect out of {@link Action#facts}.
+ *
  * @param <I> the inputs that a step gives under {@code with}; {@link Field} lists the allowed types
  * @param <O> the output for later steps and the undo; it is stored, so it must hold no secret
  */

@@ -116,7 +116,10 @@ public interface Context {
     /** Returns the URL of the API server. */
     URI server();
 
-    /** Returns a client like {@link Context#http} that trusts the API server and logs in to it. */
+    /**
+     * Returns a client like {@link Context#http} that trusts the API server and logs in to it. A
+     * GET always uses the identity for reads.
+     */
     HttpClient http();
 
     /** Calls the API server in the way of {@link Context#send}. */
@@ -131,7 +134,8 @@ public interface Context {
   /**
    * Access to an AWS account, so that a plug-in needs no AWS SDK. Services, operations, parameters
    * and results are named as in the action {@code aws.call}. If AWS reports an error, a method
-   * throws an unchecked exception that Tasuki understands; let it pass.
+   * throws an unchecked exception that Tasuki understands; let it pass. In {@link Change#apply}, it
+   * leaves the outcome unknown.
    */
   interface Aws {
     /** Returns the region, such as {@code ap-northeast-1}. */

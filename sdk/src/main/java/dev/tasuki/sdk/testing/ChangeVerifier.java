@@ -87,15 +87,13 @@ final class ChangeVerifier<I extends Record, O extends Record> {
     Reading start = change.target().read();
     Json approved = facts("preview");
     Json facts = facts("preview");
-    Set<String> unstable = differences(approved, facts);
+    Set<String> unstable = approvalDifferences(approved, facts);
     List<String> binding = List.of(change.declared().facts());
     if (!facts.asMap().keySet().containsAll(binding)) {
       throw new AssertionError(
           "@Action names the facts " + binding + ", but the preview gives " + facts + ".");
     }
-    if (!binding.isEmpty()) {
-      unstable.retainAll(binding);
-    }
+
     if (!unstable.isEmpty()) {
       throw new AssertionError(
           "The facts "
@@ -140,18 +138,18 @@ final class ChangeVerifier<I extends Record, O extends Record> {
     // The engine also probes a repeatable change: after a reset, or once its token has expired.
     Probe<O> found = probe(trial, expected, lost);
     if (change.declared().idempotent()) {
-      return repeat(trial, expected, lost, "@Action says that it is idempotent");
+      return repeat(trial, expected, lost, found, "@Action says that it is idempotent");
     }
     if (!change.declared().tokenLifetime().isEmpty()) {
       return repeat(
-          trial, expected, lost, "@Action says that the target recognises context.token()");
+          trial, expected, lost, found, "@Action says that the target recognises context.token()");
     }
     if (found.doubt().isPresent()) {
       return "a responder is asked: " + found.doubt().get();
     }
     return found.output().isPresent()
         ? "the probe found the change"
-        : repeat(trial, expected, lost, "the probe did not find it");
+        : repeat(trial, expected, lost, found, "the probe did not find it");
   }
 
   private Probe<O> probe(Trial trial, Trial expected, Optional<Json> lost) {
@@ -200,9 +198,11 @@ final class ChangeVerifier<I extends Record, O extends Record> {
     }
   }
 
-  private String repeat(Trial trial, Trial expected, Optional<Json> lost, String because) {
-    String repeated = "Tasuki repeated the change because " + because + ", but ";
-    facts(repeated + "the preview before the repeat");
+  /** Repeats even where a probe would spare the engine that, because a probe can fail to tell. */
+  private String repeat(
+      Trial trial, Trial expected, Optional<Json> lost, Probe<O> found, String because) {
+    String repeated = "The change was repeated because " + because + ", but ";
+    Json facts = facts(repeated + "the preview before the repeat");
     Json output = change.apply(trial.facts(), NONE).orFail(repeated + "the repeat");
     Reading now = change.target().read().since(trial.start());
     require(
@@ -211,7 +211,21 @@ final class ChangeVerifier<I extends Record, O extends Record> {
         now,
         repeated + "then it had happened twice, or was still incomplete.");
     requireOutput("The repeat", output, expected, lost);
-    return "repeated, with one effect";
+    if (!facts.equals(trial.facts()) && found.output().isPresent()) {
+      return "the probe found the change";
+    }
+    Set<String> voided = approvalDifferences(trial.facts(), facts);
+    return voided.isEmpty()
+        ? "repeated, with one effect"
+        : "approvers are asked again, because the facts " + voided + " have changed";
+  }
+
+  private Set<String> approvalDifferences(Json approved, Json facts) {
+    Set<String> names = differences(approved, facts);
+    if (change.declared().facts().length > 0) {
+      names.retainAll(List.of(change.declared().facts()));
+    }
+    return names;
   }
 
   private void requireOutput(String subject, Json output, Trial expected, Optional<Json> lost) {

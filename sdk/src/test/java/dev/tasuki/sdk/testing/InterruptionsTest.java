@@ -131,6 +131,15 @@ final class InterruptionsTest {
   }
 
   @Test
+  void aRepeatWithChangedFactsNeedsAProbeOrANewApproval() {
+    Credit change = new Credit.WithToken().applying(c -> book(c, "/once", 5));
+    String killed = "ledger.once, when the worker dies after POST /once (point 2): ";
+    assertThat(kit(change).verify()).contains(killed + "the probe found the change");
+    assertThat(kit(change.probing(ASK)).verify())
+        .contains(killed + "approvers are asked again, because the facts [balance] have changed");
+  }
+
+  @Test
   void aChangeMustNotRetryWithoutAToken() {
     fails(recovering("/add", c -> book(c, "/add", 5)), "the answer is lost", "happened twice");
     kit(recovering("/once", c -> book(c, "/once", 5))).verify();
