@@ -2,7 +2,7 @@
 version: 2
 updates:
   - package-ecosystem: maven
-    directories: [/, /tools/lint]
+    directories: [/, /tools/lint, /examples/plugin]
     schedule: { interval: weekly }
     groups:
       aws: { patterns: ["software.amazon.awssdk:*"] }   # the models must then be generated again

@@ -43,6 +43,26 @@
       <outputDirectory>lib</outputDirectory>
       <fileMode>0644</fileMode>
     </file>
+    <file>
+      <source>../sdk/target/tasuki-sdk-${project.version}.jar</source>
+      <outputDirectory>sdk</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>../sdk/target/tasuki-sdk-${project.version}.pom</source>
+      <outputDirectory>sdk</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>../sdk/target/tasuki-sdk-${project.version}-sources.jar</source>
+      <outputDirectory>sdk</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>../sdk/target/tasuki-sdk-${project.version}-javadoc.jar</source>
+      <outputDirectory>sdk</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
   </files>
 
   <fileSets>
@@ -93,6 +113,18 @@
         <include>tools/requirements.txt</include>
         <include>tools/kubernetes/*/go.*</include>
       </includes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <fileSet>
+      <!-- "tasuki new action" copies examples/plugin. -->
+      <directory>../examples</directory>
+      <outputDirectory>examples</outputDirectory>
+      <excludes>
+        <exclude>**/target/**</exclude>
+        <exclude>**/__pycache__/**</exclude>
+        <exclude>**/.*/**</exclude>
+      </excludes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>

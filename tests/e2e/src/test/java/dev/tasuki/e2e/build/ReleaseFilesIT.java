@@ -37,6 +37,7 @@ final class ReleaseFilesIT {
         "deploy/chart/tasuki/Chart.yaml | version: %s",
         "deploy/chart/tasuki/Chart.yaml | appVersion: %s",
         "deploy/image/Dockerfile | image.version=%s",
+        "examples/plugin/pom.xml | <tasuki.version>%s<",
         "tools/lint/pom.xml | <version>%s<"
       })
   void aFileHasTheVersionOfThePom(String file, String form) {
