@@ -37,6 +37,7 @@ import dev.tasuki.cli.pause.BreakersCommand;
 import dev.tasuki.cli.pause.FreezesCommand;
 import dev.tasuki.cli.pause.PauseCommand;
 import dev.tasuki.cli.pause.ResumeCommand;
+import dev.tasuki.cli.plugin.SdkCommand;
 import dev.tasuki.cli.run.AbortCommand;
 import dev.tasuki.cli.run.AnswerCommand;
 import dev.tasuki.cli.run.ApproveCommand;
@@ -110,7 +111,8 @@ public enum HelpSection {
       ActionsCommand.class,
       OperationsCommand.class,
       SchemaCommand.class,
-      BundleCommand.class),
+      BundleCommand.class,
+      SdkCommand.class),
   OPERATOR(
       InitCommand.class,
       AllInOneCommand.class,

@@ -3,10 +3,12 @@ package dev.tasuki.cli.author;
 import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.TerminalCommand;
+import dev.tasuki.cli.plugin.PluginProject;
 import dev.tasuki.runbook.copy.Origin;
 import dev.tasuki.runbook.copy.ShippedCopy;
 import dev.tasuki.runbook.format.RunbookSkeleton;
 import dev.tasuki.runbook.library.ShippedFiles;
+import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import java.io.IOException;
@@ -22,13 +24,28 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "new", description = "Creates a runbook from a template or a shipped runbook.")
+@Command(
+    name = "new",
+    description = {
+      "Creates a runbook, or a Java project for your own actions.",
+      "\"new ID\" writes a runbook, and \"new action NAME\" a Maven project."
+    })
 public final class NewCommand extends TerminalCommand {
   @Parameters(
+      index = "0",
       arity = "0..1",
       paramLabel = "ID",
       description = "The runbook's id. Default with --from: the id of the shipped runbook.")
   Optional<String> named = Optional.empty();
+
+  // "action" is no subcommand, because by itself it is the id of a runbook.
+  @Parameters(
+      index = "1",
+      arity = "0..1",
+      paramLabel = "NAME",
+      description =
+          "After the word action: the name of the plug-in or of its change, such as billing or billing.pause.")
+  Optional<String> action = Optional.empty();
 
   @Option(
       names = "--from",
@@ -39,12 +56,19 @@ public final class NewCommand extends TerminalCommand {
   @Option(
       names = "--folder",
       paramLabel = "FOLDER",
-      description = "Where to write ID.yaml. Default: the current folder.")
+      description = "Where to write ID.yaml or the project's folder. Default: the current folder.")
   Path folder = Path.of("");
 
   @Override
   public ExitCode execute() throws IOException {
     String id = named.or(() -> from).orElse("");
+    if (action.isPresent()) {
+      if (!id.equals("action") || from.isPresent()) {
+        throw wrongUsage("cli.new.usage", TerminalText.line(action.get()));
+      }
+      new PluginProject(this, action.get()).writeBelow(folder);
+      return ExitCode.DONE;
+    }
     if (!id.matches("[a-z][a-z0-9]*(-[a-z0-9]+)*") || id.length() > 63) {
       throw wrongUsage("cli.new.id", id);
     }
@@ -62,6 +86,9 @@ public final class NewCommand extends TerminalCommand {
     }
     terminal().print(text("cli.new.done", folder.resolve(id + ".yaml")) + "\n");
     from.ifPresent(shipped -> explainCopy(shipped, id));
+    if (id.equals("action") && from.isEmpty()) {
+      terminal().complain(text("cli.new.action.hint"));
+    }
     return ExitCode.DONE;
   }
 

@@ -103,6 +103,20 @@ public final class Installation {
     return home;
   }
 
+  /**
+   * The file of the SDK whose name has this ending, such as {@code -sources.jar}.
+   *
+   * @throws RunbookException with {@link RunbookError#TOOL_MISSING} when it is not there
+   */
+  public Path sdkFile(String ending) {
+    Path folder = unpacked ? home.resolve("sdk") : target("sdk");
+    Path file = folder.resolve("tasuki-sdk-" + Release.VERSION + ending);
+    if (!Files.exists(file)) {
+      throw missing("sdk", file);
+    }
+    return file;
+  }
+
   /** The folder that the demo and other sandboxes have their own folders in. */
   public Path sandboxes(Map<String, String> environment) {
     return unpacked ? UserFolder.STATE.in(environment) : home.resolve(".tasuki");
