@@ -131,6 +131,8 @@ final class ShownConfigurationTest {
   private boolean isForAnotherProgram(Block block) throws IOException {
     return switch (block.language()) {
       case "" -> !WITH_PLAIN_BLOCKS.contains(block.page());
+      // ActionsPageTest compares these blocks with compiled code.
+      case "java" -> !block.page().equals("docs/write/actions.md");
       case "sh", "console" -> block.text().contains("<<");
       case "json" -> !OWN_JSON.matcher(block.text()).lookingAt();
       case "yaml" ->
