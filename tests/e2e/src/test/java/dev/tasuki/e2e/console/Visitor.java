@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.configuration.WebUi;
+import dev.tasuki.configuration.console.ConsoleLinks;
 import dev.tasuki.protocol.api.login.SignInLink;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.StarterApi;
@@ -151,6 +152,13 @@ public final class Visitor {
 
   Seen post(Form form, String... headers) {
     return post(form.action(), form.encoded(), headers);
+  }
+
+  /** Approves the open request of a run, and returns the page that has shown it. */
+  public Seen approve(String run) {
+    Seen page = get(ConsoleLinks.runPath(run));
+    var _ = submit(page.form("approve"));
+    return page;
   }
 
   /** Sends a form that is to be accepted; the page it leads to. */
