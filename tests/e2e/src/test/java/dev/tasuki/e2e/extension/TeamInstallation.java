@@ -206,7 +206,7 @@ final class TeamInstallation implements AutoCloseable {
             List.of("start", runbook, "--mode", "execute", "--reason", "test", "--yes"));
     Stream.of(parameters).forEach(parameter -> command.addAll(List.of("-p", parameter)));
     String printed = tasuki(command.toArray(String[]::new));
-    Matcher id = Pattern.compile(runbook + ":[^: ]+:\\w{10}").matcher(printed);
+    Matcher id = Pattern.compile("(?<=Started )" + runbook + ":[^: ]+:\\w{10}").matcher(printed);
     assertThat(id.find()).as(printed).isTrue();
     return id.group();
   }
