@@ -85,6 +85,7 @@ final class DoctorIT {
       throws IOException {
     TasukiConfiguration same = read(sandbox.configuration());
     Path journal = ((JournalSettings.InFolder) same.journal().orElseThrow().location()).folder();
+    PluginJars.ofContracts(folder.resolve("flags.jar"), PluginJars.contract("flags.set"));
     Path other = sandbox.configuration().resolveSibling("other.yml");
     Files.writeString(
         other,
@@ -92,6 +93,7 @@ final class DoctorIT {
                 .replace(
                     Json.write(journal.toString()),
                     Json.write(Files.createDirectory(folder.resolve("journal")).toString()))
+            + "plugins: { folder: %s }\n".formatted(Json.write(folder.toString()))
             + "freezes: { past: { from: 2020-01-01T00:00:00Z, until: 2020-01-02T00:00:00Z } }\n");
     List<Integer> ports = List.of(same.worker().managementPort(), same.starter().managementPort());
     try (Frontend temporal = new Frontend(sandbox)) {
@@ -101,12 +103,13 @@ final class DoctorIT {
                 stranger.differences().stream()
                     .map(Diagnosis::part)
                     .toList()
-                    .equals(List.of("journal", "freezes")));
+                    .equals(List.of("journal", "freezes", "actions")));
         for (int port : ports) {
           await(() -> health(port).matches(".*journal: [^\"]*worker@[^\"]*:1,.*freezes: .*"));
         }
         assertThat(doctor(sandbox.configuration()).text().lines())
             .anyMatch(line -> line.matches("  journal: .* not shared with worker@.*:1, .*"))
+            .anyMatch(line -> line.matches("  actions: .* flags.* missing here, .* worker@.*:1"))
             .anyMatch(line -> line.matches("  freezes: .* differ from those of worker@.*:1"));
       } finally {
         try (SharingWatch _ = join(same, temporal)) {

@@ -34,7 +34,7 @@ public final class PluginJars {
    * @param replaced members of a JSON object, such as {@code "undo": "flags.restore"}
    */
   public static String contract(String name, String... replaced) {
-    SortedMap<String, Object> contract =
+    Map<String, Object> contract =
         members(
             """
         "format": 1, "class": "example.SetFlag", "summary": "Sets a feature flag.",
