@@ -1148,6 +1148,7 @@ components:
         started: { type: string, format: date-time }
         ended: { type: string, format: date-time }
         detailText: { $ref: "#/components/schemas/Text" }
+        link: { type: string }
     RunStateChange:
       type: object
       description: "The body of a call-back, signed as Standard Webhooks says. The state is a RunState."
