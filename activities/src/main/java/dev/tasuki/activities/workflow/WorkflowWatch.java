@@ -12,7 +12,6 @@ import io.temporal.api.common.v1.WorkflowExecution;
 import io.temporal.api.workflow.v1.WorkflowExecutionInfo;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
 import java.util.Optional;
 
 /** Follows one workflow through its retries and continuations, for the length of one activity. */
@@ -53,13 +52,15 @@ final class WorkflowWatch {
    * Waits for the end for at most this long. If the call asks for a stop, it cancels the workflow.
    */
   ExecutionReport await(Duration time) {
-    Instant until = services.clock().instant().plus(time);
+
     Optional<ExecutionReport> end = end();
     if (end.isPresent()) {
       return end.get();
     }
     Optional<Text> line = line();
-    line.ifPresent(text -> attempt.progress(Map.of(), text));
+    // Users see a line only once the activity has returned, so it returns sooner with one.
+    boolean sooner = line.isPresent() && time.compareTo(BETWEEN_POLLS) > 0;
+    Instant until = services.clock().instant().plus(sooner ? BETWEEN_POLLS : time);
     Duration pause = FIRST_PAUSE;
     while (end.isEmpty() && services.clock().instant().isBefore(until)) {
       attempt.pause(pause);

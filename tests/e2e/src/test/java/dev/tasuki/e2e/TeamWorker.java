@@ -10,10 +10,12 @@ import io.temporal.api.enums.v1.CommandType;
 import io.temporal.api.history.v1.HistoryEvent;
 import io.temporal.api.taskqueue.v1.TaskQueue;
 import io.temporal.api.workflowservice.v1.PollWorkflowTaskQueueRequest;
+import io.temporal.api.workflowservice.v1.RegisterNamespaceRequest;
 import io.temporal.api.workflowservice.v1.RespondWorkflowTaskCompletedRequest;
 import io.temporal.api.workflowservice.v1.StartWorkflowExecutionRequest;
 import io.temporal.api.workflowservice.v1.TerminateWorkflowExecutionRequest;
 import io.temporal.api.workflowservice.v1.WorkflowServiceGrpc.WorkflowServiceBlockingStub;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -90,6 +92,12 @@ record TeamWorker(WorkflowServiceBlockingStub service, String namespace, String 
               .setNanos(1_000_000);
           next.getWorkflowRunTimeoutBuilder().setSeconds(runTimeoutSeconds);
         });
+  }
+
+  static void register(WorkflowServiceBlockingStub service, String namespace) {
+    var request = RegisterNamespaceRequest.newBuilder().setNamespace(namespace);
+    request.getWorkflowExecutionRetentionPeriodBuilder().setSeconds(Duration.ofDays(1).toSeconds());
+    var _ = service.registerNamespace(request.build());
   }
 
   void start(String id) {

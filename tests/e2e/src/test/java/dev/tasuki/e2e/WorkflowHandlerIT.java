@@ -33,7 +33,6 @@ import io.grpc.ClientInterceptor;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.temporal.api.history.v1.HistoryEvent;
-import io.temporal.api.workflowservice.v1.RegisterNamespaceRequest;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import java.io.IOException;
@@ -100,9 +99,7 @@ final class WorkflowHandlerIT {
                 .addGrpcClientInterceptor(authorizer)
                 .build());
     namespaces = new TeamNamespaces(new TemporalSettings(address, "default"), _ -> stubs);
-    var request = RegisterNamespaceRequest.newBuilder().setNamespace(NAMESPACE);
-    request.getWorkflowExecutionRetentionPeriodBuilder().setSeconds(Duration.ofDays(1).toSeconds());
-    var _ = stubs.blockingStub().registerNamespace(request.build());
+    TeamWorker.register(stubs.blockingStub(), NAMESPACE);
     assertThat(
             Await.until(
                 Duration.ofMinutes(1), () -> new Trial(USUAL).doctor().contains("no worker")))
