@@ -17,6 +17,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.security.DigestInputStream;
@@ -108,6 +109,8 @@ public final class PluginFolder {
             place(jar),
             Text.of("plugins.jar.damaged", ContractFile.shown(String.valueOf(e.getMessage()))),
             Text.of("plugins.jar.copy.hint"));
+      } catch (InvalidPathException e) {
+        report(place(jar), Text.of("plugins.jar.name"), Text.of("plugins.jar.name.hint"));
       } catch (IOException e) {
         report(
             place(jar),

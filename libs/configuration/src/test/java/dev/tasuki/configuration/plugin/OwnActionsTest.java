@@ -149,7 +149,7 @@ final class OwnActionsTest {
       "name": "good.set/probe" | not a valid name
       "name": "flags.\\u001b[2J" | <U+001B>
       "risk": "harmless" | risk must be one of read,
-      "repeat": "attach" | repeat must be one of safe, token, probe, ask.
+      "repeat": "attach" | repeat must be one of safe, token, probe, ask
       "repeat": "token" | tokenLifetime is missing
       "visibleAfter": "PT-5S" | visibleAfter must be a duration
       "timeout": "99999999999999999999h" | timeout must be a duration
@@ -184,7 +184,7 @@ final class OwnActionsTest {
   void neitherOfTwoVersionsWinsEvenIfOneCannotBeRead() throws IOException {
     jar("flags.jar", contract("flags.set"));
     Path original = jar("original-flags.jar", contract("flags.set", "\"summary\": \"Other.\""));
-    assertOnlyTheHealthyOneIsLeft("/flags.jar", "more than once", "Remove original-*.jar");
+    assertOnlyTheHealthyOneIsLeft("/flags.jar", "more than once", "remove original-*.jar");
     Files.delete(original);
     jar("flags-2.jar", contract("flags.set", "\"format\": 2"));
     assertOnlyTheHealthyOneIsLeft("flags-2.jar", "more than once");
