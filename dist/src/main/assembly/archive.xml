@@ -104,6 +104,7 @@
         <include>deploy/**</include>
         <!-- Runbooks, scenarios and tables that the documents link to. -->
         <include>runbook-defs/library/**</include>
+        <include>sdk/src/test/resources/contracts/flags.set.json</include>
         <include>runbook-defs/src/main/resources/dev/tasuki/runbook/search/examples/**</include>
         <include>runbook-defs/src/main/resources/dev/tasuki/runbook/search/synonyms.txt</include>
         <include>libs/catalogue/src/main/resources/dev/tasuki/catalogue/aws/operation/reviewed/**</include>
