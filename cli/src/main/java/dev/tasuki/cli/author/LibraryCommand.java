@@ -7,6 +7,7 @@ import dev.tasuki.cli.OutputCommand;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.protocol.doctor.RunbooksCheckup;
 import dev.tasuki.runbook.check.CheckedRunbook;
+import dev.tasuki.runbook.input.UnknownActions;
 import dev.tasuki.runbook.library.LeftOutRunbooks;
 import dev.tasuki.runbook.library.Library;
 import dev.tasuki.runs.terminal.TerminalText;
@@ -45,9 +46,7 @@ public abstract class LibraryCommand extends OutputCommand {
     for (Problem problem : catalogue().refused().problems()) {
       terminal()
           .complain(
-              problem.place().file()
-                  + ": "
-                  + problem.text().then(problem.hintText()).in(language()));
+              problem.place().file() + ": " + UnknownActions.withHint(problem).in(language()));
     }
   }
 

@@ -22,8 +22,7 @@ public final class UnknownActions {
     Catalogue.Refused refused = catalogue.refused();
     Problem certain = refused.byAction().get(name);
     if (certain != null) {
-      return Text.of("action.unusable", certain.place().file(), certain.text())
-          .then(certain.hintText());
+      return Text.of("action.unusable", certain.place().file(), withHint(certain));
     }
 
     // Nobody knows the actions of a jar that cannot be opened, so its name is the best guess.
@@ -34,8 +33,7 @@ public final class UnknownActions {
             .max(Comparator.comparing(problem -> mentions(problem, plugin)))
             .map(
                 problem ->
-                    Text.of("action.perhaps-unusable", problem.place().file(), problem.text())
-                        .then(problem.hintText()));
+                    Text.of("action.perhaps-unusable", problem.place().file(), withHint(problem)));
     Text elsewhere =
         broken
             .or(() -> refused.folder().map(folder -> Text.of("action.in-no-jar", folder)))
@@ -50,6 +48,14 @@ public final class UnknownActions {
     return near.get().startsWith(plugin + ".")
         ? proposal
         : Text.of("action.unknown.near", proposal, elsewhere);
+  }
+
+  /** The problem of a plug-in and its hint, which are whole sentences. */
+  public static Text withHint(Problem problem) {
+    return problem
+        .hintText()
+        .map(hint -> Text.of("action.problem-and-hint", problem.text(), hint))
+        .orElse(problem.text());
   }
 
   private static boolean mentions(Problem problem, String plugin) {
