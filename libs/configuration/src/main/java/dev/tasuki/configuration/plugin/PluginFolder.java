@@ -109,13 +109,15 @@ public final class PluginFolder {
             place(jar),
             Text.of("plugins.jar.damaged", ContractFile.shown(String.valueOf(e.getMessage()))),
             Text.of("plugins.jar.copy.hint"));
-      } catch (InvalidPathException e) {
-        report(place(jar), Text.of("plugins.jar.name"), Text.of("plugins.jar.name.hint"));
       } catch (IOException e) {
-        report(
-            place(jar),
-            Text.of("plugins.jar.unreadable", CauseText.ofFile(e)),
-            Text.of("plugins.jar.unreadable.hint"));
+        if (e.getCause() instanceof InvalidPathException) {
+          report(place(jar), Text.of("plugins.jar.name"), Text.of("plugins.jar.name.hint"));
+        } else {
+          report(
+              place(jar),
+              Text.of("plugins.jar.unreadable", CauseText.ofFile(e)),
+              Text.of("plugins.jar.unreadable.hint"));
+        }
       }
     }
   }
