@@ -14,9 +14,10 @@ final class ExtensionsIT {
   @Test
   void eachChangeHappensOnceAcrossAKilledWorkerAndIsUndone() throws Exception {
     try (TeamInstallation team = new TeamInstallation(folder);
+        WorkflowCase workflows = new WorkflowCase(team);
         PluginCase plugin = new PluginCase()) {
       // The plug-in comes last, so that the kill is within the time limit of its request.
-      List<ExtensionCase> cases = List.of(plugin);
+      List<ExtensionCase> cases = List.of(workflows, plugin);
       for (ExtensionCase one : cases) {
         one.prepare(team);
       }

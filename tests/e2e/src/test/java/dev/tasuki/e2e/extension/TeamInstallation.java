@@ -2,6 +2,7 @@ package dev.tasuki.e2e.extension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.configuration.console.ConsoleLinks;
 import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.configuration.installation.Release;
 import dev.tasuki.e2e.console.Visitor;
@@ -215,6 +216,11 @@ final class TeamInstallation implements AutoCloseable {
   String approveInConsole(String run) {
     await(run, view -> !view.open().approvals().isEmpty());
     return ben.approve(run).text();
+  }
+
+  /** Returns the HTML of the run's page in the console. */
+  String consolePage(String run) {
+    return ben.get(ConsoleLinks.runPath(run)).html();
   }
 
   RunView await(String run, Predicate<RunView> condition) {
