@@ -10,6 +10,7 @@ FROM ${TOOLS} AS release
 WORKDIR /opt/tasuki
 COPY LICENSE THIRD-PARTY-NOTICES.tx[t] ./
 COPY lib lib
+COPY plugins plugins
 # What "java @worker" reads, and likewise of the others: where there is no shell, nothing else can put a class path together.
 RUN set -eu; \
     arguments() { \

@@ -111,6 +111,7 @@ final class HelmRelease {
 
   /** Gives what Helm has printed. */
   String install() throws IOException {
+    Path jar = PluginJars.compiled(release.resolve("plugins/team.jar"), PLUG_IN);
     pushImage(cluster, release, "tasuki:test");
     String node = sandbox.kubernetes().nodes().getFirst().at("/metadata/name").asText();
     for (String volume : List.of("first", "second")) {
@@ -127,7 +128,7 @@ final class HelmRelease {
             "generic",
             "sandbox",
             "--from-file=" + secrets());
-    Path jar = PluginJars.compiled(folder.resolve("team.jar"), PLUG_IN);
+
     cluster
         .kubectl()
         .run("--namespace=" + NAMESPACE, "create", "configmap", "plugins", "--from-file=" + jar);

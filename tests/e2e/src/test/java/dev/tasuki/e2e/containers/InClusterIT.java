@@ -111,6 +111,21 @@ final class InClusterIT {
   }
 
   @Test
+  void theImageHasThePlugInsOfTheArchivesFolder() {
+    String listed =
+        attempt(
+                "exec",
+                "deployment/tasuki-starter",
+                "--",
+                "java",
+                "--module-path=/opt/tasuki/plugins",
+                "--list-modules")
+            .ofSuccess();
+
+    assertThat(listed).contains("/opt/tasuki/plugins/team.jar");
+  }
+
+  @Test
   void anUpgradeRevokesATokenInThePodsThatRun() throws IOException {
     List<String> before = pods(_ -> true);
     DemoPerson taro = sandbox.person(DemoPerson.TARO);

@@ -83,6 +83,23 @@ final class ChartPageIT {
         .doesNotContain("runAsUser");
   }
 
+  @Test
+  void theTrialMountsThePlugInsAndTheSecretThatTheManualNames() throws IOException {
+    Path values =
+        Files.writeString(folder.resolve("values.yaml"), ShownConfiguration.PLUGIN_VALUES.text());
+    List<String> command =
+        List.of(
+            OtherPrograms.fetch(TestTools::fetchHelm).toString(),
+            "template",
+            MarkdownPage.CHECKOUT.resolve("deploy/chart/tasuki").toString(),
+            "--set=image.repository=registry.example/tasuki",
+            "--values=" + values);
+
+    assertThat(ProgramOutput.of(command).ofSuccess())
+        .contains("folder: /etc/tasuki/plugins", "mountPath: /etc/tasuki/plugins,")
+        .contains("token: file:/run/secrets/flags/token", "mountPath: /run/secrets/flags,");
+  }
+
   private static ObjectNode values(Machine machine) throws IOException {
     ObjectNode values =
         yaml(Files.readString(machine.file("/home/deploy/chart/tasuki/examples/small.yaml")));
