@@ -32,15 +32,22 @@ public sealed interface Inverse {
       SortedMap<String, String> with,
       SortedMap<String, Object> constants,
       boolean asked,
-@JsonInclude(JsonInclude.Include.NON_EMPTY) SortedMap<String, String> fromOutput) implements Inverse {
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) SortedMap<String, String> fromOutput)
+      implements Inverse {
     public ByAction {
       with = Collections.unmodifiableSortedMap(new TreeMap<>(with));
       constants = Collections.unmodifiableSortedMap(new TreeMap<>(constants));
-fromOutput = Collections.unmodifiableSortedMap(new TreeMap<>(fromOutput)); }
+      fromOutput = Collections.unmodifiableSortedMap(new TreeMap<>(fromOutput));
+    }
 
-/** An inverse that takes nothing from the output. */
-public ByAction(String action, SortedMap<String, String> with, SortedMap<String, Object> constants, boolean asked) {
-this(action, with, constants, asked, new TreeMap<>()); }
+    /** An inverse that takes nothing from the output. */
+    public ByAction(
+        String action,
+        SortedMap<String, String> with,
+        SortedMap<String, Object> constants,
+        boolean asked) {
+      this(action, with, constants, asked, new TreeMap<>());
+    }
 
     /** That does not have to be asked for and takes nothing but inputs of this one. */
     public ByAction(String action, SortedMap<String, String> with) {
@@ -60,13 +67,15 @@ this(action, with, constants, asked, new TreeMap<>()); }
     public ByAction setting(String input, Object value) {
       SortedMap<String, Object> more = new TreeMap<>(constants);
       more.put(input, value);
-      return new ByAction(action, with, more, asked, fromOutput); }
+      return new ByAction(action, with, more, asked, fromOutput);
+    }
 
-/** Returns a copy in which an input of that action takes this output of the change. */
-public ByAction takingOutput(String input, String output) {
-SortedMap<String, String> more = new TreeMap<>(fromOutput);
-more.put(input, output);
-return new ByAction(action, with, constants, asked, more); }
+    /** Returns a copy in which an input of that action takes this output of the change. */
+    public ByAction takingOutput(String input, String output) {
+      SortedMap<String, String> more = new TreeMap<>(fromOutput);
+      more.put(input, output);
+      return new ByAction(action, with, constants, asked, more);
+    }
 
     /** With each of these two inputs in the place of the other. */
     public ByAction swapping(String one, String other) {
@@ -82,12 +91,14 @@ return new ByAction(action, with, constants, asked, more); }
     }
 
     /** The inputs of that action after this one has run with these inputs and given this output. */
-public SortedMap<String, Object> inputs(SortedMap<String, Object> ran, SortedMap<String, Object> output) {
-SortedMap<String, Object> inputs = inputs(ran);
-fromOutput.forEach((input, from) -> inputs.compute(input, (_, _) -> output.get(from)));
-return inputs; }
+    public SortedMap<String, Object> inputs(
+        SortedMap<String, Object> ran, SortedMap<String, Object> output) {
+      SortedMap<String, Object> inputs = inputs(ran);
+      fromOutput.forEach((input, from) -> inputs.compute(input, (_, _) -> output.get(from)));
+      return inputs;
+    }
 
-/** The inputs of that action that are known before this one has run with these. */
+    /** The inputs of that action that are known before this one has run with these. */
     public SortedMap<String, Object> inputs(SortedMap<String, Object> ran) {
       SortedMap<String, Object> inputs = new TreeMap<>();
       constants.forEach((path, value) -> DottedPaths.put(inputs, path, value));
