@@ -15,7 +15,7 @@ import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.journal.JournalEntry;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
-import dev.tasuki.runbook.check.RunbookChecker;
+import dev.tasuki.runbook.check.FilesChecker;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.signature.SigningKeys;
 import dev.tasuki.runs.signed.CommandRecord;
@@ -27,6 +27,7 @@ import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.parts.OpenApproval;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.yaml.SourceText;
 import dev.tasuki.workflows.payload.TasukiData;
 import dev.tasuki.workflows.run.RunAttributes;
@@ -47,6 +48,7 @@ import io.temporal.worker.WorkerOptions;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -71,6 +73,12 @@ final class PluginRun implements AutoCloseable {
   final FlagPlugin plugin = new FlagPlugin();
   final List<JournalEntry> entries = new CopyOnWriteArrayList<>();
   final List<Switches.Change> checkedChanges = new CopyOnWriteArrayList<>();
+
+  /** The steps of the runbooks that the run can call, by name. */
+  final Map<String, String> children = new TreeMap<>();
+
+  /** Why the worker could not load the actions that are not installed. */
+  volatile Optional<Text> whyUnusable = Optional.empty();
 
   private final TestWorkflowEnvironment temporal;
   private final WorkflowStub run;
@@ -125,7 +133,8 @@ final class PluginRun implements AutoCloseable {
 
   private ActionActivity dispatch() {
     return new ActionActivity(
-        new HandlerList(installed.stream().map(plugin::handler).toList(), Set.of()),
+        new HandlerList(installed.stream().map(plugin::handler).toList(), Set.of())
+            .withPlugins(List.of(), _ -> whyUnusable),
         List.of(EngineActivity.of(ActivityNames.GATE_POLICY, GateRequest.class, _ -> POLICY)),
         new Trust(
             KEYS.verifier(),
@@ -164,12 +173,13 @@ final class PluginRun implements AutoCloseable {
     for (DeclaredAction action : actions) {
       catalogue = catalogue.with(action.contract());
     }
-    String head =
-        "runbook: flip\ntitle: Flip\ncategory: pod\nowner: '@sre'\ntarget: cluster\nsteps:\n";
-    RunbookChecker.Outcome checked =
-        RunbookChecker.check(new SourceText("flip.yaml", head + steps), catalogue);
+    List<SourceText> files = new ArrayList<>(List.of(source("flip", steps)));
+    children.forEach((name, theirs) -> files.add(source(name, theirs)));
+    FilesChecker.Checked checked = FilesChecker.check(List.of(files), catalogue);
     PinnedRunbook runbook =
-        checked.runbook().orElseThrow(() -> new AssertionError(checked.problems())).pin();
+        Optional.ofNullable(checked.runbooks().get("flip"))
+            .orElseThrow(() -> new AssertionError(checked.problems()))
+            .pin();
     StartRecord start =
         new StartRecord(
             ID,
@@ -182,6 +192,11 @@ final class PluginRun implements AutoCloseable {
             Optional.empty(),
             now());
     run.start(new RunInput(KEYS.signer().sign(start), runbook, false, Optional.empty()));
+  }
+
+  private static SourceText source(String name, String steps) {
+    String head = "\ntitle: Flip\ncategory: pod\nowner: '@sre'\ntarget: cluster\nsteps:\n";
+    return new SourceText(name + ".yaml", "runbook: " + name + head + steps);
   }
 
   /** Waits until the run has ended or needs a user, and skips the time in which it settles. */

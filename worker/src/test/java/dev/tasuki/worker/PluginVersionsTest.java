@@ -13,9 +13,11 @@ import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.asked.ApprovalCard;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -283,9 +285,13 @@ class PluginVersionsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void aRetryProbesAgainIfTheWorkerLackedTheRightJar(boolean missing) {
-    plugin.afterWrite.add(lostWhileInstalling(missing ? List.of() : jar("v2", Repeat.SAFE)));
+  @ValueSource(strings = {"missing", "broken", "incompatible"})
+  void aRetryProbesAgainIfTheWorkerLackedTheRightJar(String fault) {
+    if (fault.equals("broken")) {
+      run.whyUnusable = Optional.of(Text.literal("flags.jar lacks a class"));
+    }
+    plugin.afterWrite.add(
+        lostWhileInstalling(fault.equals("incompatible") ? jar("v2", Repeat.SAFE) : List.of()));
     run.start(jar("v1", Repeat.PROBE), SET);
     run.approve();
     run.order(WayOn.RETRY);
@@ -311,6 +317,21 @@ class PluginVersionsTest {
     run.order(WayOn.RETRY);
 
     assertEnds(RunState.DONE, "v1 a=new");
+  }
+
+  @Test
+  void aChildRunPinsItsContractsAndUndoesItsChange() {
+    run.children.put(
+        "inner",
+        """
+        - { id: first, action: flags.set, with: { flag: a, value: new } }
+        - { id: second, action: flags.set, with: { flag: b, value: new }, on-failure: undo }
+        """);
+    // The new jar's change is incompatible, but its undo is not.
+    plugin.afterWrite.add(() -> run.install(jar("v2", Repeat.SAFE)));
+    run.start(jar("v1", Repeat.ASK), "- { id: child, run: inner, on-failure: undo }");
+
+    assertEnds(RunState.FAILED, "v1 a=new", "v2 a=old-a");
   }
 
   @Test

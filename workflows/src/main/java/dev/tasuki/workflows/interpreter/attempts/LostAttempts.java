@@ -33,6 +33,7 @@ final class LostAttempts {
           RunbookError.CONTRACT_UNMET,
           RunbookError.ACTION_UNKNOWN,
           RunbookError.ACTION_WITHOUT_HAND,
+          RunbookError.OWN_ACTION_INVALID,
           RunbookError.NO_WORKER);
 
   private final Run run;
