@@ -4,6 +4,7 @@ import static dev.tasuki.workflows.interpreter.SampleRunbooks.action;
 import static dev.tasuki.workflows.interpreter.SampleRunbooks.gated;
 import static dev.tasuki.workflows.interpreter.SampleRunbooks.onFailure;
 import static dev.tasuki.workflows.interpreter.SampleRunbooks.timeout;
+import static dev.tasuki.workflows.interpreter.ScriptedCalls.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.attempt.ActionAnswer;
@@ -43,6 +44,21 @@ final class LostAttemptTest {
     World world = lostAndRefused(then).go().pass(SETTLE);
     world.heldAt("a", "done", "retry", "undo", "abort").hasRan("a", "a");
     world.happened("a").hasRan("a", "a", "b").ended(RunState.DONE);
+  }
+
+  @ParameterizedTest
+  @EnumSource(OnFailure.class)
+  void nothingElseIsChangedAfterALostAttemptWhoseRepeatFindsNoWorker(OnFailure then) {
+    World.of(onFailure(timeout(action("a", "cordon"), "1m"), then), action("b", "mail"))
+        .loses("cordon")
+        .hangs("cordon")
+        .go()
+        .pass(Duration.ofMinutes(1))
+        .ends(
+            "cordon",
+            failure(RunbookError.NO_WORKER, "no worker").with("neverStarted", true).result())
+        .heldAt("a", "done", "retry", "undo", "abort")
+        .hasRan("a", "a");
   }
 
   @Test

@@ -36,6 +36,60 @@ final class TokenTest {
     assertThat(world.tokens().get(0)).isEqualTo(world.tokens().get(1));
   }
 
+  private static World shortStep() {
+    return World.of(timeout(action("t", "tokened"), "1m")).hangs("tokened");
+  }
+
+  private static World withoutWorker(World world, Duration duration) {
+    return lostAfter(world.hangs("tokened"), Duration.ZERO)
+        .pass(SETTLE)
+        .pass(duration)
+        .ends(
+            "tokened",
+            failure(RunbookError.NO_WORKER, "no worker").with("neverStarted", true).result());
+  }
+
+  @Test
+  void aRepeatThatNoWorkerTakesInTimeKeepsItsUnknownOutcomeAndItsToken() {
+    World world = withoutWorker(shortStep().go(), Duration.ofMinutes(1));
+    assertThat(world.view().open().held().getFirst().unknown()).isTrue();
+    world.retry("t").ended(RunState.DONE);
+    assertThat(world.tokens()).hasSize(3).containsOnly(world.tokens().getFirst());
+  }
+
+  @Test
+  void aRunOfOlderRulesRetriesWithANewTokenAsItsHistorySays() {
+    World old = shortStep().goBy(8);
+    withoutWorker(old, Duration.ofMinutes(1)).retry("t").ended(RunState.DONE);
+    assertThat(old.tokens().getLast()).isNotEqualTo(old.tokens().getFirst());
+  }
+
+  @Test
+  void aDelayedRepeatIsSentOnlyWhileTheTargetRemembersItsToken() {
+    withoutWorker(hanging(), Duration.ofMinutes(1)).ended(RunState.DONE);
+    withoutWorker(hanging(), Duration.ofMinutes(11))
+        .hasRan("t", "t")
+        .heldAt("t", "done", "retry", "undo", "abort");
+    lostAfter(hanging().throttled("tokened", Duration.ofMinutes(11)), Duration.ZERO)
+        .pass(Duration.ofMinutes(12))
+        .hasRan("t", "t")
+        .heldAt("t", "done", "retry", "undo", "abort");
+  }
+
+  @Test
+  void anAbortDuringTheBackoffOfARepeatAsksBeforeItUndoesAnything() {
+    World world =
+        World.of(action("a", "cordon"), action("t", "tokened"))
+            .loses("tokened")
+            .fails("tokened", RunbookError.TARGET_UNSENT)
+            .go()
+            .pass(SETTLE)
+            .abort("", true);
+    world.hasRan("a", "t", "t");
+    assertThat(world.view().open().held().getFirst().unknown()).isTrue();
+    assertThat(world.happened("t").ended(RunState.ABORTED).ran()).endsWith("a/undo");
+  }
+
   @Test
   void pastItsLifeTheEffectIsLookedForInstead() {
     World world =

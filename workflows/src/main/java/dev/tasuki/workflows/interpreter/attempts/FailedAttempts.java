@@ -213,16 +213,34 @@ final class FailedAttempts {
       return;
     }
     boolean expired = step.deadline.map(d -> !run.now.isBefore(d)).orElse(false);
+    if (expired && step.unknown && run.memory.follows(RuleChange.DELAYED_REPEAT_STAYS_IN_DOUBT)) {
+      lost.askWhatHappened(
+          node,
+          Text.of(
+              "attempt.lost-then-failed",
+              RunbookError.NO_WORKER.id(),
+              Text.of("attempt.no-worker")));
+      return;
+    }
     if (expired) {
       run.ends.fail(
           node, RunbookError.NO_WORKER, Text.of("attempt.no-worker"), StepState.TIMED_OUT);
       return;
     }
-    if (step.attempt > 0) {
+    if (tokenExpired(node)) {
+      lost.settled(node);
+    } else if (step.attempt > 0) {
       actions.attempt(node);
     } else {
       step.enter();
     }
+  }
+
+  /** Whether the target may have forgotten a lost attempt's token while its repeat was waiting. */
+  private boolean tokenExpired(Node node) {
+    return run.inDoubt(node)
+        && run.facts(node).repeat() == Repeat.TOKEN
+        && !run.calls.remembered(node, run.step(node));
   }
 
   private void readFailed(Node node, CallFailure failure) {
@@ -264,7 +282,9 @@ final class FailedAttempts {
 
   void rested(Node node) {
     StepMemory step = run.step(node);
-    if (step.code.filter(c -> c.category() == ErrorCategory.CONFLICT).isPresent()
+    if (tokenExpired(node)) {
+      lost.settled(node);
+    } else if (step.code.filter(c -> c.category() == ErrorCategory.CONFLICT).isPresent()
         && run.tree.changes(node)) {
       // It changed under us: what was approved is compared again before the next attempt.
       step.enter();

@@ -1,6 +1,7 @@
 package dev.tasuki.workflows.interpreter.context;
 
 import dev.tasuki.attempt.RunReference;
+import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.protocol.activity.Lineage;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.definition.Step;
@@ -215,11 +216,18 @@ public final class Run extends Outbox {
   }
 
   /**
-   * Whether a lost attempt of a declared action is still unresolved. Its repeat can be held up by a
-   * missing jar or a new approval request, and none of that may end the doubt.
+   * Whether a lost attempt of a declared action, or of one with an idempotency token, is still
+   * unresolved. Its repeat can be held up by a backoff, a missing worker or jar, or a new approval
+   * request, and none of that may end the doubt.
    */
   public boolean inDoubt(Node node) {
-    return step(node).unknown && tree.declared(node);
+    return step(node).unknown && (tree.declared(node) || keepsToken(node));
+  }
+
+  private boolean keepsToken(Node node) {
+    return memory.follows(RuleChange.DELAYED_REPEAT_STAYS_IN_DOUBT)
+        && node.step instanceof Step.Action
+        && facts(node).repeat() == Repeat.TOKEN;
   }
 
   /** The stack entry of the step's {@code finally}, if any. */

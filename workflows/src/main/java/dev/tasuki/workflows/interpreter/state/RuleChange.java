@@ -55,7 +55,9 @@ public enum RuleChange {
   /** Before, a step went on if a parallel one had voided the approval during its preview. */
   PREVIEWED_STEP_WAITS_FOR_A_REOPENED_GATE(9),
   /** Before, a retry could replace an input that was approved as an expression without asking. */
-  REPLACED_EXPRESSION_IS_APPROVED_AGAIN(9);
+  REPLACED_EXPRESSION_IS_APPROVED_AGAIN(9),
+  /** Before, a shipped action could lose its unknown outcome while its repeat was waiting. */
+  DELAYED_REPEAT_STAYS_IN_DOUBT(9);
 
   /** The rules of the first release, which have none of these changes. */
   public static final int FIRST = 1;
