@@ -4,6 +4,7 @@ import dev.tasuki.attempt.Look;
 import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.values.message.Text;
+import java.util.Optional;
 
 /**
  * Does one action.
@@ -22,6 +23,11 @@ public sealed interface ActionHandler<I extends Record, O> extends Hand<I, O>
   @Override
   default ActionContract<I, O> contract() {
     return (ActionContract<I, O>) HandlerContracts.of(getClass());
+  }
+
+  /** The digest of a plug-in's settings, if it has any. An approval is bound to it. */
+  default Optional<String> settingsDigest() {
+    return Optional.empty();
   }
 
   /**

@@ -80,36 +80,41 @@ public final class ApprovedFacts {
         bound(contract, names, Json.tree(found)));
   }
 
-  /** Adds to the preview of a team's action which jar or declaration would run it. */
-  public static Look withImplementation(ActionContract<?, ?> contract, Look look) {
+  /**
+   * Adds to the preview of a team's action which jar or declaration would run it, and with which
+   * settings.
+   */
+  public static Look withImplementation(ActionHandler<?, ?> handler, Look look) {
+    ActionContract<?, ?> contract = handler.contract();
     if (DeclaredAction.ofTeam(contract).isEmpty()) {
       return look;
     }
     SortedMap<String, Object> facts = bound(contract, contract.approvalFacts(), look.facts());
-    facts.putAll(implementation(contract));
+    facts.putAll(implementation(handler));
     return Look.of(facts, look.effectTexts(), look.fidelity());
   }
 
   /**
-   * Refuses an approved step unless approvers saw this jar or declaration. An undo or {@code
-   * finally} step is exempt, because nobody can be asked about it again.
+   * Refuses an approved step unless approvers saw this jar and its settings, or this declaration.
+   * An undo or {@code finally} step is exempt, because nobody can be asked about it again.
    */
-  public static void checkImplementation(ActionContract<?, ?> contract, ActionCall call) {
+  public static void checkImplementation(ActionHandler<?, ?> handler, ActionCall call) {
     if (call.approvedFacts().isPresent()
         || call.approval().filter(proof -> !proof.aside()).isPresent()) {
       SortedMap<String, Object> approved = call.approvedFacts().orElseGet(TreeMap::new);
       compare(
-          contract,
+          handler.contract(),
           only(List.of(DeclaredAction.IMPLEMENTATION), approved),
-          implementation(contract));
+          implementation(handler));
     }
   }
 
-  private static SortedMap<String, Object> implementation(ActionContract<?, ?> contract) {
+  private static SortedMap<String, Object> implementation(ActionHandler<?, ?> handler) {
+    String settings = handler.settingsDigest().map(digest -> ", settings " + digest).orElse("");
     SortedMap<String, Object> fact = new TreeMap<>();
-    DeclaredAction.ofTeam(contract)
+    DeclaredAction.ofTeam(handler.contract())
         .map(DeclaredAction::implementation)
-        .ifPresent(name -> fact.put(DeclaredAction.IMPLEMENTATION, name));
+        .ifPresent(name -> fact.put(DeclaredAction.IMPLEMENTATION, name + settings));
     return fact;
   }
 

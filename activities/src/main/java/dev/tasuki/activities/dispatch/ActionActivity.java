@@ -205,12 +205,12 @@ public final class ActionActivity implements DynamicActivity {
         if (ActivityNames.isIdentify(name)) {
           return offload.ready(
               ApprovedFacts.withImplementation(
-                  handler.contract(), new Look(new TreeMap<>(), List.of(), Fidelity.NONE)));
+                  handler, new Look(new TreeMap<>(), List.of(), Fidelity.NONE)));
         }
         I input = Inputs.decode(handler.contract(), call.input());
         if (ActivityNames.isLook(name)) {
           return offload.ready(
-              ApprovedFacts.withImplementation(handler.contract(), handler.look(input, attempt)));
+              ApprovedFacts.withImplementation(handler, handler.look(input, attempt)));
         }
         if (handler instanceof DetachedHandler<I, O> detached) {
           return offload.ready(
@@ -323,7 +323,7 @@ public final class ActionActivity implements DynamicActivity {
       if (changes || (detached && acts(handler, name) && call.approval().isPresent())) {
         Proven proven = credentials.checkChange(call, facts, caller);
         if (!ActivityNames.isProbe(name)) {
-          ApprovedFacts.checkImplementation(handler.contract(), call);
+          ApprovedFacts.checkImplementation(handler, call);
         }
         return proven;
       }

@@ -3,7 +3,10 @@ package dev.tasuki.activities.plugin;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.catalogue.Repeat;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -14,14 +17,28 @@ import java.util.TreeMap;
  *
  * @param token tells it from the note of an earlier attempt group
  * @param input a digest of the inputs
+ * @param plugin the plug-in that made the attempt
+ * @param settings the digest of its settings, if it had any
  * @param before the facts from before the change
  * @param returned whether {@code apply} has returned
  */
-record ChangeNote(String token, String input, Map<String, Object> before, boolean returned) {
+record ChangeNote(
+    String token,
+    String input,
+    String plugin,
+    Optional<String> settings,
+    Map<String, Object> before,
+    boolean returned) {
   private static final String KEY = "change";
 
-  static ChangeNote of(ActionCall call, Map<String, Object> before) {
-    return new ChangeNote(call.token(), Json.digest(call.input()), before, false);
+  static ChangeNote of(SdkAction action, ActionCall call, Map<String, Object> before) {
+    return new ChangeNote(
+        call.token(),
+        Json.digest(call.input()),
+        action.declared().plugin(),
+        action.settingsDigest(),
+        before,
+        false);
   }
 
   /**
@@ -38,8 +55,16 @@ record ChangeNote(String token, String input, Map<String, Object> before, boolea
                     || (repeat == Repeat.SAFE && note.input.equals(Json.digest(call.input()))));
   }
 
+  /** Other settings may point to another system, which knows nothing of the lost attempt. */
+  void requireSameSettings(SdkAction action) {
+    if (action.declared().plugin().equals(plugin) && !action.settingsDigest().equals(settings)) {
+      throw new RunbookException(
+          RunbookError.CONTRACT_UNMET, Text.of("plugin-code.other-settings", plugin));
+    }
+  }
+
   ChangeNote afterReturn() {
-    return new ChangeNote(token, input, before, true);
+    return new ChangeNote(token, input, plugin, settings, before, true);
   }
 
   void writeTo(Attempt attempt) {

@@ -47,6 +47,10 @@ final class SdkAction {
     return code.action();
   }
 
+  Optional<String> settingsDigest() {
+    return settings.digest();
+  }
+
   Object instance() {
     return code.instance();
   }

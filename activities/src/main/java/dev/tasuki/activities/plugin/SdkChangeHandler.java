@@ -48,6 +48,11 @@ record SdkChangeHandler(SdkAction action, Change<Record, Record> code)
     return action.declared().contract();
   }
 
+  @Override
+  public Optional<String> settingsDigest() {
+    return action.settingsDigest();
+  }
+
   private String name() {
     return action.declared().name();
   }
@@ -86,12 +91,13 @@ record SdkChangeHandler(SdkAction action, Change<Record, Record> code)
   @Override
   public Prepared<Object> prepare(DeclaredInput input, Attempt attempt) {
     ActionCall call = attempt.call();
-    Look now = look(input, attempt);
     Repeat repeat = action.declared().repeat();
     // Any other class is repeated only if the lost attempt had no effect.
     Optional<ChangeNote> lost =
         ChangeNote.ofLostAttempt(call, repeat)
             .filter(_ -> repeat == Repeat.SAFE || repeat == Repeat.TOKEN);
+    lost.ifPresent(earlier -> earlier.requireSameSettings(action));
+    Look now = look(input, attempt);
     if (lost.isPresent() && !Json.write(lost.get().before()).equals(Json.write(now.facts()))) {
       // Only the probe can tell the lost attempt's effect from someone else's change.
       ProbeAnswer found = probe(input, attempt);
@@ -103,7 +109,7 @@ record SdkChangeHandler(SdkAction action, Change<Record, Record> code)
         lost = Optional.empty();
       }
     }
-    ChangeNote note = ChangeNote.of(call, lost.map(ChangeNote::before).orElse(now.facts()));
+    ChangeNote note = ChangeNote.of(action, call, lost.map(ChangeNote::before).orElse(now.facts()));
     boolean repeats = lost.isPresent();
     return Prepared.inSteps(
         now.facts(), now::effectTexts, () -> apply(input, attempt, note, repeats));
@@ -181,6 +187,7 @@ record SdkChangeHandler(SdkAction action, Change<Record, Record> code)
   public ProbeAnswer probe(DeclaredInput input, Attempt lost) {
     ActionCall call = lost.call();
     Optional<ChangeNote> note = ChangeNote.ofLostAttempt(call, action.declared().repeat());
+    note.ifPresent(earlier -> earlier.requireSameSettings(action));
     boolean reset = call.group() == ActionCall.ANY_GROUP;
 
     ActionContext context =

@@ -8,10 +8,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.tasuki.activities.dispatch.Calls;
 import dev.tasuki.activities.dispatch.RecordingAttempt;
 import dev.tasuki.activities.plugin.ChangeUnderTest.Output;
+import dev.tasuki.activity.ApprovedFacts;
 import dev.tasuki.activity.Hand;
 import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.attempt.Look;
 import dev.tasuki.attempt.ProbeAnswer;
+import dev.tasuki.configuration.plugin.PluginSettings;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.record.Mode;
 import dev.tasuki.sdk.Failure;
@@ -180,6 +183,53 @@ final class SdkChangeHandlerTest {
     assertThat(change.act(repeat, IDEMPOTENT))
         .isEqualTo(new Hand.Outcome<>(Map.of("previous", "off"), true));
     assertThat(change.applied).hasValue(1);
+  }
+
+  private void configure(String url, String... targets) {
+    change.settings =
+        new PluginSettings(new TreeMap<>(Map.of("url", url)), new TreeMap<>(), List.of(targets));
+  }
+
+  @Test
+  void anApprovalIsBoundToTheSettings() {
+    configure("https://a.example.com");
+    Look shown =
+        ApprovedFacts.withImplementation(change.handler(), change.handler().look(INPUT, attempt));
+    ActionCall approved = Calls.approved(CALL, shown.facts());
+    assertThat(shown.facts().toString()).doesNotContain("example.com");
+
+    configure("https://a.example.com", CALL.target().name());
+    ApprovedFacts.checkImplementation(change.handler(), approved);
+    configure("https://b.example.com");
+    assertThatThrownBy(() -> ApprovedFacts.checkImplementation(change.handler(), approved))
+        .hasMessageContaining("settings sha256:");
+  }
+
+  @Test
+  void aLostAttemptIsProbedOrRepeatedOnlyWithItsOwnSettings() {
+    configure("https://a.example.com");
+    change.probe = _ -> Probe.didNotHappen();
+    ActionCall lost = afterLoss(CALL);
+    change.state = "off";
+
+    configure("https://b.example.com");
+    assertThatThrownBy(() -> probe(lost)).hasMessageContaining("settings of plug-in flags");
+    assertThatThrownBy(() -> read(lost)).hasMessageContaining("settings of plug-in flags");
+    assertThat(read(CALL)).isEqualTo(Map.of("previous", "off"));
+    change.fails(RunbookError.CONTRACT_UNMET, new RecordingAttempt(lost), IDEMPOTENT);
+    assertThat(change.applied).hasValue(1);
+
+    configure("https://a.example.com");
+    assertThat(probe(lost)).isInstanceOf(ProbeAnswer.DidNotHappen.class);
+    assertThat(read(lost)).isEqualTo(Map.of("previous", "off"));
+    assertThat(change.act(new RecordingAttempt(lost), IDEMPOTENT).changed()).isTrue();
+  }
+
+  /** Calls a read of the same plug-in, as a runbook's own probe does. */
+  private Object read(ActionCall call) {
+    return new SdkReadHandler(
+            ((SdkChangeHandler) change.handler()).action(), (_, _) -> new Output(change.state))
+        .read(INPUT, new RecordingAttempt(call));
   }
 
   @Test

@@ -6,6 +6,7 @@ import dev.tasuki.configuration.binding.SortedMaps;
 import dev.tasuki.configuration.binding.ValueForms;
 import dev.tasuki.configuration.secret.SecretReference;
 import dev.tasuki.record.Target;
+import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.yaml.YamlNode;
 import java.util.List;
@@ -31,6 +32,11 @@ public record PluginSettings(
     settings = SortedMaps.copyOf(settings);
     secrets = SortedMaps.copyOf(secrets);
     targets = List.copyOf(targets);
+  }
+
+  /** The digest of the settings, if there are any. It covers neither secrets nor targets. */
+  public Optional<String> digest() {
+    return settings.isEmpty() ? Optional.empty() : Optional.of(Json.digest(settings));
   }
 
   /** An account stands for its clusters too. */
