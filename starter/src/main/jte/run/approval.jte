@@ -38,8 +38,8 @@
         <h3>${change.title()}</h3>
         @template.run.rows(rows = change.details())
         @template.parts.values(words = words, values = change.input())
-        @if(!change.step().facts().isEmpty())<p class="muted">${words.text("web.approval.facts")}</p>@endif
-        @template.parts.values(words = words, values = change.step().facts())
+        @if(!change.facts().isEmpty())<p class="muted">${words.text("web.approval.facts")}</p>@endif
+        @template.parts.values(words = words, values = change.facts())
       @endfor
       @for(var cleanup : card.cleanups())
         <h3>${cleanup.title()} · ${cleanup.step().action()}</h3>

@@ -72,7 +72,6 @@ final class ApprovalRequestText {
                 .collect(Collectors.joining(" · ")));
     TextColumns table = values(change.input());
     change
-        .step()
         .facts()
         .forEach(
             (name, value) ->

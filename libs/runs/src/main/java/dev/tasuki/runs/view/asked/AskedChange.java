@@ -84,6 +84,13 @@ public record AskedChange(
     return ScriptCard.otherInputs(step.action(), step.input());
   }
 
+  /** Without the implementation, which {@link #details} shows. */
+  public SortedMap<String, Object> facts() {
+    SortedMap<String, Object> facts = new TreeMap<>(step.facts());
+    facts.remove(DeclaredAction.IMPLEMENTATION);
+    return facts;
+  }
+
   /** Its risk, and whether it can be undone. */
   public String riskAndUndo() {
     return undo.isEmpty() ? risk : risk + " · " + undo;
