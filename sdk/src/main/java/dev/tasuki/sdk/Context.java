@@ -53,7 +53,11 @@ public interface Context {
    * }</pre>
    *
    * @return the body of the response; JSON's null if it is empty
-   * @throws IOException if the request fails, the status is not 2xx, or the body is not JSON
+   * @throws Refusal if a request other than GET, HEAD and OPTIONS gets the status 400, 401, 403,
+   *     404, 405 or 422. If an earlier request has passed the {@link #fence}, the outcome is still
+   *     unknown
+   * @throws IOException if the request fails, gets any other status than 2xx, or the body is not
+   *     JSON
    */
   default Json send(HttpRequest.Builder request) throws IOException, InterruptedException {
     return JsonRequests.send(http(), request);

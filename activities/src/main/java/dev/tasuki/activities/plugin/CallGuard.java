@@ -33,6 +33,7 @@ final class CallGuard implements Attempt {
 
   private final Queue<Future<?>> requests = new ConcurrentLinkedQueue<>();
   private volatile boolean ownClient;
+  private volatile boolean sawRejection;
 
   private CallGuard(Attempt attempt, boolean applies) {
     this.attempt = attempt;
@@ -98,12 +99,16 @@ final class CallGuard implements Attempt {
 
   /** Notes that a fenced request was rejected, or never left. */
   void rejected() {
+    sawRejection = true;
     open.decrementAndGet();
   }
 
-  /** Whether a refusal is credible. The action is believed about one request of its own client. */
+  /**
+   * Whether a refusal is credible. The action is believed about one request of its own client,
+   * unless the refusal may be about another request.
+   */
   boolean mayRefuse() {
-    return open.get() <= (ownClient ? 1 : 0);
+    return open.get() <= (ownClient && !sawRejection ? 1 : 0);
   }
 
   int openRequests() {

@@ -111,6 +111,29 @@ final class ActionContextTest {
     change.fails(error, attempt);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "false, POST, 400, TARGET_INVALID",
+    "false, PUT, 403, TARGET_DENIED",
+    "false, POST, 409, OUTCOME_UNKNOWN",
+    "false, POST, 503, OUTCOME_UNKNOWN",
+    "true, POST, 400, OUTCOME_UNKNOWN",
+    "true, GET, 404, OUTCOME_UNKNOWN"
+  })
+  void aRejectedJsonRequestFailsTheStepUnlessAnotherClientHasSentSomething(
+      boolean sentBefore, String method, String status, RunbookError error) {
+    change.apply =
+        context -> {
+          if (sentBefore) {
+            context.fence();
+          }
+          var request = HttpRequest.newBuilder(request(method, status), (_, _) -> true);
+          return new Output(context.send(request).toString());
+        };
+
+    assertThat(change.fails(error, attempt)).contains("HTTP " + status);
+  }
+
   @Test
   void aChangeIsNotResentWhenAReusedConnectionIsCut() {
     change.apply =

@@ -238,7 +238,8 @@ final class ChangeVerifier<I extends Record, O extends Record> {
               + " gave a wrong output for "
               + wrong
               + ", which later steps and the undo would use."
-              + " Take old values from context.before(). If the field may differ, name it in ignoreOutput(...)."
+              + " Take old values from context.before(), and look up a generated ID at the target."
+              + " Use ignoreOutput(...) only for a field that nothing relies on."
               + "\n  expected: "
               + right
               + "\n  actual:   "
