@@ -88,7 +88,7 @@ record StepLines(Locale language) {
         .whole(change.input())
         .forEach(line -> lines.add(Text.of("chat.step.input", line).in(language)));
     values
-        .whole(change.step().facts())
+        .whole(change.facts())
         .forEach(line -> lines.add(Text.of("chat.step.facts", line).in(language)));
     return lines;
   }
