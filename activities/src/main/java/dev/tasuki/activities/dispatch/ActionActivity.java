@@ -205,7 +205,7 @@ public final class ActionActivity implements DynamicActivity {
         if (ActivityNames.isIdentify(name)) {
           return offload.ready(
               ApprovedFacts.withImplementation(
-                  handler, new Look(new TreeMap<>(), List.of(), Fidelity.NONE)));
+                  handler, Look.of(new TreeMap<>(), List.of(), Fidelity.NONE)));
         }
         I input = Inputs.decode(handler.contract(), call.input());
         if (ActivityNames.isLook(name)) {

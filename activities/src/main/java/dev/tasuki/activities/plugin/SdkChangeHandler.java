@@ -112,7 +112,7 @@ record SdkChangeHandler(SdkAction action, Change<Record, Record> code)
     ChangeNote note = ChangeNote.of(action, call, lost.map(ChangeNote::before).orElse(now.facts()));
     boolean repeats = lost.isPresent();
     return Prepared.inSteps(
-        now.facts(), now::effectTexts, () -> apply(input, attempt, note, repeats));
+        now.facts(), () -> now.effectTexts(), () -> apply(input, attempt, note, repeats));
   }
 
   private Outcome<Object> apply(

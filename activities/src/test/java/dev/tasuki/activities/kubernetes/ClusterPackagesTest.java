@@ -55,7 +55,6 @@ class ClusterPackagesTest {
               Map.entry("aws", Set.of("aws.limit", "aws.sdk", ACCESS, AWS_CALL, NODE, VIEW)),
               Map.entry(AWS_ACTION, Set.of(AWS_CALL)),
               Map.entry("aws.action.ec2", Set.of(AWS_ACTION, AWS_CALL)),
-              Map.entry("aws.action.efs", Set.of(AWS_ACTION, AWS_CALL)),
               Map.entry("aws.action.eks", Set.of(AWS_ACTION, AWS_CALL)),
               Map.entry("aws.action.iam", Set.of(AWS_ACTION, AWS_CALL)),
               Map.entry("aws.action.query", Set.of(AWS_ACTION, AWS_CALL, VIEW)),
