@@ -2,7 +2,6 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.runbook.library.Library;
 import dev.tasuki.runbook.library.SingleFiles;
@@ -27,7 +26,10 @@ final class DocumentsTest {
         ConfigurationReader.read(EXAMPLES.resolve("scripts/tasuki.yml"), new TreeMap<>());
     assertThat(settings.problems()).isEmpty();
     Library library =
-        Library.withSettings(List.of(EXAMPLES), StandardCatalogue.get(), settings.configuration());
+        Library.withSettings(
+            List.of(EXAMPLES),
+            Library.catalogueOf(settings.configuration()),
+            settings.configuration());
     assertThat(library.problems()).isEmpty();
     assertThat(library.find("node-drain")).isPresent();
   }
