@@ -86,7 +86,9 @@ public final class PluginProject {
     for (String part : PARTS) {
       try (Stream<Path> below = Files.walk(example.resolve(part))) {
         for (Path file : below.filter(PluginProject::isSource).toList()) {
-          files.put(renamed(example.relativize(file).toString()), renamed(Files.readString(file)));
+          // The small archive gives its runbooks this ending.
+          String name = example.relativize(file).toString().replaceFirst("\\.template$", "");
+          files.put(renamed(name), renamed(Files.readString(file)));
         }
       }
     }
