@@ -7,7 +7,6 @@ import dev.tasuki.activities.outbound.SystemClient;
 import dev.tasuki.activities.outbound.SystemRequest;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.configuration.systems.DeclaredRepository;
-import dev.tasuki.configuration.systems.SystemKind;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Text;
@@ -53,7 +52,7 @@ final class SmartHttp {
   /** For a push, the attempt is fenced directly before the request that changes the repository. */
   Transport open(Repository copy, Optional<Attempt> pushing) throws IOException {
     try {
-      TransportHttp transport = (TransportHttp) Transport.open(copy, new URIish(address()));
+      TransportHttp transport = (TransportHttp) Transport.open(copy, new URIish(declared.gitUrl()));
       transport.setHttpConnectionFactory(
           new HttpConnectionFactory() {
             @Override
@@ -72,15 +71,13 @@ final class SmartHttp {
     }
   }
 
-  private String address() {
-    return declared.site() + "/" + declared.project() + ".git";
-  }
-
   private OutboundHttp.Bytes send(BufferedConnection sent, Optional<Attempt> pushing) {
     SystemRequest request =
         client
             .requestAt(sent.getRequestMethod(), sent.getURL().toString())
-            .header("Authorization", Credentials.basic(user(), client.secret("token"), UTF_8))
+            .header(
+                "Authorization",
+                Credentials.basic(declared.gitUser(), client.secret("token"), UTF_8))
             .bytes(sent.body());
     PASSED_ON.forEach(
         name -> sent.requestHeader(name).ifPresent(value -> request.header(name, value)));
@@ -93,17 +90,10 @@ final class SmartHttp {
     // Otherwise JGit would take a login page for a server that has only files.
     if (!Objects.requireNonNullElse(got.headers().get("Content-Type"), "")
         .startsWith("application/x-git-")) {
-      throw new RunbookException(RunbookError.TARGET_INVALID, Text.of("git.no-server", address()));
+      throw new RunbookException(
+          RunbookError.TARGET_INVALID, Text.of("git.no-server", declared.gitUrl()));
     }
     bytes += got.body().size();
     return got;
-  }
-
-  /**
-   * The names under which GitHub's apps and GitLab's OAuth tokens must log in; other tokens take
-   * any.
-   */
-  private String user() {
-    return declared.system().kind() == SystemKind.GITLAB ? "oauth2" : "x-access-token";
   }
 }

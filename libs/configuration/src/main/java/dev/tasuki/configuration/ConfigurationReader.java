@@ -27,6 +27,7 @@ import dev.tasuki.configuration.policy.People;
 import dev.tasuki.configuration.policy.PolicyReader;
 import dev.tasuki.configuration.runner.RunnersReader;
 import dev.tasuki.configuration.systems.DeclaredDatabase;
+import dev.tasuki.configuration.systems.NamedSystems;
 import dev.tasuki.configuration.systems.ProbesReader;
 import dev.tasuki.configuration.systems.SystemsReader;
 import dev.tasuki.configuration.targets.Account;
@@ -227,7 +228,6 @@ public final class ConfigurationReader {
   private static TasukiConfiguration configuration(
       Binder in, Environments environments, FileVersion version, Map<String, String> variables) {
     Listen starter = in.section("starter", ConfigurationReader::starter);
-    boolean bundled = in.yaml().find("runbooks").orElse(null) instanceof Mapping;
     TargetsReader targets = new TargetsReader(environments);
     SortedMap<String, Account> accounts = targets.accounts(in);
     SortedMap<String, ClusterSettings> clusters = targets.clusters(in, accounts);
@@ -245,11 +245,13 @@ public final class ConfigurationReader {
         new WorkflowsReader(temporal, links.temporalUi()).workflows(in);
     OwnActions own =
         OwnActions.read(in, workflows.values().stream().map(DeclaredWorkflow::action).toList());
+    NamedSystems systems = SystemsReader.systems(in, outbound.allowLoopback());
+    LocalRunbooks local = LocalRunbooks.read(in, systems.followed(), keys, evidence);
     TasukiConfiguration read =
         new TasukiConfiguration(
             temporal,
             links,
-            bundled ? List.of() : in.values("runbooks", ValueForms::path),
+            local.folders(),
             clusters,
             accounts,
             new RingsReader(accounts, clusters, targets.units()).rings(in),
@@ -277,9 +279,7 @@ public final class ConfigurationReader {
                         journal, keys, evidence.folder(), outbound.settings())),
             in.yaml().word("language", ValueForms.LANGUAGES).orElse(Locale.ENGLISH),
             zone,
-            bundled
-                ? in.section("runbooks", runbooks -> runbooks.required("bundle", ValueForms::path))
-                : Optional.empty(),
+            local.bundle(),
             in.named(
                 "freezes",
                 Text.of("noun.freeze"),
@@ -288,7 +288,7 @@ public final class ConfigurationReader {
             in.section("storms", StormsReader::storms),
             in.optional("readiness", ReadinessReader::readiness),
             in.section("pods", PodWorkReader::pods),
-            SystemsReader.systems(in, outbound.allowLoopback()),
+            systems,
             in.section("probes", ProbesReader::probes),
             outbound.settings(),
             in.optional("console", section -> ConsoleSettings.read(section, links.starter()))
@@ -306,9 +306,6 @@ public final class ConfigurationReader {
             workflows);
 
     OnCallScheduleReader.checkSystems(people, read.systems(), in);
-    if (read.bundle().isPresent() && read.keys().reviewing().isEmpty()) {
-      in.refuse("runbooks", Text.of("keys.no-reviewer"), Text.of("keys.no-reviewer.hint"));
-    }
     return read;
   }
 

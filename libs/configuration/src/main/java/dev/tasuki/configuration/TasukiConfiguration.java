@@ -18,6 +18,7 @@ import dev.tasuki.configuration.policy.Policy;
 import dev.tasuki.configuration.policy.SlackConfiguration;
 import dev.tasuki.configuration.runner.Runner;
 import dev.tasuki.configuration.systems.DeclaredDatabase;
+import dev.tasuki.configuration.systems.FollowedBranch;
 import dev.tasuki.configuration.systems.NamedSystems;
 import dev.tasuki.configuration.systems.ProbeSettings;
 import dev.tasuki.configuration.targets.Account;
@@ -38,7 +39,8 @@ import java.util.SortedMap;
 /**
  * {@code tasuki.yml}, read and checked. Secrets are still references.
  *
- * @param runbooks folders, absolute, in order; the shipped library is behind them
+ * @param runbooks folders, absolute, in order; the shipped library is behind them. With a {@link
+ *     #branch}, they and {@code bundle} are those of a checkout, and no starter reads them
  * @param bundle file, absolute, of the reviewed bundle that stands in the place of folders
  * @param pagerApi base URL of PagerDuty's events, without slash at its end
  * @param evidence the payload store, one for starter and workers
@@ -107,6 +109,11 @@ public record TasukiConfiguration(
         .filter(action -> action.origin() instanceof ActionOrigin.OwnWorkflow)
         .map(action -> Objects.requireNonNull(workflows.get(action.name())).with(action))
         .toList();
+  }
+
+  /** The branch that starters follow; absent where they read folders or a bundle. */
+  public Optional<FollowedBranch> branch() {
+    return systems.followed();
   }
 
   public People people() {

@@ -56,6 +56,7 @@ public final class LeftOutRunbooks {
    */
   public static boolean isUnlisted(String id, TasukiConfiguration configuration) {
     if (!ShippedFiles.folders().containsKey(id)
+        || configuration.branch().filter(it -> it.mayReplace().contains(id)).isPresent()
         || ShippedFiles.chosen(Optional.of(configuration), new Problems()).contains(id)) {
       return false;
     }

@@ -121,6 +121,19 @@ public final class Library {
         Optional.of(verified.body().origin(BundleFile.signer(verified))));
   }
 
+  /** Loads files that were read earlier, and then the shipped ones. */
+  public static Library load(RunbookFiles files, TasukiConfiguration configuration) {
+    Problems problems = new Problems();
+    problems.addAll(files.problems());
+    return of(
+        files.sources(),
+        problems,
+        configuration.catalogue(),
+        Optional.of(configuration),
+        Optional.of(configuration),
+        files.bundle());
+  }
+
   private static Library load(
       List<Path> folders, Catalogue catalogue, Optional<TasukiConfiguration> configuration) {
     Problems problems = new Problems();

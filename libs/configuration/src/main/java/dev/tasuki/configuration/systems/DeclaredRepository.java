@@ -1,9 +1,11 @@
 package dev.tasuki.configuration.systems;
 
+import com.google.common.io.Files;
 import dev.tasuki.configuration.binding.Binder;
 import dev.tasuki.configuration.binding.Binder.ValueForm;
 import dev.tasuki.configuration.binding.ValueForms;
 import dev.tasuki.values.message.Text;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -26,11 +28,16 @@ public record DeclaredRepository(NamedSystem system, String name) {
       Pattern.compile(
           "(?i)(?:^|/)(?:\\.|Jenkinsfile|(?:azure-pipelines|bitbucket-pipelines|buildspec|cloudbuild|atlantis)[^/]*\\.(?:ya?ml|json)/)");
 
-  /** Reads one, as the settings of its system hold it. */
-  static Map<String, String> settings(String name, Binder in, ValueForm<String> project) {
+  /**
+   * Reads one, as the settings of its system hold it.
+   *
+   * @param followed whether runbooks come from it, so that it is of use without {@code paths}
+   */
+  static Map<String, String> settings(
+      String name, Binder in, ValueForm<String> project, boolean followed) {
     ValueForm<String> path =
         ValueForms.like("\\.|(?!.*(^|/)\\.{1,2}(/|$))[^/\\s*][^\\s*]{0,200}", "apps/shop");
-    List<String> paths = in.requiredValues("paths", path);
+    List<String> paths = followed ? in.values("paths", path) : in.requiredValues("paths", path);
     in.refuseEmpty("paths", Text.of("value.empty", "paths"), Text.of("repository.paths.hint"));
     List<String> addresses =
         in.values(
@@ -100,6 +107,37 @@ public record DeclaredRepository(NamedSystem system, String name) {
     return Stream.concat(
             Stream.of(site() + "/" + project()), system.required("addresses." + name).lines())
         .anyMatch(own -> hostAndPath(own).equals(hostAndPath(url)));
+  }
+
+  /**
+   * Whether the two may be one repository. A server can have several names, so the same path counts
+   * on any host.
+   */
+  boolean mayBe(DeclaredRepository other) {
+    return !Collections.disjoint(pathsOnServers(), other.pathsOnServers());
+  }
+
+  private List<String> pathsOnServers() {
+    Stream<String> inAddresses =
+        Stream.concat(
+                Stream.of(site() + "/" + project()), system.required("addresses." + name).lines())
+            .map(url -> hostAndPath(url).replaceFirst("^[^/]*/", ""));
+    return Stream.concat(Stream.of(project().toLowerCase(Locale.ROOT)), inAddresses)
+        .map(path -> Files.simplifyPath("/" + path).replaceFirst("(\\.git)+$", ""))
+        .toList();
+  }
+
+  /** Where Git reaches it over HTTP. */
+  public String gitUrl() {
+    return site() + "/" + project() + ".git";
+  }
+
+  /**
+   * The name under which GitHub's apps and GitLab's OAuth tokens must log in; other tokens take
+   * any.
+   */
+  public String gitUser() {
+    return system.kind() == SystemKind.GITLAB ? "oauth2" : "x-access-token";
   }
 
   private static String hostAndPath(String url) {

@@ -9,6 +9,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Target;
 import dev.tasuki.values.message.Text;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -18,12 +19,20 @@ import java.util.stream.Stream;
  * The systems of {@code tasuki.yml}, and which of them a step means.
  *
  * @param allowLoopback whether a worker may connect to its own machine
+ * @param followed the branch that runbooks come from, which no action may change
  */
-public record NamedSystems(SortedMap<String, NamedSystem> byName, boolean allowLoopback) {
+public record NamedSystems(
+    SortedMap<String, NamedSystem> byName,
+    boolean allowLoopback,
+    Optional<FollowedBranch> followed) {
   public static final NamedSystems NONE = new NamedSystems(new TreeMap<>(), false);
 
   public NamedSystems {
     byName = SortedMaps.copyOf(byName);
+  }
+
+  public NamedSystems(SortedMap<String, NamedSystem> byName, boolean allowLoopback) {
+    this(byName, allowLoopback, Optional.empty());
   }
 
   public List<NamedSystem> of(SystemKind... kinds) {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -34,24 +35,40 @@ public final class SystemsReader {
       ValueForms.like("[-\\w.]+(/[-\\w.]+){1,20}", "acme/shop");
 
   private final Binder in;
+  private final Optional<String> followed;
   private final SortedMap<String, String> settings = new TreeMap<>();
   private final SortedMap<String, SecretReference> secrets = new TreeMap<>();
 
-  private SystemsReader(Binder in) {
+  private SystemsReader(Binder in, Optional<String> followed) {
     this.in = in;
+    this.followed = followed;
+  }
+
+  /** Whether the section {@code runbooks} names a repository, and so is read with the systems. */
+  public static boolean followsBranch(Binder root) {
+    return FollowedBranchReader.repositoryName(root).isPresent();
   }
 
   public static NamedSystems systems(Binder root, boolean allowLoopback) {
-    return new NamedSystems(
+    Optional<String> followed = FollowedBranchReader.repositoryName(root);
+    SortedMap<String, NamedSystem> all =
         root.named(
             "systems",
             Text.of("noun.system"),
             name -> Text.of("subject.system", name),
-            SystemsReader::system),
-        allowLoopback);
+            (name, in) -> system(name, in, followed));
+    Optional<FollowedBranch> branch =
+        followed.flatMap(
+            _ -> root.section("runbooks", in -> FollowedBranchReader.read(in, all.values())));
+    // A Git server without a token is declared only for the starter, and no step can use it.
+    branch
+        .map(it -> it.repository().system())
+        .filter(system -> !system.has("token"))
+        .ifPresent(system -> all.remove(system.name()));
+    return new NamedSystems(all, allowLoopback, branch);
   }
 
-  private static NamedSystem system(String name, Binder in) {
+  private static NamedSystem system(String name, Binder in, Optional<String> followed) {
     Optional<SystemKind> kind =
         in.required(
                 "kind",
@@ -61,8 +78,8 @@ public final class SystemsReader {
       // Which keys it may have depends on its kind.
       in.yaml().unread().forEach(entry -> in.yaml().skip(entry.name()));
     }
-    SystemsReader keys =
-        kind.map(new SystemsReader(in)::keysOf).orElseGet(() -> new SystemsReader(in));
+    SystemsReader empty = new SystemsReader(in, followed);
+    SystemsReader keys = kind.map(empty::keysOf).orElse(empty);
     return new NamedSystem(
         name,
         kind.orElse(SystemKind.PROMETHEUS),
@@ -104,7 +121,6 @@ public final class SystemsReader {
       case GITHUB ->
           http("https://api.github.com")
               .secret("token")
-              .require("token")
               .setting("default-type", TICKET_TYPE)
               .setting("site-url", SystemsReader::address)
               .mapping("projects", REPOSITORY, settings)
@@ -112,10 +128,9 @@ public final class SystemsReader {
       case GITLAB ->
           http("https://gitlab.com")
               .secret("token")
-              .require("token")
               .mapping("projects", NESTED_REPOSITORY, settings)
               .repositories(NESTED_REPOSITORY);
-      case GITEA -> http().secret("token").require("url", "token").repositories(REPOSITORY);
+      case GITEA -> http().secret("token").require("url").repositories(REPOSITORY);
       case CODEPIPELINE ->
           aws()
               .require("account", "region", "projects")
@@ -142,11 +157,19 @@ public final class SystemsReader {
             "repositories",
             Text.of("noun.repository"),
             name -> Text.of("subject.repository", name),
-            (name, one) -> DeclaredRepository.settings(name, one, project));
+            (name, one) ->
+                DeclaredRepository.settings(
+                    name, one, project, followed.equals(Optional.of(name))));
     for (Map<String, String> keys : declared.values()) {
       settings.putAll(keys);
     }
-    return this;
+    boolean onlyFollowed =
+        followed.isPresent()
+            && declared.keySet().equals(Set.of(followed.get()))
+            && settings.getOrDefault("paths." + followed.get(), "").isEmpty()
+            && settings.getOrDefault("read-paths." + followed.get(), "").isEmpty()
+            && settings.keySet().stream().noneMatch(key -> key.startsWith("projects."));
+    return onlyFollowed ? this : require("token");
   }
 
   private SystemsReader ownApi() {

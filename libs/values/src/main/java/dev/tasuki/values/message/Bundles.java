@@ -27,6 +27,7 @@ final class Bundles {
   private static final List<String> PROBLEMS =
       List.of(
           "accounts",
+          "branch",
           "callers",
           "customise",
           "declared",
