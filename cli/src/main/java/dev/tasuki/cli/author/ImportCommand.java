@@ -1,11 +1,13 @@
 package dev.tasuki.cli.author;
 
+import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.TerminalCommand;
 import dev.tasuki.cli.importer.DocumentText;
 import dev.tasuki.cli.importer.DraftIds;
 import dev.tasuki.cli.importer.Importer;
+import dev.tasuki.cli.importer.draft.Draft;
 import dev.tasuki.cli.importer.draft.NotUnderstoodException;
 import dev.tasuki.cli.importer.draft.WrittenDraft;
 import dev.tasuki.configuration.ConfigurationReader;
@@ -32,6 +34,7 @@ import picocli.CommandLine.Parameters;
     description = "Drafts a runbook from Markdown or an SSM Automation document.")
 public final class ImportCommand extends TerminalCommand {
   private static final String ID = "[a-z][a-z0-9]*(-[a-z0-9]+)*";
+  private static final int LONGEST_RUNNER = 63;
 
   @Parameters(
       paramLabel = "FILE",
@@ -51,6 +54,12 @@ public final class ImportCommand extends TerminalCommand {
       description =
           "The group that owns it and does its manual tasks. Default: the first group in tasuki.yml, or @sre.")
   Optional<String> owner = Optional.empty();
+
+  @Option(
+      names = "--runner",
+      paramLabel = "NAME",
+      description = "The runner of its scripts. Default: local, which only tasuki run has.")
+  String runner = Draft.LOCAL_RUNNER;
 
   @Option(
       names = "--encoding",
@@ -79,6 +88,9 @@ public final class ImportCommand extends TerminalCommand {
     String id = named.orElseGet(() -> DraftIds.ofFile(name));
     if (!id.matches(ID) || id.length() > DraftIds.LONGEST) {
       throw wrongUsage("cli.new.id", id);
+    }
+    if (!runner.matches(Patterns.LISTED) || runner.length() > LONGEST_RUNNER) {
+      throw wrongUsage("cli.import.runner", runner);
     }
     List<Importer.Imported> drafts = read(name, id);
     for (Importer.Imported imported : drafts) {
@@ -120,7 +132,8 @@ public final class ImportCommand extends TerminalCommand {
                     written,
                     draft.actions(),
                     draft.tasks(),
-                    draft.decisions().size())
+                    draft.decisions().size(),
+                    draft.scripts())
                 + "\n");
     if (ShippedFiles.folders().containsKey(id)) {
       terminal().print(text("cli.new.hides", id) + "\n");
@@ -145,7 +158,7 @@ public final class ImportCommand extends TerminalCommand {
       if (charset.isEmpty() && !document.charset().equals(StandardCharsets.UTF_8)) {
         terminal().print(text("cli.import.encoding", file, document.charset().name()) + "\n");
       }
-      return new Importer(document, name, group, terminal().language()).drafts(id, single);
+      return new Importer(document, name, group, runner, terminal().language()).drafts(id, single);
     } catch (NotUnderstoodException why) {
       throw new CliException(
           ExitCode.NO, text("cli.import.refused", file, why.in(terminal().language())), why);

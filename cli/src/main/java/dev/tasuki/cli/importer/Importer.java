@@ -29,6 +29,7 @@ public final class Importer {
   private final String text;
   private final String name;
   private final String owner;
+  private final String runner;
   private final Locale language;
 
   /**
@@ -43,12 +44,15 @@ public final class Importer {
    *
    * @param name of the file, without its folder
    * @param owner the group that owns the runbook and does its tasks
+   * @param runner where its scripts run
    * @param language of its texts, unless the file is Japanese
    */
-  public Importer(DocumentText document, String name, String owner, Locale language) {
+  public Importer(
+      DocumentText document, String name, String owner, String runner, Locale language) {
     this.text = document.text();
     this.name = name;
     this.owner = owner;
+    this.runner = runner;
     this.language = document.isJapanese() ? Locale.JAPANESE : language;
   }
 
@@ -107,7 +111,7 @@ public final class Importer {
   private Optional<Imported> draft(String id, Function<Draft, DraftBody> reader) {
     CheckerObjections objections = new CheckerObjections();
     while (true) {
-      Draft draft = new Draft(language, owner, objections);
+      Draft draft = new Draft(language, owner, runner, objections);
       DraftBody body = reader.apply(draft);
       if (body.steps().isEmpty()) {
         return Optional.empty();

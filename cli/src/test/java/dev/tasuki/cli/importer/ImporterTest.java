@@ -28,7 +28,7 @@ class ImporterTest {
     DocumentText document =
         DocumentText.of(text.getBytes(StandardCharsets.UTF_8), Optional.empty());
     List<Importer.Imported> drafts =
-        new Importer(document, name, "@sre", Locale.ENGLISH).drafts("draft", false);
+        new Importer(document, name, "@sre", "local", Locale.ENGLISH).drafts("draft", false);
     drafts.forEach(one -> assertThat(one.errors()).as(one.draft().text()).isEmpty());
     return drafts;
   }

@@ -17,6 +17,9 @@ import java.util.regex.Pattern;
 
 /** Makes the steps of one draft, and gives each change its gate and its undo. */
 public final class Draft {
+  /** The runner that only {@code tasuki run} has. */
+  public static final String LOCAL_RUNNER = "local";
+
   private static final int MOST_ORIGINS = 400;
 
   /** A task takes 2,000 characters, with the values that are filled in. */
@@ -28,15 +31,17 @@ public final class Draft {
 
   private final Locale language;
   private final String owner;
+  private final String runner;
   private final DraftParameters parameters = new DraftParameters();
   private final Set<String> ids = new HashSet<>();
   private int origins;
 
   final CheckerObjections objections;
 
-  public Draft(Locale language, String owner, CheckerObjections objections) {
+  public Draft(Locale language, String owner, String runner, CheckerObjections objections) {
     this.language = language;
     this.owner = owner;
+    this.runner = runner;
     this.objections = objections;
   }
 
@@ -50,6 +55,11 @@ public final class Draft {
 
   public String owner() {
     return owner;
+  }
+
+  /** The runner of all scripts. */
+  public String runner() {
+    return runner;
   }
 
   Locale language() {
@@ -94,7 +104,8 @@ public final class Draft {
    * change.
    */
   public List<DraftStep> actions(DraftOrigin origin, List<DraftStep> given) {
-    if (!DraftText.masked(origin.filled()).equals(origin.filled())) {
+    boolean scripts = given.stream().allMatch(DraftStep::isScript);
+    if (!scripts && !DraftText.masked(origin.filled()).equals(origin.filled())) {
       throw new NotUnderstoodException("draft.why.secret");
     }
     List<DraftStep> steps = new ArrayList<>(given);
@@ -123,9 +134,8 @@ public final class Draft {
     if (example.find()) {
       main.decide(text("draft.todo.example", example.group()));
     }
-    steps
-        .getFirst()
-        .commentFirst(List.of(origin.place() + ": " + DraftText.line(origin.written(), 300)));
+    String written = scripts ? "" : ": " + DraftText.line(origin.written(), 300);
+    steps.getFirst().commentFirst(List.of(origin.place() + written));
     return steps;
   }
 

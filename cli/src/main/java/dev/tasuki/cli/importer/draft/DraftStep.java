@@ -8,11 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A step of a draft runbook, with the comments and open decisions written above it. */
 public final class DraftStep {
   static final String TASK = "people.task";
+  static final String SCRIPT = "script.run";
 
   final Map<String, Object> keys = new LinkedHashMap<>();
   final List<String> comments = new ArrayList<>();
@@ -23,6 +25,9 @@ public final class DraftStep {
 
   /** An expression that is written without {@code ${}}. */
   public record Condition(String text) {}
+
+  /** A text that is no template, such as a script. */
+  public record Verbatim(String text) {}
 
   /** Names and values, one after the other; a value that is an empty text is left out. */
   public static Map<String, Object> map(Object... namesAndValues) {
@@ -77,6 +82,17 @@ public final class DraftStep {
   /** Its action and inputs, to compare it with another. */
   public List<Object> call() {
     return List.of(keys.getOrDefault("action", ""), with());
+  }
+
+  boolean isScript() {
+    return SCRIPT.equals(keys.get("action"));
+  }
+
+  /** Whether it is an action with this prefix, or a script that calls this program. */
+  boolean reaches(String actionPrefix, Pattern program) {
+    return with().get("script") instanceof Verbatim script
+        ? program.matcher(script.text()).find()
+        : String.valueOf(keys.get("action")).startsWith(actionPrefix);
   }
 
   boolean isTask() {

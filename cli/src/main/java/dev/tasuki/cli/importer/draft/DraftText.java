@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -119,6 +120,19 @@ public final class DraftText {
     return Masks.over(
         SECRET_VALUE.matcher(text).replaceAll("$1***"),
         found -> isPlaceholder(found) ? found : Masks.MARK);
+  }
+
+  /** The same with another mark for each credential. The quotes around one are kept. */
+  static String masked(String text, Supplier<String> mark) {
+    String named =
+        SECRET_VALUE
+            .matcher(text)
+            .replaceAll(
+                found -> {
+                  String quote = found.group(2).replaceFirst("(?s)^([\"']?).*", "$1");
+                  return Matcher.quoteReplacement(found.group(1) + quote + mark.get() + quote);
+                });
+    return Masks.over(named, found -> isPlaceholder(found) ? found : mark.get());
   }
 
   private static boolean isPlaceholder(String value) {

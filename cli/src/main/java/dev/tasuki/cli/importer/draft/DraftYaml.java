@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 
 /** Writes YAML with comments, as the shipped runbooks look, and knows which step has which line. */
 final class DraftYaml {
-  static final String MARK = "# TODO: ";
+  private static final String MARK = "# TODO: ";
 
   private static final int WIDTH = 100;
   private static final List<String> FIRST_KEYS = List.of("id", "title", "when", "target", "gate");
@@ -24,6 +24,9 @@ final class DraftYaml {
 
   private final List<String> lines = new ArrayList<>();
   private final NavigableMap<Integer, DraftStep> steps = new TreeMap<>();
+
+  /** The open decisions, by their line. */
+  final Map<Integer, String> decisions = new TreeMap<>();
 
   String text() {
     return String.join("\n", lines) + "\n";
@@ -51,7 +54,9 @@ final class DraftYaml {
   }
 
   void decision(String indent, String text) {
-    lines.add(indent + MARK + DraftText.line(DraftText.readable(text), 600));
+    String decision = DraftText.line(DraftText.readable(text), 600);
+    decisions.put(nextLine(), decision);
+    lines.add(indent + MARK + decision);
   }
 
   void entry(String indent, String key, Object value) {
@@ -66,6 +71,9 @@ final class DraftYaml {
     if (value instanceof String text && isBlock(text)) {
       lines.add(head + " |-");
       DraftText.template(text).lines().forEach(one -> lines.add(one.isEmpty() ? "" : inner + one));
+    } else if (value instanceof DraftStep.Verbatim(String text) && isLiteralBlock(text)) {
+      lines.add(head + " |");
+      text.lines().forEach(one -> lines.add(one.isEmpty() ? "" : inner + one));
     } else if (!nested) {
       lines.add(head + " " + scalar(value, false));
     } else if (fitsLine(head, value)) {
@@ -82,8 +90,15 @@ final class DraftYaml {
         && text.chars().noneMatch(c -> c != '\n' && DraftText.isUnprintable(c));
   }
 
+  private static boolean isLiteralBlock(String text) {
+    return !text.isEmpty()
+        && text.equals(text.strip())
+        && text.chars().noneMatch(c -> c != '\n' && c != '\t' && DraftText.isUnprintable(c));
+  }
+
   private static boolean fitsLine(String head, Object value) {
-    if (DraftStep.in(value).findAny().isPresent()) {
+    if (DraftStep.in(value).findAny().isPresent()
+        || (value instanceof Map<?, ?> map && map.get("script") instanceof DraftStep.Verbatim)) {
       return false;
     }
     String flow = flow(value);
@@ -147,6 +162,7 @@ final class DraftYaml {
     return switch (value) {
       case String text -> plainOrQuoted(DraftText.template(text), inFlow);
       case DraftStep.Condition condition -> plainOrQuoted(condition.text(), inFlow);
+      case DraftStep.Verbatim verbatim -> DraftText.quoted(verbatim.text());
       default -> value.toString();
     };
   }

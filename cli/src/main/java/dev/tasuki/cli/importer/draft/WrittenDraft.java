@@ -4,6 +4,7 @@ import dev.tasuki.catalogue.Risk;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.values.problem.Problem;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,6 +17,12 @@ import java.util.regex.Pattern;
 /** A draft as the text of a runbook, and the way back from a problem in it to its cause. */
 public final class WrittenDraft {
   private static final Pattern PARAMETER = Pattern.compile("\\bparams\\.(\\w+)");
+
+  private static final Pattern CLUSTER_TOOL =
+      Pattern.compile(
+          "(?<![\\w.-])(?:kubectl|oc|helm|helmfile|flux|velero|istioctl|linkerd|stern|cmctl|virtctl)\\h");
+  private static final Pattern ACCOUNT_TOOL =
+      Pattern.compile("(?<![\\w.-])(?:aws\\h+[a-z-]|eksctl\\h|boto3\\b)");
 
   private final Draft draft;
   private final DraftYaml yaml = new DraftYaml();
@@ -32,8 +39,8 @@ public final class WrittenDraft {
     this.draft = draft;
     List<DraftStep> steps = new ArrayList<>(body.steps());
     all = DraftStep.in(steps).toList();
-    boolean cluster = !actions("kubernetes.").isEmpty();
-    String target = cluster ? "cluster" : actions("aws.").isEmpty() ? "none" : "account";
+    boolean cluster = !onCluster().isEmpty();
+    String target = cluster ? "cluster" : inAccount().isEmpty() ? "none" : "account";
     markUnverified();
     if (draft.objections.waitMissing && all.stream().anyMatch(WrittenDraft::disrupts)) {
       steps.add(
@@ -46,7 +53,14 @@ public final class WrittenDraft {
     yaml.comment("", draft.text("draft.head", DraftText.line(source, 200)));
     yaml.decision("", draft.text("draft.todo.top", draft.owner()));
     body.decisions().forEach(one -> yaml.decision("", one));
-    onlyTarget(actions(cluster ? "kubernetes." : "aws.")).ifPresent(one -> yaml.decision("", one));
+    onlyTarget(cluster ? onCluster() : inAccount()).ifPresent(one -> yaml.decision("", one));
+    if (scripts() > 0) {
+      yaml.comment("", draft.text("draft.note.scripts"));
+      boolean local = draft.runner().equals(Draft.LOCAL_RUNNER);
+      yaml.comment(
+          "",
+          local ? draft.text("draft.note.local") : draft.text("draft.note.runner", draft.runner()));
+    }
     yaml.entry("", "runbook", id);
     yaml.entry("", "title", body.title().isBlank() ? id : prose(body.title(), 100));
     yaml.entry("", "category", "imported");
@@ -78,14 +92,18 @@ public final class WrittenDraft {
     return DraftText.line(DraftText.masked(text), most);
   }
 
-  private List<DraftStep> actions(String prefix) {
-    return all.stream()
-        .filter(step -> String.valueOf(step.keys.get("action")).startsWith(prefix))
-        .toList();
+  private List<DraftStep> onCluster() {
+    return all.stream().filter(step -> step.reaches("kubernetes.", CLUSTER_TOOL)).toList();
   }
 
+  private List<DraftStep> inAccount() {
+    return all.stream().filter(step -> step.reaches("aws.", ACCOUNT_TOOL)).toList();
+  }
+
+  /** A script is verified by its exit code. */
   private static boolean disrupts(DraftStep step) {
-    return step.facts().filter(facts -> facts.risk().atLeast(Risk.DISRUPTIVE)).isPresent();
+    return !step.isScript()
+        && step.facts().filter(facts -> facts.risk().atLeast(Risk.DISRUPTIVE)).isPresent();
   }
 
   /** The checker accepts any later wait as verifying a change, so the author is asked to decide. */
@@ -164,7 +182,13 @@ public final class WrittenDraft {
   }
 
   public long actions() {
-    return all.stream().filter(step -> step.keys.containsKey("action")).count() - tasks();
+    return all.stream().filter(step -> step.keys.containsKey("action")).count()
+        - tasks()
+        - scripts();
+  }
+
+  public long scripts() {
+    return all.stream().filter(DraftStep::isScript).count();
   }
 
   public long tasks() {
@@ -173,14 +197,7 @@ public final class WrittenDraft {
 
   /** The open decisions, by their line. */
   public Map<Integer, String> decisions() {
-    Map<Integer, String> decisions = new TreeMap<>();
-    List<String> lines = text.lines().map(String::strip).toList();
-    for (int i = 0; i < lines.size(); i++) {
-      if (lines.get(i).startsWith(DraftYaml.MARK)) {
-        decisions.put(i + 1, lines.get(i).substring(DraftYaml.MARK.length()));
-      }
-    }
-    return decisions;
+    return Collections.unmodifiableMap(yaml.decisions);
   }
 
   /** Notes an error of this text for the next draft; false if that would come out the same. */

@@ -1,0 +1,161 @@
+package dev.tasuki.cli.importer.draft;
+
+import static dev.tasuki.cli.importer.draft.DraftStep.map;
+
+import dev.tasuki.catalogue.script.VariableNames;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/**
+ * Drafts one {@code script.run} step. Its text is never a template: each value reaches it as a
+ * variable. Give the result of {@link #shell} or {@link #program} to {@link Draft#actions}, which
+ * adds the gate, the undo and the comments.
+ */
+public final class DraftScript {
+  /** Expressions that begin so stand for a secret of the runner, and never leave this class. */
+  private static final String RUNNER_SECRET = "secret:runner/";
+
+  private static final Pattern OTHER_SHELL =
+      Pattern.compile("(?<![\\w./-])(?:eval|ssh|(?:ba|z)?sh\\h+-\\w*c|su\\h.*-c)\\h");
+
+  private final Draft draft;
+  private final String id;
+  private final Map<String, Object> env = new LinkedHashMap<>();
+  private final Map<String, Object> secrets = new LinkedHashMap<>();
+  private final Map<String, Object> outputs = new LinkedHashMap<>();
+  private String text = "";
+
+  public DraftScript(Draft draft, String wantedId) {
+    this.draft = draft;
+    id = draft.id(wantedId);
+  }
+
+  /** The text that stands for a credential in a shell script. The runner has to supply it. */
+  public static String secret(String name) {
+    return DraftText.of(
+        RUNNER_SECRET + constantCase(name).toLowerCase(Locale.ROOT).replace('_', '-'));
+  }
+
+  public String id() {
+    return id;
+  }
+
+  /** Whether a step may set a variable of this name; it may not set {@code PATH}, for example. */
+  public static boolean maySet(String name) {
+    return VariableNames.refusal(name).isEmpty();
+  }
+
+  /** Sets a variable to a text with expressions, or to a {@link #secret}. */
+  public DraftScript env(String name, String value) {
+    String expression = DraftText.whole(value).orElse("");
+    if (expression.startsWith(RUNNER_SECRET)) {
+      secrets.put(name, expression);
+    } else {
+      (draft.parameters().typeOf(value).equals("secret") ? secrets : env).put(name, value);
+    }
+    return this;
+  }
+
+  /** Sets a variable that is named after the value and is not in use, and returns its name. */
+  public String variable(String wantedName, String value) {
+    String base = constantCase(wantedName);
+    base = maySet(base) ? base : "INPUT_" + base;
+    base = maySet(base) ? base : base + "_VALUE";
+    Object stored =
+        DraftText.whole(value).filter(one -> one.startsWith(RUNNER_SECRET)).orElse(value);
+    for (int i = 1; ; i++) {
+      String name = i == 1 ? base : base + "_" + i;
+      Object known = env.containsKey(name) ? env.get(name) : secrets.get(name);
+      boolean assigned =
+          Pattern.compile("\\b" + name + "\\+?=(?![\"']?" + DraftText.OPEN + ")")
+              .matcher(text)
+              .find();
+      boolean read = Pattern.compile("\\$\\{?" + name + "\\b").matcher(text).find();
+      if (!assigned && (known == null ? !read : known.equals(stored))) {
+        env(name, value);
+        return name;
+      }
+    }
+  }
+
+  /**
+   * Declares an output, which the script has to write to {@code $TASUKI_OUTPUT}.
+   *
+   * @return the text that stands for its value in later steps
+   */
+  public String output(String name, String type) {
+    outputs.put(name, type);
+    return draft
+        .parameters()
+        .typed("steps." + id + ".outputs." + name, type.equals("lines") ? "list" : type);
+  }
+
+  /**
+   * The step for a shell script. Each expression in the text becomes a quoted variable, and each
+   * credential a secret of the runner.
+   *
+   * @param interpreter empty for the {@code #!} line, or else {@code sh}
+   */
+  public DraftStep shell(String interpreter, String template) {
+    int[] found = {0};
+    text =
+        DraftText.masked(
+            template, () -> secret(id + "-credential" + (++found[0] == 1 ? "" : "-" + found[0])));
+    String script =
+        ShellTemplate.render(
+            text, expression -> variable(nameIn(expression), DraftText.of(expression)));
+    DraftStep step = step(interpreter, script);
+    boolean passedOn =
+        !DraftText.isConstant(template)
+            && OTHER_SHELL.matcher(new ShellQuoting(text).code()).find();
+    return passedOn ? step.decide(draft.text("draft.todo.otherShell")) : step;
+  }
+
+  /**
+   * The step for a script in another language, which reads its values from {@link #env}.
+   *
+   * @throws NotUnderstoodException if the text has expressions
+   */
+  public DraftStep program(String interpreter, String source) {
+    if (!DraftText.isConstant(source)) {
+      throw new NotUnderstoodException("draft.why.template", interpreter);
+    }
+    String masked = DraftText.masked(source, () -> "***");
+    DraftStep step = step(interpreter, masked);
+    return masked.equals(source) ? step : step.decide(draft.text("draft.todo.maskedScript"));
+  }
+
+  private DraftStep step(String interpreter, String script) {
+    Map<String, Object> with = map("runner", draft.runner(), "interpreter", interpreter);
+    with.putAll(
+        map(
+            "env", env.isEmpty() ? "" : env,
+            "secrets", secrets.isEmpty() ? "" : secrets,
+            "outputs", outputs.isEmpty() ? "" : outputs));
+    with.put("script", new DraftStep.Verbatim(script.strip()));
+    DraftStep step = DraftStep.action(id, DraftStep.SCRIPT, with);
+    secrets.forEach(
+        (name, reference) -> {
+          if (reference.toString().startsWith(RUNNER_SECRET)) {
+            String secret = reference.toString().substring(RUNNER_SECRET.length());
+            step.decide(draft.text("draft.todo.secret", name, secret, constantCase(secret)));
+          }
+        });
+    return step;
+  }
+
+  /** {@code nodeName} of {@code params.nodeName}. */
+  private static String nameIn(String expression) {
+    return expression.replaceFirst("(?s)^.*?(?:\\w+\\.|secret:runner/)+\\??([\\w-]+).*", "$1");
+  }
+
+  private static String constantCase(String name) {
+    String words =
+        name.replaceAll("(?<=[a-z0-9])(?=[A-Z])|[^A-Za-z0-9]+", "_").replaceAll("^[_0-9]+|_+$", "");
+    return words.isEmpty()
+        ? "VALUE"
+        : words.substring(0, Math.min(words.length(), 50)).toUpperCase(Locale.ROOT);
+  }
+}
