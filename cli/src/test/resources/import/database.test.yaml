@@ -6,8 +6,6 @@ cases:
     people:
       - { at: byHand, by: hanako, approve: true }
       - { at: byHand, by: jiro, answer: {} }
-      - { at: byHand2, by: hanako, approve: true }
-      - { at: byHand2, by: jiro, answer: {} }
       - { at: rebootDbInstance, by: hanako, approve: true }
       - { at: restart, by: hanako, approve: true }
       - { at: section, by: jiro, answer: { needed: false } }

@@ -10,13 +10,13 @@ cases:
       waitForNode: { uid: u1 }
       podBefore: { uid: u2 }
       gone: {}
+      script: {}
       rolledOut: { done: true }
     people:
       - { at: byHand, by: hanako, approve: true }
       - { at: byHand, by: jiro, answer: {} }
       - { at: drainAll, by: hanako, approve: true }
-      - { at: byHand2, by: hanako, approve: true }
-      - { at: byHand2, by: jiro, answer: {} }
+      - { at: script, by: hanako, approve: true }
       - { at: rebootInstances, by: hanako, approve: true }
       - { at: uncordon, by: hanako, approve: true }
       - { at: section, by: jiro, answer: { needed: true } }
@@ -25,7 +25,7 @@ cases:
       - { at: scale, by: hanako, approve: true }
     expect:
       outcome: done
-      ran: [byHand, cordon, drain, byHand2, rebootInstances, uncordon, forceDeletePod, scale]
+      ran: [byHand, cordon, drain, script, rebootInstances, uncordon, forceDeletePod, scale]
       inputs:
         drain: { node: n1, deleteEmptyDir: true }
         rebootInstances: { params: { instanceIds: [i-0123456789abcdef0] } }

@@ -22,7 +22,8 @@ mainSteps:
     inputs: { InstanceIds: ['{{ InstanceId }}'], DesiredState: stopped }
   - name: Name
     action: aws:executeScript
-    inputs: { Runtime: python3.11, Script: "def handler(e, c):\n  return {'Tag': 'x'}" }
+    inputs: { Runtime: python3.11, Handler: handler, InputPayload: { type: '{{ InstanceType }}' }, Script: "def handler(e, c):\n  return {'Tag': e['type']}" }
+    outputs: [{ Name: Tag, Selector: $.Payload.Tag, Type: String }]
   - name: Resize
     action: aws:executeAwsApi
     onFailure: step:Tell

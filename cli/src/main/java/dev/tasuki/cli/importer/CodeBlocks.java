@@ -1,6 +1,9 @@
 package dev.tasuki.cli.importer;
 
+import dev.tasuki.cli.importer.command.CommandLines;
+import dev.tasuki.cli.importer.command.CommandWrappers;
 import dev.tasuki.cli.importer.command.ShellSession;
+import dev.tasuki.cli.importer.draft.ProseWords;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -12,11 +15,10 @@ final class CodeBlocks {
       Pattern.compile(
           "(my|p|pg|postgre)?sql|powershell|ps1?|pwsh|bat(ch)?|cmd|fish|py(thon)?|ruby");
   private static final Pattern DATA =
-      Pattern.compile("ya?ml|json[c5]?|xml|ini|toml|diff|log|output|mermaid|hcl|promql");
-  private static final Pattern LOOKS_TYPED =
       Pattern.compile(
-          "\\s*(?:#\\x20(?:kubectl|aws)\\x20|(?:kubectl|ｋｕｂｅｃｔｌ|aws|ａｗｓ|eksctl|helm|oc|argocd|terraform|docker|git|sudo|ssh|curl|export|systemctl"
-              + "|journalctl|psql|mysql|etcdctl|cd|cat|echo|rm|dig)[\\s\u3000\u00A0]|\\./\\w|[A-Z][A-Z0-9_]*=\\S)");
+          "ya?ml|json[c5]?|xml|ini|toml|diff|log|output|mermaid|hcl|promql|tf|terraform|env|dotenv|properties|conf|nginx|apache|dockerfile|makefile|go|java|[jt]sx?|(java|type)script|html|css|csv|markdown|md|http");
+  private static final Pattern PLAIN =
+      Pattern.compile("|te?xt|plain(text)?|none|code|cli|kubectl|aws");
   private static final Pattern COMMAND =
       Pattern.compile(
           "(?s)\\s*(?:\\$\\s*)?(?:kubectl\\s+(?:-\\S+|get|describe|logs|top|drain|cordon|uncordon|delete|scale|rollout|apply|patch"
@@ -36,7 +38,12 @@ final class CodeBlocks {
 
   private CodeBlocks() {}
 
-  static Kind kindOf(String language, String text) {
+  /**
+   * What a block holds.
+   *
+   * @param announcedAsOutput whether the text before it calls it output
+   */
+  static Kind kindOf(String language, String text, boolean announcedAsOutput) {
     List<String> lines = text.lines().toList();
     if (OTHER_PROGRAM.matcher(language).matches()) {
       return Kind.OTHER_PROGRAM;
@@ -44,7 +51,28 @@ final class CodeBlocks {
     if (DATA.matcher(language).matches()) {
       return ofData(lines);
     }
-    if (SHELL.matcher(language).matches() || lines.stream().anyMatch(CodeBlocks::looksTyped)) {
+    String first =
+        lines.stream().filter(line -> !line.matches("\\s*(?:[#＃].*)?")).findFirst().orElse("");
+    if (text.matches("(?s)\\s*#!(?![^\\n]*sh\\b).*")) {
+      return Kind.OTHER_PROGRAM;
+    }
+    if (lines.stream().anyMatch(ShellSession::hasPrompt) || looksTyped(first)) {
+      return announcedAsOutput
+              && !text.matches("(?s)\\s*[$#\\[].*")
+              && !SHELL.matcher(language).matches()
+              && !isCommand(first)
+          ? Kind.TEXT
+          : Kind.COMMANDS;
+    }
+    if (announcedAsOutput) {
+      return Kind.TEXT;
+    }
+    if (DATA_LINE.matcher(first).lookingAt() && first.matches("\\s*(?:[a-z\"-].*|[{\\[]\\s*)")) {
+      return ofData(lines);
+    }
+    if (SHELL.matcher(language).matches()
+        || ShellSession.hasRootPrompts(lines)
+        || (PLAIN.matcher(language).matches() && lines.stream().anyMatch(CodeBlocks::isCommand))) {
       return Kind.COMMANDS;
     }
     return language.isEmpty() && lines.size() <= 3 && text.matches("(?s)\\s*[a-z][\\w-]*\\x20.*")
@@ -55,7 +83,15 @@ final class CodeBlocks {
   /** An indented command is a value of the data, such as the script of a job. */
   private static Kind ofData(List<String> lines) {
     List<String> typed =
-        lines.stream().filter(line -> line.matches("[a-z$].*") && looksTyped(line)).toList();
+        lines.stream()
+            .filter(
+                line ->
+                    line.matches("[a-z$].*")
+                        && (ShellSession.hasPrompt(line)
+                            || isCommand(line)
+                            || (looksTyped(line)
+                                && line.matches("(?:cat|sudo|curl|helm|git|docker|ssh)\\h.*"))))
+            .toList();
     if (typed.isEmpty()) {
       return Kind.TEXT;
     }
@@ -66,11 +102,26 @@ final class CodeBlocks {
   }
 
   private static boolean looksTyped(String line) {
-    return ShellSession.hasPrompt(line) || LOOKS_TYPED.matcher(line).lookingAt();
+    return CommandLines.isCommand(line);
   }
 
   /** Whether this is a whole command of kubectl or aws, and no mere mention of one. */
   static boolean isCommand(String text) {
-    return COMMAND.matcher(text).matches();
+    return COMMAND
+        .matcher(CommandWrappers.plain(text.strip().replaceFirst("^\\$\\h*", "")))
+        .matches();
+  }
+
+  /** Whether code in a sentence is a command: one of kubectl or aws, or one that it says to run. */
+  static boolean isCommandIn(String sentence, String code) {
+    if (isCommand(code)) {
+      return true;
+    }
+    int at = sentence.indexOf(code);
+    return at >= 0
+        && code.matches("(?s)(?!\\w+=)\\S+\\s+\\S.*|\\./.*")
+        && looksTyped(code)
+        && (ProseWords.RUN_NEXT.in(sentence.substring(0, at))
+            || ProseWords.RUN_PREVIOUS.in(sentence.substring(at + code.length())));
   }
 }

@@ -46,6 +46,10 @@ final class MarkdownSteps {
   private String title;
   private String summary = "";
   private String heading = "";
+
+  /** The last heading that names a step, and not a part of one such as "Command". */
+  private String stepHeading = "";
+
   private Relation relation = Relation.ALWAYS;
   private int headingLine;
 
@@ -137,19 +141,32 @@ final class MarkdownSteps {
   private void heading(Heading next) {
     String text = MarkdownTree.title(next);
     boolean first = headingLine == 0 && made == 0;
+    Relation ofNext = HeadingChoices.relation(next);
+    if (ofNext == Relation.FIRST_OPTION && !relation.isAlternative()) {
+      // The prose only introduces the options, and is no task.
+      prose.clear();
+    }
     endSections(next.getLevel());
     begin(text, MarkdownTree.line(next));
-    relation = MarkdownTree.relation(next);
+    relation = ofNext;
     if (first && (title.isEmpty() || next.getLevel() == 1)) {
       title = title.isEmpty() ? text : title;
       return;
     }
     comments.add("== " + text);
-    sections.heading(next.getLevel(), text, relation);
+    // In a document about a rollback, a heading that mentions it is an ordinary step.
+    boolean optional =
+        ProseWords.OPTIONAL_SECTION.in(text)
+            && (!ProseWords.OPTIONAL_SECTION.in(title)
+                || !ProseWords.NUMBERED.in(text)
+                || ProseWords.ONLY_IF.in(text));
+    sections.heading(next.getLevel(), text, relation, optional);
   }
 
   private void begin(String text, int line) {
     heading = text;
+    stepHeading = ProseWords.PART_OF_STEP.in(text) && !stepHeading.isEmpty() ? stepHeading : text;
+    shell.endSection();
     relation = Relation.of(text);
     headingLine = line;
     madeBeforeHeading = made;
@@ -235,7 +252,7 @@ final class MarkdownSteps {
     comments.add(text);
     prose.add(text);
     afterItem = false;
-    List<String> commands = code.stream().filter(CodeBlocks::isCommand).toList();
+    List<String> commands = code.stream().filter(one -> CodeBlocks.isCommandIn(text, one)).toList();
     String around = text;
     List<String> lines = new ArrayList<>();
     int at = 0;
@@ -319,7 +336,8 @@ final class MarkdownSteps {
     List<String> texts = List.copyOf(items);
     items.clear();
     boolean one = texts.size() == 1;
-    boolean gated = !texts.stream().allMatch(ProseWords.ONLY_LOOKS::in);
+    boolean gated =
+        !ProseWords.CHECKLIST.in(heading) && !texts.stream().allMatch(ProseWords.ONLY_LOOKS::in);
     // What has been read since belongs to the step after them.
     List<String> since =
         comments.subList(Math.min(commentsBeforeItems, comments.size()), comments.size());
@@ -350,9 +368,18 @@ final class MarkdownSteps {
     if (text.isBlank()) {
       return;
     }
-    switch (CodeBlocks.kindOf(language, text)) {
+    switch (CodeBlocks.kindOf(
+        language, text, ProseWords.OUTPUT.in(lead.isEmpty() ? heading : lead))) {
       case COMMANDS -> commands(text.lines().toList(), line);
-      case OTHER_PROGRAM -> blockAsTask(text, line, draft.text("draft.why.language", language));
+      case OTHER_PROGRAM ->
+          blockAsTask(
+              text,
+              line,
+              draft.text(
+                  "draft.why.language",
+                  language.matches("|.*sh") && text.startsWith("#!")
+                      ? text.lines().findFirst().orElseThrow()
+                      : language));
       case MIXED -> blockAsTask(text, line, draft.text("draft.why.mixed", language));
       case UNKNOWN -> blockAsTask(text, line, "");
       case TEXT -> comments.add(text.stripTrailing().indent(2).stripTrailing());
@@ -401,7 +428,7 @@ final class MarkdownSteps {
   }
 
   private String titleOfStep() {
-    return titleOf(leadTitle.isBlank() ? heading : leadTitle);
+    return titleOf(leadTitle.isBlank() ? stepHeading : leadTitle);
   }
 
   /** The first sentence, without its number and what leads over to the command. */

@@ -1,6 +1,5 @@
 package dev.tasuki.cli.importer;
 
-import dev.tasuki.cli.importer.draft.Alternatives.Relation;
 import dev.tasuki.cli.importer.draft.DraftText;
 import dev.tasuki.cli.importer.draft.NotUnderstoodException;
 import java.text.Normalizer;
@@ -12,7 +11,6 @@ import org.commonmark.ext.gfm.tables.TableCell;
 import org.commonmark.ext.gfm.tables.TablesExtension;
 import org.commonmark.node.Code;
 import org.commonmark.node.HardLineBreak;
-import org.commonmark.node.Heading;
 import org.commonmark.node.HtmlInline;
 import org.commonmark.node.Link;
 import org.commonmark.node.Node;
@@ -24,11 +22,6 @@ import org.commonmark.parser.Parser;
 /** A Markdown file as a tree, read as its author meant it where CommonMark is stricter. */
 final class MarkdownTree {
   private static final int DEEPEST = 60;
-  private static final Pattern LETTERED =
-      Pattern.compile("[(（]?([A-Za-zＡ-Ｚ])[)）.．:：](?:\\s|(?=[^\\p{ASCII}]))");
-  private static final Pattern SOLUTIONS =
-      Pattern.compile(
-          "(?i)\\b(?:solutions|options|alternatives|workarounds|fixes|remedies)\\b|解決策|回避策|選択肢|対処法");
   private static final Pattern FRONT_MATTER =
       Pattern.compile("(?s)\\A---\\h*\\n(\\w+:.*?)\\n---\\h*\\n");
   private static final Pattern TITLE = Pattern.compile("(?m)^title:\\s*[\"']?(.*?)[\"']?\\h*$");
@@ -155,26 +148,5 @@ final class MarkdownTree {
   /** The words of a heading, without the id that Hugo and others write behind them. */
   static String title(Node heading) {
     return DraftText.line(text(heading).replaceFirst("\\s*\\{:?\\s*#[^{}]*}\\s*$", ""), 200);
-  }
-
-  /**
-   * Lettered headings are alternatives under one that announces solutions; elsewhere they are steps
-   * in order.
-   */
-  static Relation relation(Heading heading) {
-    String title = title(heading);
-    Matcher letter = LETTERED.matcher(title);
-    if (!letter.lookingAt()) {
-      return Relation.of(title);
-    }
-    for (Node before = heading.getPrevious(); before != null; before = before.getPrevious()) {
-      if (before instanceof Heading above && above.getLevel() < heading.getLevel()) {
-        if (!SOLUTIONS.matcher(title(above)).find()) {
-          break;
-        }
-        return "AaＡ".contains(letter.group(1)) ? Relation.FIRST_OPTION : Relation.NEXT_OPTION;
-      }
-    }
-    return Relation.of(title);
   }
 }

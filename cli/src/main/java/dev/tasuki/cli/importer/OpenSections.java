@@ -5,7 +5,6 @@ import dev.tasuki.cli.importer.draft.Alternatives.Part;
 import dev.tasuki.cli.importer.draft.Alternatives.Relation;
 import dev.tasuki.cli.importer.draft.Draft;
 import dev.tasuki.cli.importer.draft.DraftStep;
-import dev.tasuki.cli.importer.draft.ProseWords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -43,13 +42,13 @@ final class OpenSections {
     return open.stream().allMatch(one -> one.steps().isEmpty() && one.parts().isEmpty());
   }
 
-  void heading(int level, String text, Relation relation) {
+  void heading(int level, String text, Relation relation, boolean optional) {
     if (relation.isAlternative()) {
       open(level, text, relation);
       return;
     }
     endChoices();
-    if (ProseWords.OPTIONAL_SECTION.in(text)) {
+    if (optional) {
       open(level, text, Relation.CONDITIONAL);
     }
   }

@@ -49,7 +49,9 @@ final class Procedures {
   private void divide(Section section, List<Node> into) {
     into.addAll(section.own());
     List<Section> candidates =
-        section.inside().stream().filter(one -> !ProseWords.namesPhase(one.title())).toList();
+        section.inside().stream()
+            .filter(one -> !ProseWords.namesPhase(one.title()) && !isStep(one))
+            .toList();
     long evident = candidates.stream().filter(one -> isEvident(one, candidates)).count();
     boolean several = evident >= 2 && 2 * evident > candidates.size();
     for (Section one : section.inside()) {
@@ -66,6 +68,15 @@ final class Procedures {
     }
   }
 
+  /** A repair among others, or a step with subheadings such as "Command" and "Expected output". */
+  private static boolean isStep(Section section) {
+    Set<String> parts = subheadings(section);
+    return HeadingChoices.isRepair((Heading) section.heading())
+        || (!parts.isEmpty()
+            && parts.stream().noneMatch(ProseWords.PART_OF_FAILURE::in)
+            && section.inside().stream().allMatch(one -> ProseWords.PART_OF_STEP.in(one.title())));
+  }
+
   private static boolean isEvident(Section section, List<Section> siblings) {
     return ProseWords.FAILURE.in(section.title())
         || siblings.stream()
@@ -76,7 +87,10 @@ final class Procedures {
   private static boolean shareSubheadings(Section one, Section other) {
     Set<String> shared = subheadings(one);
     shared.retainAll(subheadings(other));
-    return shared.size() >= 2;
+    // Numbered steps may each say what to do about a failure, but have no symptoms or cause.
+    ProseWords telling =
+        ProseWords.NUMBERED.in(one.title()) ? ProseWords.SYMPTOMS : ProseWords.PART_OF_FAILURE;
+    return shared.size() >= 2 && shared.stream().anyMatch(telling::in);
   }
 
   private static Set<String> subheadings(Section section) {

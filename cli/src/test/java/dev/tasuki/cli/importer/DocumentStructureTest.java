@@ -51,6 +51,16 @@ class DocumentStructureTest {
           Run one of the following:~!~@a~@b~!                             | [1] >a [2] >b
           Do one of these:~~- `@a`~- Call the vendor~~Then:~!~@c~!        | [1] >a [2] >task c
           T~=~### Option 1~!~@a~!~### Option 2~!~@b~!~### Go on~!~@c~!    | [1] >a [2] >b c
+          T~=~## Fixes~### Restart~!~@a~!~### Move~!~@b~!~### Verify~!~@c~! | [1] >a [2] >b c
+          T~=~## Troubleshooting~### No rows~!~@a~!~### No views~!~@b~!   | [1] >a [2] >b
+          T~=~## Mitigation~### Disk is full~!~@a~!~### DNS fails~!~@b~!  | [1] >a [2] >b
+          T~=~## Mitigation~### Empty it~!~@a~!~### Replace it~!~@b~!     | a b
+          T~=~## Repair~It depends on the cause.~### X~!~@a~!~### Y~!~@b~! | [1] >a [2] >b
+          T~=~## 対処~原因に応じて行う。~### 再起動~!~@a~!~### 増設~!~@b~!     | [1] >a [2] >b
+          T~=~## 対処法~### 1. 退避~!~@a~!~### 2. 交換~!~@b~!               | a b
+          T~=~## ケース1: 停止~!~@a~!~## ケース2: 遅い~!~@b~!                | [1] >a [2] >b
+          T~=~## 1. 停止~### コマンド~!~@a~!~### 結果~## 2. 起動~### コマンド~!~@b~!~### 結果 | a b
+          T~=~## 1. 停止~### 作業~!~@a~!~### 失敗時の対応~## 2. 起動~### 作業~!~@b~!~### 失敗時の対応 | a b
           T~=~## Order of things~!~# Ordinary~@a~# Plan ahead~@b~!        | a b
           """)
   void alternativesAndConditionsAreNeverASequence(String document, String expected) {
@@ -86,6 +96,29 @@ class DocumentStructureTest {
         .containsSubsequence("mixes commands with yaml", "people.task", "edit pvc", "size: 2Gi");
     assertThat(draft("a.md", "    kubectl get no\n\n```yaml\nrun: |\n  kubectl cordon a\n```\n"))
         .doesNotContain("gate:");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          Expected output:~!~service restarted in 2s~!            | false
+          実行結果:~!~find 3 items~!                               | false
+          !~jobs:~  script: >~    kubectl apply -f a~!           | false
+          !dockerfile~RUN rm -r /a~!                              | false
+          !sql~select 1~!                                         | false
+          !~Ask the team, and~wait for their answer.~!            | false
+          The unit file names `systemctl restart app`.            | false
+          Run `systemctl restart app` on it.                      | true
+          `systemctl restart app` を実行する。                      | true
+          !~# systemctl restart app~!                             | true
+          !text~rndc reload --all~!                               | true
+          !bash~rndc reload~!                                     | true
+          """)
+  void onlyCommandsBecomeScripts(String document, boolean script) {
+    String markdown = "    kubectl get nodes\n\n" + document.replace('~', '\n').replace("!", "```");
+    assertThat(draft("a.md", markdown + "\n").contains("action: script.run")).isEqualTo(script);
   }
 
   @Test

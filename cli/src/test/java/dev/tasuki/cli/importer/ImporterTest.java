@@ -37,8 +37,12 @@ class ImporterTest {
    * Each case is a code block, then lines with + that its draft has, and with - that it has not.
    */
   static Stream<String> cases() throws IOException {
-    return Stream.of(
-        Files.readString(Path.of("src/test/resources/import/lines.txt")).split("\n\n"));
+    Path folder = Path.of("src/test/resources/import");
+    String all =
+        Files.readString(folder.resolve("lines.txt"))
+            + "\n"
+            + Files.readString(folder.resolve("scripts.txt"));
+    return Stream.of(all.split("\n\n"));
   }
 
   @ParameterizedTest
@@ -49,7 +53,8 @@ class ImporterTest {
         String.join("\n", text.lines().filter(line -> !expected.contains(line)).toList());
     String draft = draft("a.md", "```sh\n" + block + "\n```\n");
     // Comments repeat the line itself; they prove nothing.
-    String meant = draft.replaceAll("(?m)^ *#(?! TODO).*$", "").replaceAll("\\s+", " ");
+    String meant =
+        draft.replaceAll("(?m)^ *#(?! TODO| This is a script).*$", "").replaceAll("\\s+", " ");
     assertThat(expected).isNotEmpty();
     for (String line : expected) {
       if (line.startsWith("+")) {
@@ -74,7 +79,11 @@ class ImporterTest {
             curl -H "Authorization: Bearer hunter2" https://me:hunter2@host.test/
             ```
             """);
-    assertThat(draft).doesNotContain("hunter2").contains("--master-user-password ***");
+    assertThat(draft)
+        .doesNotContain("hunter2")
+        .contains(
+            "--master-user-password \"${SCRIPT_CREDENTIAL}\"",
+            "Fill this in: API_TOKEN is a credential");
   }
 
   @Test
@@ -95,11 +104,10 @@ class ImporterTest {
   }
 
   @Test
-  void aLongScriptIsDividedAndLosesNoLine() {
-    String script = "./step.sh <region> with some more words\n".repeat(100);
-    String draft = draft("a.md", "```sh\n" + script + "```\n");
-    assertThat(draft.lines().filter(line -> line.matches(" +\\./step.sh \\$\\{params.region} .*")))
-        .hasSize(100);
+  void aLongTaskIsDividedAndLosesNoLine() {
+    String script = "DELETE FROM sessions WHERE region = 7;\n".repeat(100);
+    String draft = draft("a.md", "```sql\n" + script + "```\n");
+    assertThat(draft.lines().filter(line -> line.matches(" +DELETE FROM .*7;"))).hasSize(100);
   }
 
   @Test
@@ -122,6 +130,39 @@ class ImporterTest {
             "Its pattern was left out",
             "assert: steps.ok.goOn",
             "wait: 120s");
+  }
+
+  @Test
+  void aFunctionIsInvokedOnceAndCodeThatCannotBeCarriedOverStaysManual() {
+    String draft =
+        draft(
+            "a.yaml",
+            """
+            schemaVersion: "0.3"
+            parameters: { Ids: { type: StringList }, Count: { type: Integer } }
+            mainSteps:
+              - name: call
+                action: aws:invokeLambdaFunction
+                inputs: { FunctionName: sweep, InputPayload: { ids: "{{Ids}}", most: "{{Count}}" } }
+              - name: page
+                action: aws:executeScript
+                inputs:
+                  Runtime: python3.11
+                  Handler: main
+                  InputPayload: { found: "{{ call.Payload }}" }
+                  Script: "def main(token, _): return dict(NextToken=token)"
+              - name: packed
+                action: aws:executeScript
+                inputs: { Runtime: python3.11, Handler: a.main, Attachment: a.zip }
+            """);
+    assertThat(draft)
+        .containsSubsequence(
+            "target: account",
+            "\"total_max_attempts\": 1",
+            "{\"ids\": os.environ[\"IDS\"].splitlines(), \"most\": int(os.environ[\"COUNT\"])}",
+            "PAYLOAD: \"${steps.call.outputs.payload}\"",
+            "NextToken=token",
+            "it reads the file \"a.zip\"");
   }
 
   @Test

@@ -42,8 +42,27 @@ final class ShellSettings {
     this.draft = draft;
   }
 
-  /** Takes a command that does nothing but choose a cluster or namespace; gives which it chose. */
-  Optional<String> take(List<String> words) {
+  /** Takes a command that does nothing but choose a cluster or namespace; false for any other. */
+  boolean chooses(DraftOrigin origin, List<String> words) {
+    Optional<String> chosen = take(words);
+    chosen.ifPresent(
+        what -> {
+          forget(what);
+          forget("namespace");
+          written.put(what, origin.written());
+          filled.put(what, origin.filled());
+        });
+    return chosen.isPresent();
+  }
+
+  /** The cluster, or else the account, that the document has chosen. */
+  Optional<String> currentTarget() {
+    return context
+        .map(name -> target("cluster", name))
+        .or(() -> profile.map(name -> target("account", name)));
+  }
+
+  private Optional<String> take(List<String> words) {
     String command = String.join("\n", words);
     Matcher chosen = CONTEXT.matcher(command);
     if (chosen.matches()) {
@@ -77,7 +96,10 @@ final class ShellSettings {
     return true;
   }
 
-  /** After a task that may have chosen another cluster, account or region, a person says which. */
+  /**
+   * After a script or task that may have chosen another cluster, account or region, a person says
+   * which.
+   */
   void afterTask(DraftOrigin task, ShellVariables variables) {
     if (OTHER_CLUSTER.matcher(task.written()).find()) {
       take("KUBECONFIG", task.place());
@@ -90,7 +112,10 @@ final class ShellSettings {
       take(
           name,
           name.matches("AWS_.*REGION")
-              ? variables.placeholder(name, name).orElseThrow()
+              ? variables
+                  .variable(name, true)
+                  .or(() -> variables.placeholder(name, name))
+                  .orElseThrow()
               : task.place());
     }
   }

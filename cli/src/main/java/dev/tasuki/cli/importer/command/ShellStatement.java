@@ -18,8 +18,10 @@ import java.util.regex.Pattern;
 record ShellStatement(Kind kind, int line, String text, boolean corrected) {
   enum Kind {
     COMMAND,
-    /** A loop, a condition, a function, a here-document, or something that is never closed. */
+    /** A loop, a condition, a function or a here-document. */
     COMPOUND,
+    /** Input for another program, such as SQL, or a command that is never closed. */
+    UNCLEAR,
     COMMENT,
     /** What a command printed. */
     OUTPUT
@@ -30,18 +32,14 @@ record ShellStatement(Kind kind, int line, String text, boolean corrected) {
       Pattern.compile(
           "\\s*(?:(?:\\(\\S+\\)\\s)?(?:\\[[^\\]]{1,80}]\\s?[$#]|[\\w.-]+@[\\w.-]+[:\\s][^$#%]{0,80}[$#%]|(?:ba)?sh-[0-9.]+[$#]|~?\\s?[$%❯>＄])[\\s\u3000]+|[$＄](?=(?:kubectl|aws)\\s))");
   private static final Pattern KNOWN = Pattern.compile("(?s)\\s*(kubectl|aws)\\s.*");
-  private static final Pattern TABLE_HEAD =
-      Pattern.compile("[A-Z][A-Z()/-]+(\\s+[A-Z][A-Z()/%-]*)+");
-  private static final Pattern NO_COMMAND =
-      Pattern.compile(
-          "(?s)(?!\\w+=)([A-Z][a-z]*[:\\s]|[^\\x00-\\x7F]|\\.\\.\\.|[-=+|`]{3}|-[A-Z]).*");
   private static final Pattern QUOTED_OR_COMMENT =
       Pattern.compile("(?s)\\\\.|'[^']*+'|\"(?:[^\"\\\\]++|\\\\.)*+\"|(?<!\\S)#[^\\n]*+");
   private static final Pattern HERE = Pattern.compile("(?<!<)<<-?\\s*['\"]?(\\w+)\\b(?![\\w-]*>>)");
   private static final Pattern BEGINS =
       Pattern.compile(
-          "(?m)(?:^|[;&|(]|\\b(?:do|then|else)\\s)\\s*(?:for|while|until|if|case)\\s|\\{\\s*$");
-  private static final Pattern ENDS = Pattern.compile("(?m)(?:^|;)\\s*(?:(?:done|fi|esac)\\b|})");
+          "(?m)(?:^|[;&|(]|\\b(?:do|then|else)\\s)\\s*(?:for|while|until|if|case)[\\s(]|(?<![^\\s)])\\{(?=\\s*$|\\s.*;\\s*})");
+  private static final Pattern ENDS =
+      Pattern.compile("(?m)(?:^|[;&])\\s*(?:(?:done|fi|esac)\\b|})");
   private static final Pattern GOES_ON = Pattern.compile("(\\\\|\\||&&)\\z");
 
   /** The comment at its end; empty if it has none. */
@@ -63,34 +61,73 @@ record ShellStatement(Kind kind, int line, String text, boolean corrected) {
   /** Whether a block begins with a command after a #, and has none that is written otherwise. */
   static boolean hasRootPrompts(List<String> lines) {
     return !lines.isEmpty()
-        && lines.getFirst().matches("\\s*#\\x20(kubectl|aws)\\x20.*")
-        && lines.stream().noneMatch(line -> hasPrompt(line) || KNOWN.matcher(line).matches());
+        && followsRootPrompt(lines.getFirst())
+        && lines.stream().noneMatch(CommandLines::isCommand);
+  }
+
+  static boolean followsRootPrompt(String line) {
+    return line.matches(
+            "\\s*#\\x20(?!(?:if|for|while|until|set|wait|test|read|find|make)\\h[a-z])[a-z./]\\S*\\x20.*")
+        && CommandLines.isCommand(line.strip().substring(1));
   }
 
   /** Where any line has a prompt, lines without one are output. */
   static List<ShellStatement> split(List<String> lines) {
     boolean prompted = lines.stream().anyMatch(ShellStatement::hasPrompt);
     List<ShellStatement> found = new ArrayList<>();
-    boolean table = false;
+    boolean inOutput = false;
     int at = 0;
     while (at < lines.size()) {
-      String line = withoutPrompt(lines.get(at)).strip();
+      String raw = lines.get(at);
+      String line = withoutPrompt(raw).strip();
       String typed = ShellCharacters.corrected(line);
-      boolean sure = hasPrompt(lines.get(at)) || KNOWN.matcher(typed).matches();
-      table = !sure && !line.isEmpty() && (table || TABLE_HEAD.matcher(line).matches());
+      // What is indented under output or data belongs to it, as the script of a job in YAML does.
+      boolean inData =
+          !found.isEmpty()
+              && found.getLast().kind() == Kind.OUTPUT
+              && raw.matches("\\h.*")
+              && isKey(found.getLast(), lines);
+      CommandLines.Verdict verdict = CommandLines.of(typed);
+      boolean sure =
+          hasPrompt(raw)
+              || (!inData && KNOWN.matcher(typed).matches() && !typed.matches("\\S+\\h{3}.*"));
+      boolean runs =
+          verdict == CommandLines.Verdict.COMMAND
+              || (verdict == CommandLines.Verdict.POSSIBLE && !inOutput);
+      inOutput = false;
       if (typed.startsWith("#") || ProseWords.BARE_OR.in(line)) {
         found.add(
             new ShellStatement(Kind.COMMENT, at, line.replaceFirst("^[#＃]+", "").strip(), false));
-      } else if (!line.isEmpty()
-          && !sure
-          && (prompted || table || NO_COMMAND.matcher(typed).matches())) {
-        found.add(new ShellStatement(Kind.OUTPUT, at, line, false));
-      } else if (!line.isEmpty()) {
+      } else if (verdict == CommandLines.Verdict.OTHER_INPUT && !inData) {
+        at = otherInput(lines, at, found);
+      } else if (!line.isEmpty() && (sure || (runs && !prompted && !inData))) {
         at = command(lines, at, prompted, found);
+      } else if (!line.isEmpty()) {
+        found.add(new ShellStatement(Kind.OUTPUT, at, line, false));
+        inOutput = true;
       }
       at++;
     }
     return found;
+  }
+
+  /** Whether a line of output is itself indented, or opens a value of YAML or JSON. */
+  private static boolean isKey(ShellStatement output, List<String> lines) {
+    return lines.get(output.line()).matches("\\h.*|.*[:|>{\\[-]\\h*");
+  }
+
+  /** Adds the lines up to an empty one or a sure command, and gives the last of them. */
+  private static int otherInput(List<String> lines, int first, List<ShellStatement> found) {
+    int end = first + 1;
+    while (end < lines.size()
+        && !lines.get(end).isBlank()
+        && !CommandLines.isCommand(lines.get(end))) {
+      end++;
+    }
+    found.add(
+        new ShellStatement(
+            Kind.UNCLEAR, first, String.join("\n", lines.subList(first, end)), false));
+    return end - 1;
   }
 
   private static String withoutPrompt(String line) {
@@ -112,9 +149,10 @@ record ShellStatement(Kind kind, int line, String text, boolean corrected) {
       String raw = lines.get(at);
       String line = at == first ? withoutPrompt(raw).strip() : raw.stripTrailing();
       line = prompted ? line.replaceFirst("^>(\\s|$)", "") : line;
-      text.append(at == first ? "" : "\n").append(line);
+      boolean closes = here.equals(Optional.of(raw.replaceFirst("^>", "").strip()));
+      text.append(at == first ? "" : "\n").append(closes ? line.strip() : line);
       if (here.isPresent()) {
-        here = here.filter(end -> !raw.replaceFirst("^>", "").strip().equals(end));
+        here = here.filter(_ -> !closes);
       } else {
         code.append(at == first ? "" : "\n").append(line);
         here = HERE.matcher(line).results().map(one -> one.group(1)).findFirst();
@@ -135,7 +173,7 @@ record ShellStatement(Kind kind, int line, String text, boolean corrected) {
     String corrected = ShellCharacters.corrected(written);
     found.add(
         compound || open
-            ? new ShellStatement(Kind.COMPOUND, first, written, false)
+            ? new ShellStatement(open ? Kind.UNCLEAR : Kind.COMPOUND, first, written, false)
             : new ShellStatement(
                 Kind.COMMAND, first, corrected, joined || !corrected.equals(written)));
     return at - 1;

@@ -11,12 +11,11 @@ import java.util.regex.Pattern;
 final class ShellWords {
   private static final Pattern VARIABLE =
       Pattern.compile("\\$(?:([A-Za-z_]\\w*)|\\{([A-Za-z_]\\w*)})");
-  private static final Pattern PLACEHOLDER =
-      Pattern.compile(
-          "(?<!<)<<?([\\p{L}_][^<>|&;$'\"=`\\n]{0,60})(?<!\\s)>>?"
-              + "|\\{\\{\\s*(?!end\\b|else\\b)([\\p{L}_][\\p{L}\\w-]{0,60})\\s*}}"
-              + "|(?<!\\S)[\\[{]([A-Z][A-Z0-9_-]{2,60})[\\]}](?!\\S)"
-              + "|【([^【】\\n]{1,60})】");
+
+  /** Here {@code &&} and {@code ;} join a test and what depends on it. */
+  private static final Pattern CONDITION =
+      Pattern.compile("(?s).*(?:(?:^|[;&]\\s*)(?:\\[\\[?|test|!)\\s|grep\\h+-\\w*q|\\$\\?).*");
+
   private static final Pattern NO_OUTPUT = Pattern.compile("2>&1|[12&]?>\\s*/dev/null");
   private static final Pattern FOR_THE_SHELL =
       Pattern.compile("[<>&;()`]|\\|\\||\\{[^{}=:\\s]*(?:,|\\.\\.)[^{}=:\\s]*}");
@@ -56,6 +55,9 @@ final class ShellWords {
 
   /** Splits at {@code &&} and {@code ;} outside of quotes, brackets and comments. */
   static List<String> pipelines(String text) {
+    if (CONDITION.matcher(text).matches()) {
+      return List.of(text);
+    }
     List<String> found = new ArrayList<>();
     Matcher part =
         Pattern.compile(
@@ -98,9 +100,9 @@ final class ShellWords {
 
   private int read(int at) {
     char c = text.charAt(at);
-    Optional<Matcher> placeholder = at(PLACEHOLDER, at);
+    Optional<Matcher> placeholder = at(Placeholders.PATTERN, at);
     if (placeholder.isPresent()) {
-      String written = name(placeholder.get());
+      String written = Placeholders.name(placeholder.get());
       List<String> before = words.stream().map(DraftText::withoutExpressions).toList();
       String meant =
           declare
@@ -110,19 +112,11 @@ final class ShellWords {
     }
     Optional<Matcher> variable = quote == '\'' ? Optional.empty() : at(VARIABLE, at);
     if (variable.isPresent()) {
-      return value(variable.get(), variables.variable(name(variable.get()), declare));
+      return value(variable.get(), variables.variable(Placeholders.name(variable.get()), declare));
     }
     int end = quote == 0 ? bare(at, c) : quoted(at, c);
     filled.append(text, at, end);
     return end;
-  }
-
-  private static String name(Matcher found) {
-    int group = 1;
-    while (found.group(group) == null) {
-      group++;
-    }
-    return found.group(group);
   }
 
   private int value(Matcher found, Optional<String> value) {

@@ -33,6 +33,7 @@ public final class Draft {
   private final String owner;
   private final String runner;
   private final DraftParameters parameters = new DraftParameters();
+  private final PassedValues passedValues = new PassedValues(this);
   private final Set<String> ids = new HashSet<>();
   private int origins;
 
@@ -68,6 +69,10 @@ public final class Draft {
 
   public DraftParameters parameters() {
     return parameters;
+  }
+
+  public PassedValues passedValues() {
+    return passedValues;
   }
 
   /** An id that no other step has. */

@@ -8,4 +8,8 @@ package dev.tasuki.cli.importer.draft;
  * @param written as it is written
  * @param filled the same with its variables as expressions ({@link DraftText})
  */
-public record DraftOrigin(int number, String place, String title, String written, String filled) {}
+public record DraftOrigin(int number, String place, String title, String written, String filled) {
+  public DraftOrigin numbered(int other) {
+    return new DraftOrigin(other, place, title, written, filled);
+  }
+}

@@ -14,6 +14,15 @@ import java.util.regex.Pattern;
  * adds the gate, the undo and the comments.
  */
 public final class DraftScript {
+  /** Finds the programs that work on a cluster. */
+  public static final Pattern CLUSTER_TOOL =
+      Pattern.compile(
+          "(?<![\\w.-])(?:kubectl|oc|helm|helmfile|flux|velero|istioctl|linkerd|stern|cmctl|virtctl)\\h");
+
+  /** Finds those that work on an AWS account. */
+  public static final Pattern ACCOUNT_TOOL =
+      Pattern.compile("(?<![\\w.-])(?:aws\\h+[a-z-]|eksctl\\h|boto3\\b)");
+
   /** Expressions that begin so stand for a secret of the runner, and never leave this class. */
   private static final String RUNNER_SECRET = "secret:runner/";
 
@@ -80,6 +89,11 @@ public final class DraftScript {
     }
   }
 
+  /** The same for the value of an expression. */
+  public String variableFor(String expression) {
+    return variable(nameIn(expression), DraftText.of(expression));
+  }
+
   /**
    * Declares an output, which the script has to write to {@code $TASUKI_OUTPUT}.
    *
@@ -102,10 +116,8 @@ public final class DraftScript {
     int[] found = {0};
     text =
         DraftText.masked(
-            template, () -> secret(id + "-credential" + (++found[0] == 1 ? "" : "-" + found[0])));
-    String script =
-        ShellTemplate.render(
-            text, expression -> variable(nameIn(expression), DraftText.of(expression)));
+            template, _ -> secret(id + "-credential" + (++found[0] == 1 ? "" : "-" + found[0])));
+    String script = ShellTemplate.render(text, this::variableFor);
     DraftStep step = step(interpreter, script);
     boolean passedOn =
         !DraftText.isConstant(template)
@@ -122,9 +134,16 @@ public final class DraftScript {
     if (!DraftText.isConstant(source)) {
       throw new NotUnderstoodException("draft.why.template", interpreter);
     }
-    String masked = DraftText.masked(source, () -> "***");
+    String masked = DraftText.masked(source, found -> isVariable(found, source) ? found : "***");
     DraftStep step = step(interpreter, masked);
     return masked.equals(source) ? step : step.decide(draft.text("draft.todo.maskedScript"));
+  }
+
+  /** {@code NextToken=token} passes a variable of the program, which it also names elsewhere. */
+  private static boolean isVariable(String value, String source) {
+    String name = value.replaceFirst("(?s)\\W.*", "");
+    return !name.isEmpty()
+        && Pattern.compile("(?<![\\w\"'])" + name + "\\b").matcher(source).results().count() > 1;
   }
 
   private DraftStep step(String interpreter, String script) {
@@ -148,7 +167,9 @@ public final class DraftScript {
 
   /** {@code nodeName} of {@code params.nodeName}. */
   private static String nameIn(String expression) {
-    return expression.replaceFirst("(?s)^.*?(?:\\w+\\.|secret:runner/)+\\??([\\w-]+).*", "$1");
+    return expression.replaceFirst(
+        "(?s)^.*?(?:params\\.|target\\.|steps\\.\\w+\\.(?:outputs\\.|fields\\.)?|secret:runner/)([\\w-]+).*",
+        "$1");
   }
 
   private static String constantCase(String name) {

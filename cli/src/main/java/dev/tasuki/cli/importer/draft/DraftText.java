@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -123,16 +123,24 @@ public final class DraftText {
   }
 
   /** The same with another mark for each credential. The quotes around one are kept. */
-  static String masked(String text, Supplier<String> mark) {
+  static String masked(String text, UnaryOperator<String> mark) {
     String named =
         SECRET_VALUE
             .matcher(text)
             .replaceAll(
                 found -> {
                   String quote = found.group(2).replaceFirst("(?s)^([\"']?).*", "$1");
-                  return Matcher.quoteReplacement(found.group(1) + quote + mark.get() + quote);
+                  return Matcher.quoteReplacement(
+                      found.group(1)
+                          + quote
+                          + mark.apply(
+                              found
+                                  .group(2)
+                                  .substring(
+                                      quote.length(), found.group(2).length() - quote.length()))
+                          + quote);
                 });
-    return Masks.over(named, found -> isPlaceholder(found) ? found : mark.get());
+    return Masks.over(named, found -> isPlaceholder(found) ? found : mark.apply(found));
   }
 
   private static boolean isPlaceholder(String value) {

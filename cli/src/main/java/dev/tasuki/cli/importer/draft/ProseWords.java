@@ -14,7 +14,7 @@ public enum ProseWords {
   /** Of a heading: a numbered list in it is no list of steps. */
   BACKGROUND_SECTION(
       "\\b(meaning|impact|references?|causes?|background|overview|contents|history|links|authors?)\\b"
-          + "|概要|影響|参考|原因|目次|背景|履歴"),
+          + "|概要|流れ|影響|参考|原因|目次|背景|履歴"),
   CONDITION("\\b(if|unless|only|otherwise|alternatively|optionally)\\b|場合|なら[、ば]|たら|れば|必要に応じ|または"),
   /** Of a label: a condition so plain that a responder is asked. */
   ONLY_IF(
@@ -46,13 +46,33 @@ public enum ProseWords {
           + "|mitigat|remediat|resolution|verif|validat|escalat|roll\\s?back|clean\\s?up|overview|references?"
           + "|(?:check|confirm|find|identify|look|fix|restart|scale|shut|delete|remove|recover|retry)\\b"
           + "|手順\\s*[0-9０-９]|ステップ|準備|前提|概要|参考|切り?戻し)"),
+  /** Of the text before a block: the block shows what a command prints. */
+  OUTPUT(
+      "\\b(?:example|sample|expected)\\s(?:output|response|result)|\\boutput\\s(?:is|looks|should|will|like|similar)\\b"
+          + "|\\b(?:should|will|may|might)\\s(?:see|get|print|return)\\b[^.]*$|^\\P{L}*(?:output|result|response)\\P{L}*$"
+          + "|(?:出力|結果|表示|応答)例|期待(?:される|する)?(?:出力|結果|値)|実行結果|想定(?:出力|結果)"),
+  /** Of the text before code in a sentence. */
+  RUN_NEXT("(?:^\\P{L}*|\\b(?:run|running|execute|type|with|using|via|command)\\W*|[:：]\\s*)$"),
+  /** Of the text after it. */
+  RUN_PREVIOUS("^\\s*(?:コマンド)?(?:を(?:実行|叩|打)|で)"),
+  /** Of a heading: it names a part that each step has, and not the step. */
+  PART_OF_STEP(
+      "^\\P{L}*(?:(?:実行)?コマンド|操作|作業内容|確認(?:項目|事項|内容|方法)?|(?:期待(?:される|する)?|想定|実行)(?:出力|結果)"
+          + "|commands?|run|expected\\s(?:output|results?)|checks?|checklist)\\P{L}*$"),
+  /** Of a subheading: the section around it is about one failure. */
+  PART_OF_FAILURE(
+      "symptom|cause|impact|meaning|diagnos|resolution|solution|mitigat|remediat|症状|事象|原因|影響|対処|対応|復旧"),
+  SYMPTOMS("symptom|cause|meaning|症状|事象|原因"),
+  /** Of a heading: its items are things to look at. */
+  CHECKLIST("^\\P{L}*(?:確認(?:項目|事項|内容)|expected\\sresults?)\\P{L}*$"),
+  NUMBERED("^\\W*(?:[0-9０-９①-⑳]|(?:step|phase|手順|ステップ)\\s*[0-9０-９])"),
   PROHIBITION("\\b(not|never|don[’']t|avoid)\\b|ないで|しない|禁止|いけ(ない|ません)|なりません|厳禁"),
   ONLY_LOOKS(
       "^\\P{L}*(check|verify|confirm|look|review|note|read|make\\ssure)\\b[^.]*\\.?$|^[^、。]*確認(する|します)?。?$");
 
   private static final String OPTION_WORD =
-      "^\\P{L}*(?:option|method|approach|alternative|plan|solution|way"
-          + "|(?:対処|復旧)?方法|対処法|案|選択肢|パターン|オプション)\\s*[#(（]?";
+      "^\\P{L}*(?:option|method|approach|alternative|plan|solution|way|fix|workaround|remedy|cause|case"
+          + "|(?:対処|復旧)?方法|対処法|案|選択肢|パターン|オプション|ケース|原因|対策|対応案|回避策|解決策)\\s*[#(（]?";
 
   private final Pattern pattern;
 

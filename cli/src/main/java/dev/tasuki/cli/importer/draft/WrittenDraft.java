@@ -18,12 +18,6 @@ import java.util.regex.Pattern;
 public final class WrittenDraft {
   private static final Pattern PARAMETER = Pattern.compile("\\bparams\\.(\\w+)");
 
-  private static final Pattern CLUSTER_TOOL =
-      Pattern.compile(
-          "(?<![\\w.-])(?:kubectl|oc|helm|helmfile|flux|velero|istioctl|linkerd|stern|cmctl|virtctl)\\h");
-  private static final Pattern ACCOUNT_TOOL =
-      Pattern.compile("(?<![\\w.-])(?:aws\\h+[a-z-]|eksctl\\h|boto3\\b)");
-
   private final Draft draft;
   private final DraftYaml yaml = new DraftYaml();
   private final TreeMap<Integer, String> parameterLines = new TreeMap<>();
@@ -38,6 +32,7 @@ public final class WrittenDraft {
   public WrittenDraft(Draft draft, DraftBody body, String id, String source) {
     this.draft = draft;
     List<DraftStep> steps = new ArrayList<>(body.steps());
+    draft.passedValues().link(steps);
     all = DraftStep.in(steps).toList();
     boolean cluster = !onCluster().isEmpty();
     String target = cluster ? "cluster" : inAccount().isEmpty() ? "none" : "account";
@@ -93,11 +88,13 @@ public final class WrittenDraft {
   }
 
   private List<DraftStep> onCluster() {
-    return all.stream().filter(step -> step.reaches("kubernetes.", CLUSTER_TOOL)).toList();
+    return all.stream()
+        .filter(step -> step.reaches("kubernetes.", DraftScript.CLUSTER_TOOL))
+        .toList();
   }
 
   private List<DraftStep> inAccount() {
-    return all.stream().filter(step -> step.reaches("aws.", ACCOUNT_TOOL)).toList();
+    return all.stream().filter(step -> step.reaches("aws.", DraftScript.ACCOUNT_TOOL)).toList();
   }
 
   /** A script is verified by its exit code. */
@@ -131,7 +128,7 @@ public final class WrittenDraft {
         .map(expression -> draft.parameters().byName.get(expression.replace("params.", "")))
         .map(
             definition -> {
-              actions.forEach(step -> step.keys.remove("target"));
+              all.forEach(step -> step.keys.remove("target", targets.getFirst()));
               return draft.text("draft.todo.target", definition.getOrDefault("description", ""));
             });
   }

@@ -42,6 +42,10 @@ record SsmActions(Draft draft, SsmValues values) {
           case "aws:deleteStack" -> stack(name, "DeleteStack", "StackDeleteComplete", inputs);
           case "aws:runCommand" -> List.of(document(name, inputs, true));
           case "aws:executeAutomation" -> List.of(document(name, inputs, false));
+          case "aws:executeScript" ->
+              List.of(new SsmScripts(draft, values, step).executeScript(inputs));
+          case "aws:invokeLambdaFunction" ->
+              List.of(new SsmScripts(draft, values, step).invokeLambdaFunction(inputs));
           case "aws:sleep" -> List.of(sleep(inputs));
           default -> throw new NotUnderstoodException("draft.why.command", action);
         };

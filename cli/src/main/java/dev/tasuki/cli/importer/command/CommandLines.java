@@ -1,0 +1,95 @@
+package dev.tasuki.cli.importer.command;
+
+import dev.tasuki.cli.importer.draft.ShellQuoting;
+import dev.tasuki.values.message.ResourceText;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Tells a command from the output, data and prose that stand beside it in code blocks. */
+public final class CommandLines {
+  private static final String PROGRAMS =
+      ResourceText.of(CommandLines.class, "programs.txt")
+          .lines()
+          .filter(line -> !line.isBlank() && !line.startsWith("#"))
+          .map(
+              line ->
+                  line.replace(".", "\\.")
+                      .replace("*", "(?:[a-z][\\w.-]*|\\d+)?")
+                      .replace(' ', '|'))
+          .collect(Collectors.joining("|"));
+  private static final Pattern BEGINS_COMMAND =
+      Pattern.compile(
+          "(?:\\(\\h*)?(?:(?:/usr)?(?:/local)?/s?bin/)?(?:"
+              + PROGRAMS
+              + ")(?:\\h++(?![=:]\\h)|;|$)"
+              + "|(?:\\.{1,2}|~|bin|scripts?)/[\\w./-]+(?:\\h|$)|[\\w./-]+\\.(?:sh|py|rb)(?:\\h|$)"
+              + "|[A-Z][A-Z0-9_]*=|[a-z_]\\w*=(?:[$`(]|\"[^\"]*\"?$|\\S*$)"
+              + "|\\[\\[?\\h+[-!\"$]|[\\w-]+\\h*\\(\\)\\h*(?:\\{|$)");
+  private static final Pattern WITH_OPTION =
+      Pattern.compile("[a-z/][\\w./-]*(?:\\h[^\\s:]\\S*)*?\\h(?:--?[a-zA-Z]|\\\\$)");
+  private static final Pattern PLAIN_WORDS = Pattern.compile("[a-z/$][\\w./{}-]*(?:\\h\\S+)*");
+  private static final Pattern PROSE =
+      Pattern.compile(
+          "\\h(?:the|that|this|is|are|was|were|has|been|your?|should|will|sure|please)\\h|\\p{IsHiragana}");
+  private static final Pattern PRINTED =
+      Pattern.compile(
+          "\\h{3}|\\t|\\S\\h{2}\\S.*\\h{2}\\S|^\\S+\\h{2,}[^-\\s]|\\w\\.$|^\\S+\\h+[=:]\\h|^total\\h\\d|^[-dl][-rwx]{9}"
+              + "|\\h(?:[a-z]{3,}ed|found|running|successfully|rolled\\hback)(?:\\h\\(.*)?$|^(?:ok|yes|no|true|false|null|active)\\b");
+  private static final Pattern SQL =
+      Pattern.compile(
+          "(?i)(?:select\\h.*(?:\\bfrom\\b|[;,(*])|insert\\h+into|update\\h+\\S+\\h+set|delete\\h+from|(?:create|alter|drop|truncate)\\h+"
+              + "(?:table|database|index|user|role|schema|extension)\\h|(?:grant|revoke|show|use|vacuum|flush|kill|set\\h+global|stop|start)\\h[^$|]*;$)"
+              + "|(?-i:SELECT|UPDATE|ALTER|CREATE|DROP|SHOW|GRANT|VACUUM)\\b|\\\\[a-z]+\\b|\\w+(?:=[#>]|>)\\h");
+  private static final Pattern ONLY_SAYS = Pattern.compile("(?:echo|printf)\\h");
+
+  /** What a line is, as far as its own text shows. */
+  enum Verdict {
+    COMMAND,
+    /** Words that may be a command of an unknown program. */
+    POSSIBLE,
+    /** What a user types into another program, such as SQL. */
+    OTHER_INPUT,
+    TEXT
+  }
+
+  private CommandLines() {}
+
+  static Verdict of(String line) {
+    String bare = bare(line);
+    if (SQL.matcher(line).lookingAt()) {
+      return Verdict.OTHER_INPUT;
+    }
+    if (isProse(line)) {
+      return Verdict.TEXT;
+    }
+    boolean printed = PRINTED.matcher(bare).find();
+    boolean columns = printed && bare.matches("[\\w.-]+\\h{2,}[^-\\s]\\S*\\h{2,}\\S.*");
+    if (!columns && BEGINS_COMMAND.matcher(line).lookingAt()) {
+      return Verdict.COMMAND;
+    }
+    if (printed) {
+      return Verdict.TEXT;
+    }
+    if (WITH_OPTION.matcher(bare).lookingAt()) {
+      return Verdict.COMMAND;
+    }
+    return PLAIN_WORDS.matcher(bare.replace("\"", "")).matches() ? Verdict.POSSIBLE : Verdict.TEXT;
+  }
+
+  /** Whether the line is surely a shell command, with or without a prompt. */
+  public static boolean isCommand(String line) {
+    return ShellStatement.hasPrompt(line)
+        || of(ShellCharacters.corrected(line).strip()) == Verdict.COMMAND;
+  }
+
+  /** Whether a command has the words of a sentence, outside of its quotes and placeholders. */
+  static boolean isProse(String text) {
+    return bare(text)
+        .lines()
+        .anyMatch(line -> !ONLY_SAYS.matcher(line).find() && PROSE.matcher(line).find());
+  }
+
+  private static String bare(String text) {
+    return Placeholders.hidden(new ShellQuoting(text).code()).strip();
+  }
+}

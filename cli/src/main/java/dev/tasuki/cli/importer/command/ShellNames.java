@@ -1,0 +1,105 @@
+package dev.tasuki.cli.importer.command;
+
+import dev.tasuki.cli.importer.draft.ShellQuoting;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Finds the variables that a piece of shell code reads and sets. */
+final class ShellNames {
+  private static final Pattern READ = Pattern.compile("\\$\\{?[#!]?([A-Za-z_]\\w*)");
+  private static final Pattern WORD = Pattern.compile("(?<![\\w$])[A-Za-z_]\\w*");
+  private static final String START = "(?:" + CommandWrappers.START + "|\\)\\h+)";
+
+  /** An assignment that stands before a command sets nothing in the shell. */
+  private static final Pattern ASSIGNED =
+      Pattern.compile(START + "((?:\\w+\\+?=[^\\s;&|]*+\\h*+)++)(?=[\\n;&|)}]|$)");
+
+  private static final Pattern DECLARED =
+      Pattern.compile(START + "(?:export|declare|readonly|local|mapfile|readarray)\\h([^\\n;&|]*)");
+  private static final Pattern EXPORTED = Pattern.compile(START + "export\\h([^\\n;&|]*)");
+  private static final Pattern UNSET = Pattern.compile(START + "unset\\h([^\\n;&|]*)");
+  private static final Pattern LOOPED =
+      Pattern.compile("\\bfor\\h+(?:\\(\\(\\h*)?(\\w+)|\\bread\\h([^\\n;&|<]*)");
+  private static final Pattern NAME = Pattern.compile("(?<!\\S)([A-Za-z_]\\w*)(?=\\+?=|\\s|$)");
+
+  private ShellNames() {}
+
+  static Set<String> readBy(String text) {
+    ShellQuoting quoting = new ShellQuoting(text);
+    Set<String> names = new LinkedHashSet<>();
+    READ.matcher(text)
+        .results()
+        .filter(one -> quoting.expands(one.start()))
+        .forEach(one -> names.add(one.group(1)));
+    WORD.matcher(text)
+        .results()
+        .filter(one -> quoting.at(one.start()) == ShellQuoting.Context.ARITHMETIC)
+        .forEach(one -> names.add(one.group()));
+    return names;
+  }
+
+  static boolean readsArguments(String text) {
+    ShellQuoting quoting = new ShellQuoting(text);
+    return Pattern.compile("\\$\\{?[1-9@]")
+        .matcher(text)
+        .results()
+        .anyMatch(one -> quoting.expands(one.start()));
+  }
+
+  /** Whether it reads a variable only with a default, as in {@code ${NAME:-x}}. */
+  static boolean hasDefault(String text, String name) {
+    return Pattern.compile("\\$\\{" + name + ":?[-=+]").matcher(text).find();
+  }
+
+  /** The variables that stay set after it. */
+  static Set<String> setBy(String text) {
+    String code = outer(text);
+    Set<String> names = names(code, ASSIGNED);
+    names.addAll(names(code, DECLARED));
+    names.addAll(loopedIn(text));
+    return names;
+  }
+
+  /** Those of its loops, and those that it sets inside parentheses. */
+  static Set<String> ownOf(String text) {
+    Set<String> names = names(CommandWrappers.code(text), ASSIGNED);
+    names.removeAll(names(outer(text), ASSIGNED));
+    names.addAll(loopedIn(text));
+    return names;
+  }
+
+  static Set<String> exportedBy(String text) {
+    return names(outer(text), EXPORTED);
+  }
+
+  static Set<String> unsetBy(String text) {
+    return names(outer(text), UNSET);
+  }
+
+  private static Set<String> loopedIn(String text) {
+    Set<String> names = names(CommandWrappers.code(text), LOOPED);
+    Pattern.compile("\\bfor\\h*\\(\\(\\h*(\\w+)")
+        .matcher(text)
+        .results()
+        .forEach(one -> names.add(one.group(1)));
+    return names;
+  }
+
+  static String outer(String text) {
+    return Placeholders.hidden(new ShellQuoting(text).outerCode());
+  }
+
+  private static Set<String> names(String code, Pattern statement) {
+    Set<String> names = new LinkedHashSet<>();
+    for (var found : statement.matcher(code).results().toList()) {
+      names.addAll(namesIn(Placeholders.name(found)));
+    }
+    return names;
+  }
+
+  private static List<String> namesIn(String words) {
+    return NAME.matcher(words).results().map(one -> one.group(1)).toList();
+  }
+}

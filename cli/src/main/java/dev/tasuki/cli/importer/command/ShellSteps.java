@@ -1,0 +1,191 @@
+package dev.tasuki.cli.importer.command;
+
+import dev.tasuki.cli.importer.draft.Draft;
+import dev.tasuki.cli.importer.draft.DraftOrigin;
+import dev.tasuki.cli.importer.draft.DraftStep;
+import dev.tasuki.cli.importer.draft.NotUnderstoodException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Decides what each command becomes: a setting, a typed action, part of a script, or else a manual
+ * task.
+ */
+final class ShellSteps {
+  private static final Pattern TOOL = Pattern.compile("(?<![\\w./-])(kubectl|aws)\\s");
+
+  /** The steps so far, without the script that is still open. */
+  final List<DraftStep> steps = new ArrayList<>();
+
+  /** The text that will stand above the next step. */
+  final List<String> comments = new ArrayList<>();
+
+  final ManualCommands manual;
+  private final Draft draft;
+  private final ShellVariables variables;
+  private final ShellSettings settings;
+  private final CommandWrappers wrappers = new CommandWrappers();
+  private final TypedCommands typed;
+  private Optional<ShellScript> script = Optional.empty();
+  private List<String> aboveScript = List.of();
+
+  ShellSteps(Draft draft, String document) {
+    this.draft = draft;
+    variables = new ShellVariables(draft);
+    settings = new ShellSettings(draft);
+    typed = new TypedCommands(draft, settings, variables);
+    manual = new ManualCommands(draft, document, variables, settings);
+  }
+
+  boolean isEmpty() {
+    return steps.isEmpty() && script.isEmpty();
+  }
+
+  /** Marks the step that the last command went into. */
+  void decide(int stepsBefore, String what) {
+    if (script.isPresent()) {
+      script.get().decide(what);
+    } else if (steps.size() > stepsBefore) {
+      steps.stream()
+          .skip(stepsBefore)
+          .filter(DraftStep::changes)
+          .findFirst()
+          .orElse(steps.getLast())
+          .decide(what);
+    }
+  }
+
+  /** Takes a loop, a condition, a here-document, or commands that depend on each other. */
+  void compound(String written, String place, String title) {
+    // Such a script runs without "set -e", which must not spread to the commands around it.
+    boolean alone = written.contains("$?") || written.startsWith("#!");
+    if (alone) {
+      endScript();
+    }
+    DraftOrigin origin = new DraftOrigin(draft.nextOrigin(), place, title, written, written);
+    inShell(origin, wrappers.expanded(written), Optional.empty());
+    if (alone) {
+      endScript();
+    }
+  }
+
+  /** Takes text that must not run as it stands. */
+  void byHand(String written, String place, String title, String why) {
+    endScript();
+    task(new DraftOrigin(draft.nextOrigin(), place, title, written, written), why);
+  }
+
+  void pipeline(String written, String place, String title) {
+    String text = wrappers.expanded(written);
+    String plain = CommandWrappers.plain(text);
+    ShellWords words = new ShellWords(plain, variables, true);
+    if (words.commands.isEmpty()) {
+      comments.add(written);
+      return;
+    }
+    String own = words.comment.isEmpty() ? title : words.comment;
+    DraftOrigin origin = new DraftOrigin(draft.nextOrigin(), place, own, written, words.filled());
+    List<String> first = words.commands.getFirst();
+    String line = String.join(" ", first);
+    boolean simple = words.shellOnly.isEmpty() && words.commands.size() == 1;
+    if (line.matches("exit|logout|\\\\?q|quit")) {
+      manual.leave();
+      comments.add(place + ": " + written);
+    } else if (wrappers.define(written)
+        || takes(origin, first, simple, words.commands.size() == 1)) {
+      comments.add(place + ": " + written);
+    } else if (simple && script.isEmpty() && line.matches("sleep\\x20[1-9][0-9]{0,5}[smh]?")) {
+      add(List.of(new DraftStep().set("wait", first.getLast().replaceFirst("(?<=[0-9])$", "s"))));
+    } else if (TOOL.matcher(plain).find()) {
+      tool(origin, text, plain, words);
+    } else {
+      inShell(origin, text, Optional.empty());
+    }
+  }
+
+  /** Takes a command that only sets something, or prints what no script needs. */
+  private boolean takes(DraftOrigin origin, List<String> words, boolean simple, boolean unpiped) {
+    String text = origin.written();
+    boolean fromScript =
+        script.filter(open -> ShellNames.readBy(text).stream().anyMatch(open::hasSet)).isPresent();
+    if (unpiped && !fromScript && ShellAssignments.areAll(words, text, simple)) {
+      if (text.startsWith("export")
+          || script
+              .filter(open -> ShellNames.setBy(text).stream().anyMatch(open::touches))
+              .isPresent()) {
+        endScript();
+      }
+      ShellAssignments.take(origin, words, variables, settings, manual);
+      return true;
+    }
+    if (simple && settings.chooses(origin, words)) {
+      endScript();
+      return true;
+    }
+    return simple
+        && script.isEmpty()
+        && ((words.getFirst().equals("echo") && !text.contains("$"))
+            || String.join(" ", words).matches("set(\\x20([-+][euxo]+|pipefail))+"));
+  }
+
+  private void tool(DraftOrigin origin, String text, String plain, ShellWords words) {
+    try {
+      List<DraftStep> actions = typed.steps(origin, plain, words);
+      endScript();
+      add(actions);
+      settings.afterTask(origin, variables);
+    } catch (NotUnderstoodException why) {
+      boolean informative = words.shellOnly.isEmpty() && TOOL.matcher(plain).lookingAt();
+      inShell(origin, text, Optional.of(draft.reason(why)).filter(_ -> informative));
+    }
+  }
+
+  private void inShell(DraftOrigin origin, String text, Optional<String> whyNoAction) {
+    // The script has a number of its own, because the checker may have refused the typed action.
+    DraftOrigin own = origin.numbered(-origin.number());
+    Optional<String> why = manual.reason(own, text);
+    if (why.isPresent()) {
+      endScript();
+      task(origin, why.get());
+      return;
+    }
+    ScriptTarget command = ScriptTarget.of(text, settings, variables);
+    if (script.filter(open -> !open.accepts(command)).isPresent()) {
+      endScript();
+    }
+    if (script.isEmpty()) {
+      script = Optional.of(new ShellScript(draft, variables, own, command));
+      aboveScript = new ArrayList<>();
+    }
+    aboveScript.addAll(comments);
+    comments.clear();
+    whyNoAction.ifPresent(reason -> aboveScript.add(draft.text("draft.note.script", reason)));
+    manual.doubt().ifPresent(script.get()::decide);
+    script.get().add(command);
+    settings.afterTask(origin, variables);
+  }
+
+  private void task(DraftOrigin origin, String why) {
+    add(manual.tasks(origin, why));
+    settings.afterTask(origin, variables);
+  }
+
+  void endScript() {
+    if (script.isPresent()) {
+      List<DraftStep> made = script.get().steps();
+      made.getFirst().commentFirst(aboveScript);
+      steps.addAll(made);
+      script = Optional.empty();
+    }
+  }
+
+  private void add(List<DraftStep> more) {
+    if (!more.isEmpty()) {
+      more.getFirst().commentFirst(comments);
+      comments.clear();
+      steps.addAll(more);
+    }
+  }
+}

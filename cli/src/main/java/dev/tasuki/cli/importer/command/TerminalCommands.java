@@ -1,0 +1,130 @@
+package dev.tasuki.cli.importer.command;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Recognises the commands that a script cannot run, because they need a user at a terminal. */
+final class TerminalCommands {
+  /** Why a command needs a terminal. */
+  enum Need {
+    /** Opens a shell or console, in which the commands after it are typed. */
+    SESSION,
+    INPUT,
+    /** Runs until it is interrupted. */
+    ENDLESS
+  }
+
+  private record Rule(Need need, Pattern pattern) {
+    /** In a pattern, a space stands for any spaces, and ARGS for any arguments. */
+    Rule(Need need, String pattern) {
+      this(
+          need,
+          Pattern.compile(
+              pattern.replace("ARGS", "(?: \\S++)*?").replace(" ", "\\h++") + "(?=\\h|$)"));
+    }
+  }
+
+  private static final String CONTAINERS =
+      "(?:kubectl|oc|docker|docker-compose|podman|crictl|nerdctl)";
+  private static final String TTY = "(?:-it|-ti|--tty(?:=true)?|-i -t|-t -i)";
+  private static final String SSH_OPTIONS = "(?: -[BbcDEeFIiJLlmOopQRSWw] \\S++| -\\S++)*+";
+
+  /** These apply only to a command whose input is not a pipe, a file or a here-document. */
+  private static final List<Rule> WITHOUT_INPUT =
+      List.of(
+          new Rule(Need.SESSION, "ssh" + SSH_OPTIONS + " \\S++" + SSH_OPTIONS + "$"),
+          new Rule(
+              Need.SESSION,
+              "(?:su(?!.* -c)|(?:ba|z)?sh$|chroot \\S+(?: \\S*sh)?$|aws-vault exec \\S+$)"),
+          new Rule(
+              Need.SESSION,
+              "(?:psql|gitlab-psql)(?!.* (?:-\\w*[cflV]|--(?:command|file|list|version)))"),
+          new Rule(
+              Need.SESSION,
+              "(?:mysql|mariadb|mongo|mongosh|cqlsh)(?!.* (?:-[A-Za-z]?e|--(?:execute|eval|version)|\\S+\\.js))"),
+          new Rule(Need.SESSION, "redis-cli(?: -[hpanu] \\S++| --tls| -c)*+$"),
+          new Rule(Need.SESSION, "(?:python3?|irb|node|sftp \\S+|telnetARGS|sqlite3 \\S+)$"),
+          new Rule(Need.INPUT, "read"));
+
+  private static final List<Rule> ALWAYS =
+      List.of(
+          new Rule(
+              Need.SESSION,
+              CONTAINERS + "ARGS (?:exec|run|debug|attach)(?:ARGS)? (?:\\S*/)?(?:ba|z|a)?sh$"),
+          new Rule(
+              Need.SESSION,
+              "(?:kubectl|oc)ARGS (?:debug(?!.* -- )|rsh(?: -[nc] \\S++)*+ \\S+(?: -[nc] \\S++)*+$)"),
+          new Rule(
+              Need.SESSION,
+              "(?:\\S++ )*?\\S*(?:rails (?:console|c|dbconsole)|manage\\.py (?:db)?shell)"),
+          new Rule(
+              Need.SESSION,
+              "(?:awsARGS (?:start-session|execute-command)|gcloudARGS ssh(?!.* --(?:command|\\h)))"),
+          new Rule(
+              Need.SESSION,
+              "(?:(?:vagrant|minikube|tsh|bosh|cf|fly)ARGS ssh(?: \\S+)?$|tmux|screen)"),
+          new Rule(Need.INPUT, CONTAINERS + "(?: (?!--\\h)\\S++)*? " + TTY),
+          new Rule(
+              Need.INPUT,
+              "(?:vim?|nvim|view|nano|emacs|code|visudo|vipw|sudoedit|\\$\\{?EDITOR}?|passwd|fdisk(?! -l))"),
+          new Rule(
+              Need.INPUT,
+              "(?:(?:kubectl|oc|systemctl|ansible-vault|knife|kops)ARGS edit|crontabARGS -e)"),
+          new Rule(
+              Need.INPUT,
+              "git (?:rebase -i|add -p|commit(?!.* (?:-\\w*[mF]|--(?:message|no-edit))))"),
+          new Rule(
+              Need.INPUT,
+              "(?:terraform|terragrunt|tofu)(?: -\\S++)*+ (?:apply|destroy)(?!.*-auto-approve)(?: -var(?:-file)? \\S++| -target \\S++| -\\S++)*+$"),
+          new Rule(
+              Need.INPUT,
+              "(?:awsARGS (?:configure(?: sso)?(?: --\\S+ \\S+)*$|sso login)|(?:gcloud|gh) auth login|az login$)"),
+          new Rule(
+              Need.ENDLESS,
+              "(?:watch|htop|iotop|k9s|stern(?!.* --no-follow)|top(?!.* -\\w*[bl])|(?:ping|tcpdump)(?!.* -\\w*c))"),
+          new Rule(
+              Need.ENDLESS,
+              "(?:kubectl|oc)ARGS (?:port-forward|proxy$|getARGS (?:-w|--watch(?:-only|=true)?))"),
+          new Rule(
+              Need.ENDLESS,
+              "(?:tail|journalctl|(?!timeout)\\S++ARGS (?:logs|tail))ARGS (?:-[a-zA-Z0-9]{0,4}[fF][a-z]?|--follow(?:=\\w+)?)"));
+
+  private static final Pattern COMMAND =
+      Pattern.compile("(?:^|(?<!\\|)(\\|)(?!\\|)|[\\n;&|(`])([^\\n;&|()`]++)");
+  private static final Pattern PREFIX =
+      Pattern.compile(
+          "(?:(?:do|then|else|if|time|env|exec|nohup|\\w+=\\S*|aws-vault\\h+exec\\h.*?\\h--|sudo(?:\\h+-[a-zA-Z]*u\\h+\\S+|\\h+-\\S+)*+)\\h+)*");
+  private static final Pattern ROOT_SHELL =
+      Pattern.compile("sudo(?:\\h+-\\w*u\\h+\\S+|\\h+-[isEH]+)+");
+
+  /** A command that needs a terminal. */
+  record Found(Need need, String command) {}
+
+  private TerminalCommands() {}
+
+  static Optional<Found> in(String text) {
+    for (var one : COMMAND.matcher(CommandWrappers.code(text)).results().toList()) {
+      String whole = one.group(2).strip();
+      String command = PREFIX.matcher(whole).replaceFirst("");
+      String written = text.substring(one.start(2), one.end(2)).strip();
+      if (ROOT_SHELL.matcher(whole).matches()) {
+        return Optional.of(new Found(Need.SESSION, written));
+      }
+      boolean fed = one.group(1) != null || command.contains("<");
+      Optional<Rule> rule =
+          first(ALWAYS, command).filter(found -> !fed || found.need() != Need.SESSION);
+      if (rule.isEmpty() && !fed) {
+        rule = first(WITHOUT_INPUT, command);
+      }
+      if (rule.isPresent()) {
+        return Optional.of(new Found(rule.get().need(), written));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static Optional<Rule> first(List<Rule> rules, String command) {
+    return rules.stream().filter(rule -> rule.pattern().matcher(command).lookingAt()).findFirst();
+  }
+}
