@@ -119,7 +119,7 @@ final class CodeBlocks {
     }
     int at = sentence.indexOf(code);
     return at >= 0
-        && code.matches("(?s)(?!\\w+=)\\S+\\s+\\S.*|\\./.*")
+        && code.matches("(?s)(?!\\w+=)\\S+\\s+\\S.*|\\./.*\\.sh")
         && looksTyped(code)
         && (ProseWords.RUN_NEXT.in(sentence.substring(0, at))
             || ProseWords.RUN_PREVIOUS.in(sentence.substring(at + code.length())));

@@ -32,6 +32,11 @@ final class HeadingChoices {
           "(?i)^\\P{L}*(?:step|phase|prerequisite|prepar|before|check|confirm|identify|find|look|diagnos|investigat|verif|validat|escalat|clean\\s?up|手順\\s*\\d|ステップ)"
               + "|(?:確認|準備|前提|調査|報告|連絡)\\P{L}*$");
 
+  /** Beside such a heading, the others describe the problem that it solves. */
+  private static final Pattern PART_OF_ONE =
+      Pattern.compile(
+          "(?i)^(?:the\\s|current\\s|how\\sto\\s)?(?:fix(?:\\sit)?|solution|resolution|対処法?|解決策)$");
+
   private final List<Heading> siblings = new ArrayList<>();
   private String parent = "";
   private String introduction = "";
@@ -92,6 +97,9 @@ final class HeadingChoices {
         titles.stream()
             .filter(title -> ProseWords.FAILURE.in(title) && !ProseWords.namesPhase(title))
             .count();
+    if (siblings.stream().anyMatch(one -> PART_OF_ONE.matcher(MarkdownTree.title(one)).find())) {
+      return List.of();
+    }
     boolean top = siblings.getFirst().getLevel() <= 2;
     boolean choice =
         (announced() && (!top || ProseWords.ONE_OF.in(introduction)) && (!numbered || !top))

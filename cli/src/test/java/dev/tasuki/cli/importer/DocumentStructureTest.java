@@ -61,6 +61,7 @@ class DocumentStructureTest {
           T~=~## ケース1: 停止~!~@a~!~## ケース2: 遅い~!~@b~!                | [1] >a [2] >b
           T~=~## 1. 停止~### コマンド~!~@a~!~### 結果~## 2. 起動~### コマンド~!~@b~!~### 結果 | a b
           T~=~## 1. 停止~### 作業~!~@a~!~### 失敗時の対応~## 2. 起動~### 作業~!~@b~!~### 失敗時の対応 | a b
+          T~=~## Troubleshooting~### No rows~!~@a~!~### Fix~!~@b~!        | a b
           T~=~## Order of things~!~# Ordinary~@a~# Plan ahead~@b~!        | a b
           """)
   void alternativesAndConditionsAreNeverASequence(String document, String expected) {

@@ -14,7 +14,7 @@ final class Placeholders {
       Pattern.compile(
           "(?<!<)<<?([\\p{L}_][^<>|&;$'\"=`\\n]{0,60})(?<!\\s)>>?"
               + "|\\{\\{\\s*(?!end\\b|else\\b)(?:\\$labels\\.)?([\\p{L}_][\\p{L}\\w-]{0,60})\\s*}}"
-              + "|(?<!\\S)[\\[{](?![A-Z]-[A-Z]])([A-Z][A-Z0-9_-]{2,60})[\\]}](?!\\S)"
+              + "|(?<!\\S)[\\[{](?![A-Z]-[A-Z]])([A-Z][A-Z0-9_-]{2,60}|(?<=\\[)[a-z]{3}[a-z_-]{1,57})[\\]}](?!\\S)"
               + "|【([^【】\\n]{1,60})】");
 
   /** Outside of quotes, a shell would take any such text for two redirections. */

@@ -27,7 +27,7 @@ public final class Draft {
 
   private static final Pattern EXAMPLE =
       Pattern.compile(
-          "(?i)[\\w.-]{0,40}(xxx|your[-_]|example|\\bmy-|1234567890|111122223333|\\.\\.\\.|…|○○|〇〇)[\\w.-]{0,40}");
+          "(?i)[\\w.-]{0,40}(xxx|yyyy-mm|your[-_]|example|\\bmy-|1234567890|111122223333|\\.\\.\\.|…|○○|〇〇)[\\w.-]{0,40}");
 
   private final Locale language;
   private final String owner;
