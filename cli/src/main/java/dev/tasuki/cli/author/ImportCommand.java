@@ -10,6 +10,7 @@ import dev.tasuki.cli.importer.Importer;
 import dev.tasuki.cli.importer.draft.Draft;
 import dev.tasuki.cli.importer.draft.NotUnderstoodException;
 import dev.tasuki.cli.importer.draft.WrittenDraft;
+import dev.tasuki.cli.importer.rundeck.RundeckJobs;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.runbook.library.ShippedFiles;
 import dev.tasuki.runs.terminal.TerminalText;
@@ -31,7 +32,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "import",
-    description = "Drafts a runbook from Markdown or an SSM Automation document.")
+    description = "Drafts runbooks from Markdown, SSM Automation or Rundeck jobs.")
 public final class ImportCommand extends TerminalCommand {
   private static final String ID = "[a-z][a-z0-9]*(-[a-z0-9]+)*";
   private static final int LONGEST_RUNNER = 63;
@@ -39,7 +40,7 @@ public final class ImportCommand extends TerminalCommand {
   @Parameters(
       paramLabel = "FILE",
       description =
-          "Markdown with kubectl and aws commands, or an Automation document in YAML or JSON.")
+          "Markdown with commands, an Automation document, or Rundeck jobs in YAML, XML or JSON.")
   Path file = Path.of("");
 
   @Option(
@@ -79,6 +80,8 @@ public final class ImportCommand extends TerminalCommand {
       description = "Write one draft, even if the document has several procedures.")
   boolean single;
 
+  private boolean holdsJobs;
+
   @Override
   public ExitCode execute() throws IOException {
     if (!Files.isRegularFile(file)) {
@@ -102,7 +105,7 @@ public final class ImportCommand extends TerminalCommand {
     for (Importer.Imported imported : drafts) {
       checked &= write(imported);
     }
-    if (!drafts.getLast().id().equals(id)) {
+    if (!holdsJobs && !drafts.getLast().id().equals(id)) {
       terminal().print(text("cli.import.several", file) + "\n");
     }
     return checked ? ExitCode.DONE : ExitCode.NO;
@@ -158,6 +161,7 @@ public final class ImportCommand extends TerminalCommand {
       if (charset.isEmpty() && !document.charset().equals(StandardCharsets.UTF_8)) {
         terminal().print(text("cli.import.encoding", file, document.charset().name()) + "\n");
       }
+      holdsJobs = RundeckJobs.recognizes(name, document.text());
       return new Importer(document, name, group, runner, terminal().language()).drafts(id, single);
     } catch (NotUnderstoodException why) {
       throw new CliException(

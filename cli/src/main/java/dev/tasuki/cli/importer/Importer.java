@@ -6,8 +6,9 @@ import dev.tasuki.cli.importer.draft.Draft;
 import dev.tasuki.cli.importer.draft.DraftBody;
 import dev.tasuki.cli.importer.draft.NotUnderstoodException;
 import dev.tasuki.cli.importer.draft.WrittenDraft;
+import dev.tasuki.cli.importer.rundeck.RundeckJobs;
 import dev.tasuki.cli.importer.ssm.SsmDocument;
-import dev.tasuki.runbook.check.RunbookChecker;
+import dev.tasuki.runbook.check.FilesChecker;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.Severity;
 import dev.tasuki.values.yaml.SourceText;
@@ -63,6 +64,9 @@ public final class Importer {
    * @throws NotUnderstoodException if the file is neither of the two forms, or has no steps
    */
   public List<Imported> drafts(String id, boolean single) {
+    if (RundeckJobs.recognizes(name, text)) {
+      return jobs(id);
+    }
     List<Imported> drafts = new ArrayList<>();
     boolean markdown = name.matches("(?i).*\\.(md|markdown|mdx)");
     if (name.matches("(?i).*\\.(ya?ml|json)") || (!markdown && text.contains("mainSteps"))) {
@@ -79,6 +83,21 @@ public final class Importer {
     if (drafts.isEmpty()) {
       throw new NotUnderstoodException("draft.file.empty");
     }
+    return drafts;
+  }
+
+  /** The drafts of Rundeck's jobs are named after the jobs, unless the user has chosen an id. */
+  private List<Imported> jobs(String id) {
+    List<Imported> drafts = new ArrayList<>();
+    new RundeckJobs(
+            name,
+            text,
+            Optional.of(id).filter(_ -> !id.equals(DraftIds.ofFile(name))),
+            (job, reader) -> {
+              drafts.add(draft(job, reader).orElseThrow());
+              return drafts.getLast().draft();
+            })
+        .draftAll();
     return drafts;
   }
 
@@ -121,11 +140,13 @@ public final class Importer {
           || written.text().getBytes(StandardCharsets.UTF_8).length > SourceText.MAXIMUM_BYTES) {
         throw new NotUnderstoodException("draft.file.large");
       }
+      SourceText source = new SourceText(id + ".yaml", written.text());
       List<Problem> errors =
-          RunbookChecker.check(
-                  new SourceText(id + ".yaml", written.text()), StandardCatalogue.get())
+          FilesChecker.check(
+                  List.of(List.of(source), draft.head().children()), StandardCatalogue.get())
               .problems()
               .stream()
+              .filter(problem -> problem.place().file().equals(source.file()))
               .filter(problem -> problem.severity() == Severity.ERROR)
               .toList();
       boolean learned = false;

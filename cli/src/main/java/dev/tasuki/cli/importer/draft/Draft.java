@@ -35,6 +35,7 @@ public final class Draft {
   private final DraftParameters parameters = new DraftParameters();
   private final PassedValues passedValues = new PassedValues(this);
   private final Set<String> ids = new HashSet<>();
+  private final DraftHead head = new DraftHead();
   private int origins;
 
   final CheckerObjections objections;
@@ -238,6 +239,17 @@ public final class Draft {
     }
     parts.add(text.substring(at));
     return parts.stream().filter(part -> !part.isBlank()).toList();
+  }
+
+  public DraftHead head() {
+    return head;
+  }
+
+  /** A step that executes another runbook, which has its own gates. */
+  public DraftStep child(DraftOrigin origin, String id, String runbook) {
+    DraftStep step = new DraftStep().set("id", id(id)).set("title", title(origin));
+    step.origin = origin.number();
+    return step.set("run", runbook).set("mode", "execute").comment(origin.place());
   }
 
   /** A question to the owners, with these fields. */

@@ -1,7 +1,9 @@
 package dev.tasuki.cli.importer.draft;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -15,6 +17,10 @@ public final class DraftParameters {
               + "|now|failure");
 
   final Map<String, Map<String, Object>> byName = new LinkedHashMap<>();
+
+  /** The parameters that are written even if no step reads them. */
+  final Set<String> always = new HashSet<>();
+
   private final Map<String, String> names = new HashMap<>();
   private final Map<String, String> types = new HashMap<>();
 
@@ -39,6 +45,34 @@ public final class DraftParameters {
     String name = names.computeIfAbsent(identity, _ -> free(wantedName, "value", byName.keySet()));
     byName.putIfAbsent(name, new LinkedHashMap<>(definition));
     return typed("params." + name, String.valueOf(definition.get("type")));
+  }
+
+  /** Declares a parameter that callers rely on, so that it keeps its type. Returns its name. */
+  public String declareAlways(String identity, String wantedName, Map<String, Object> definition) {
+    String expression = DraftText.whole(declare(identity, wantedName, definition)).orElseThrow();
+    String name = expression.substring("params.".length());
+    always.add(name);
+    return name;
+  }
+
+  /**
+   * Those of {@link #declareAlways} for which a start must give a value, with their definitions.
+   */
+  public Map<String, Map<String, Object>> required() {
+    Map<String, Map<String, Object>> required = new LinkedHashMap<>(byName);
+    required.keySet().retainAll(always);
+    required.values().removeIf(one -> one.containsKey("default") || one.containsKey("optional"));
+    return required;
+  }
+
+  /** Keeps the parameters that these steps read, as {@link #declareAlways} does. */
+  public void keepThoseOf(List<DraftStep> steps) {
+    DraftYaml written = new DraftYaml();
+    written.entry("", "steps", steps);
+    byName.keySet().stream()
+        .filter(
+            name -> Pattern.compile("\\bparams\\." + name + "\\b").matcher(written.text()).find())
+        .forEach(always::add);
   }
 
   /** The text that stands for an expression of this type, in the words of parameters. */

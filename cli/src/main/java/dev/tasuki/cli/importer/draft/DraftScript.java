@@ -35,6 +35,7 @@ public final class DraftScript {
   private final Map<String, Object> secrets = new LinkedHashMap<>();
   private final Map<String, Object> outputs = new LinkedHashMap<>();
   private String text = "";
+  private int credentials;
 
   public DraftScript(Draft draft, String wantedId) {
     this.draft = draft;
@@ -113,16 +114,37 @@ public final class DraftScript {
    * @param interpreter empty for the {@code #!} line, or else {@code sh}
    */
   public DraftStep shell(String interpreter, String template) {
-    int[] found = {0};
-    text =
-        DraftText.masked(
-            template, _ -> secret(id + "-credential" + (++found[0] == 1 ? "" : "-" + found[0])));
-    String script = ShellTemplate.render(text, this::variableFor);
-    DraftStep step = step(interpreter, script);
+    DraftStep step = step(interpreter, render(template));
     boolean passedOn =
         !DraftText.isConstant(template)
             && OTHER_SHELL.matcher(new ShellQuoting(text).code()).find();
     return passedOn ? step.decide(draft.text("draft.todo.otherShell")) : step;
+  }
+
+  /**
+   * The text of a shell script, as {@link #shell} writes it. An expression that is the name of one
+   * of its variables stands for that variable.
+   */
+  public String render(String template) {
+    text =
+        DraftText.masked(
+            template,
+            _ -> secret(id + "-credential" + (++credentials == 1 ? "" : "-" + credentials)));
+    return ShellTemplate.render(
+        text,
+        expression ->
+            env.containsKey(expression) || isSecret(expression)
+                ? expression
+                : variableFor(expression));
+  }
+
+  public boolean isSecret(String variable) {
+    return secrets.containsKey(variable);
+  }
+
+  /** Whether {@link #render} has replaced a credential with a secret. */
+  public boolean hasCredentials() {
+    return credentials > 0;
   }
 
   /**

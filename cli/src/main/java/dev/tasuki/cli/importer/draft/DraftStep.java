@@ -49,6 +49,10 @@ public final class DraftStep {
     return this;
   }
 
+  public void remove(String key) {
+    keys.remove(key);
+  }
+
   public DraftStep input(String name, Object value) {
     Map<String, Object> with = with();
     with.put(name, value);
@@ -91,7 +95,7 @@ public final class DraftStep {
   /** Whether it is an action with this prefix, or a script that calls this program. */
   boolean reaches(String actionPrefix, Pattern program) {
     return with().get("script") instanceof Verbatim script
-        ? program.matcher(script.text()).find()
+        ? !with().containsKey("host") && program.matcher(script.text()).find()
         : String.valueOf(keys.get("action")).startsWith(actionPrefix);
   }
 

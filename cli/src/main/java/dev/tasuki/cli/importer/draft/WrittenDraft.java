@@ -51,6 +51,8 @@ public final class WrittenDraft {
     onlyTarget(cluster ? onCluster() : inAccount()).ifPresent(one -> yaml.decision("", one));
     if (scripts() > 0) {
       yaml.comment("", draft.text("draft.note.scripts"));
+    }
+    if (all.stream().anyMatch(step -> step.isScript() && !step.with().containsKey("host"))) {
       boolean local = draft.runner().equals(Draft.LOCAL_RUNNER);
       yaml.comment(
           "",
@@ -63,7 +65,7 @@ public final class WrittenDraft {
     if (!body.summary().isBlank()) {
       yaml.entry("", "summary", prose(body.summary(), 500));
     }
-    yaml.entry("", "target", target);
+    draft.head().write(yaml, draft, id, target);
     if (all.stream().anyMatch(step -> step.keys.containsKey("gate"))) {
       yaml.entry("", "lock", id);
     }
@@ -138,7 +140,7 @@ public final class WrittenDraft {
    * numeric type.
    */
   private Set<String> parameters(String uses) {
-    Set<String> read = new HashSet<>();
+    Set<String> read = new HashSet<>(draft.parameters().always);
     PARAMETER.matcher(uses).results().forEach(one -> read.add(one.group(1)));
     Set<String> numbers = new HashSet<>();
     for (Map.Entry<String, Map<String, Object>> one : draft.parameters().byName.entrySet()) {
@@ -161,6 +163,7 @@ public final class WrittenDraft {
         yaml.decision("  ", draft.text("draft.todo.parameter", refusal));
       }
       if (uses.contains("${int(params." + name + ")}")
+          && !draft.parameters().always.contains(name)
           && !uses.contains("\"${params." + name + "}\"")
           && Set.of("type", "description", "default").containsAll(definition.keySet())
           && definition.getOrDefault("default", "0").toString().matches("[0-9]{1,18}")) {

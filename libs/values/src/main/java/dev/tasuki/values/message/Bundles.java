@@ -132,6 +132,7 @@ final class Bundles {
           "problem",
           "readiness",
           "ring",
+          "rundeck",
           "schedules",
           "temporal-ui",
           "tested",

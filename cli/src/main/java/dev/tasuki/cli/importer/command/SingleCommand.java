@@ -1,0 +1,47 @@
+package dev.tasuki.cli.importer.command;
+
+import dev.tasuki.cli.importer.draft.Draft;
+import dev.tasuki.cli.importer.draft.DraftOrigin;
+import dev.tasuki.cli.importer.draft.DraftStep;
+import dev.tasuki.cli.importer.draft.DraftText;
+import dev.tasuki.cli.importer.draft.NotUnderstoodException;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Finds the typed actions for a command that stands alone, without a document around it. */
+public final class SingleCommand {
+  private static final Pattern PLAIN_EXPRESSION =
+      Pattern.compile(DraftText.OPEN + "[\\w.]+" + DraftText.CLOSE);
+
+  /** Nothing in it is a variable of the shell, a placeholder, a pipe or a second command. */
+  private static final Pattern PLAIN_COMMAND =
+      Pattern.compile("(kubectl|aws)\\h[^$`|;&<>\\n" + DraftText.OPEN + "]+");
+
+  private SingleCommand() {}
+
+  /** Empty if no action does the same as the origin's filled text, which then needs a script. */
+  public static Optional<List<DraftStep>> steps(Draft draft, DraftOrigin origin) {
+    String shape = PLAIN_EXPRESSION.matcher(origin.filled()).replaceAll("value");
+    if (!PLAIN_COMMAND.matcher(shape).matches() || shape.contains("{{")) {
+      return Optional.empty();
+    }
+    ShellWords words = new ShellWords(origin.filled(), new ShellVariables(draft), false);
+    if (words.shellOnly.isPresent()) {
+      return Optional.empty();
+    }
+    List<String> command = words.commands.getFirst();
+    ShellSettings settings = new ShellSettings(draft);
+    try {
+      draft.requireAccepted(origin);
+      return Optional.of(
+          draft.actions(
+              origin,
+              command.getFirst().equals("aws")
+                  ? new AwsCliCommand(draft, settings).steps(command)
+                  : new KubectlCommand(draft, settings).steps(command)));
+    } catch (NotUnderstoodException _) {
+      return Optional.empty();
+    }
+  }
+}
