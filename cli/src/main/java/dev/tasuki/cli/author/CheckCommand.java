@@ -4,17 +4,22 @@ import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.Output;
 import dev.tasuki.cli.OutputCommand;
+import dev.tasuki.cli.repository.Annotations;
+import dev.tasuki.cli.repository.ServerFiles;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.start.RefusedStarts;
+import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.copy.CopyCheck;
+import dev.tasuki.runbook.library.Acceptance;
 import dev.tasuki.runbook.library.Bundle;
-import dev.tasuki.runbook.library.BundleFile;
+import dev.tasuki.runbook.library.RunbookFiles;
 import dev.tasuki.runbook.library.RunbookFolders;
 import dev.tasuki.runbook.library.ServiceTiers;
 import dev.tasuki.runbook.library.SingleFiles;
 import dev.tasuki.runbook.parse.FileKind;
+import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.ProblemRenderer;
@@ -54,6 +59,17 @@ public final class CheckCommand extends OutputCommand {
       description = "Checks this tasuki.yml and, without a PATH, the runbooks that it loads.")
   @Nullable Path config;
 
+  @Option(
+      names = "--annotate",
+      description = "Also prints each problem as an annotation of GitHub Actions.")
+  boolean annotate;
+
+  @Option(
+      names = "--report",
+      paramLabel = "FILE",
+      description = "Writes the problems into this file, as a Code Quality report of GitLab.")
+  @Nullable Path report;
+
   private final SortedMap<String, SourceText> sources = new TreeMap<>();
   private final List<Problem> problems = new ArrayList<>();
   private final List<SourceText> files = new ArrayList<>();
@@ -68,19 +84,51 @@ public final class CheckCommand extends OutputCommand {
       check(path);
     }
     Optional<TasukiConfiguration> around = around();
-    List<Path> folders = around.map(TasukiConfiguration::runbooks).orElse(List.of());
-    if (checksWholeConfiguration()) {
-      around.ifPresent(this::addFilesOf);
-    }
-    problems.addAll(SingleFiles.check(files, folders, around));
-    for (SourceText file : files) {
-      if (!file.file().startsWith(Bundle.PLACE)) {
-        problems.addAll(CopyCheck.warnings(Path.of(file.file())));
-      }
+    if (around.isPresent() && checksWholeConfiguration()) {
+      checkAsServer(around.get());
+    } else {
+      checkFiles(Path.of(""), around.map(TasukiConfiguration::runbooks).orElse(List.of()), around);
+      around.ifPresent(
+          configuration ->
+              problems.addAll(
+                  Acceptance.forbiddenReplacements(
+                      RunbookFiles.of(files, new Problems()), configuration)));
     }
     long errors = problems.stream().filter(p -> p.severity() == Severity.ERROR).count();
     terminal().print(output == Output.json ? ProblemRenderer.json(problems) + "\n" : told(errors));
+    tellForge();
     return errors == 0 ? ExitCode.DONE : ExitCode.NO;
+  }
+
+  /** For single files, a tasuki.yml without targets may be there only to name plug-ins. */
+  private List<Problem> refusedStarts(
+      CheckedRunbook runbook, Optional<TasukiConfiguration> around) {
+    return around
+        .map(configuration -> new RefusedStarts(configuration, runbook))
+        .filter(starts -> starts.hasTarget() || checksWholeConfiguration())
+        .map(starts -> starts.problems(terminal().clock().instant()))
+        .orElse(List.of());
+  }
+
+  private void tellForge() {
+    String checkout =
+        terminal()
+            .variable("GITHUB_WORKSPACE")
+            .or(() -> terminal().variable("CI_PROJECT_DIR"))
+            .orElse(Path.of("").toAbsolutePath().toString());
+    Annotations annotations = new Annotations(problems, checkout, language());
+    if (annotate) {
+      terminal().print(annotations.github());
+    }
+    if (report != null) {
+      try {
+        Files.createDirectories(report.toAbsolutePath().resolveSibling(""));
+        Files.writeString(report, annotations.gitlab());
+      } catch (IOException e) {
+        throw new CliException(
+            ExitCode.NO, text("repository.report.failed", report, CauseText.ofFile(e)), e);
+      }
+    }
   }
 
   /** The tasuki.yml of {@code --config}, or else the first one among the paths. */
@@ -94,22 +142,38 @@ public final class CheckCommand extends OutputCommand {
         && paths.stream().allMatch(path -> path.endsWith(CONFIGURATION));
   }
 
-  /** Adds what a starter would load: the files of the bundle, or else those of the folders. */
-  private void addFilesOf(TasukiConfiguration configuration) {
-    Problems unreadable = new Problems();
-    Optional<Path> bundle = configuration.bundle();
-    if (bundle.isEmpty()) {
-      files.addAll(RunbookFolders.read(configuration.runbooks(), unreadable));
-    } else {
-      try {
-        files.addAll(
-            BundleFile.read(bundle.get(), configuration.keys().reviewing()).body().sources());
-      } catch (RunbookException refused) {
-        unreadable.error(refused.error(), Place.ofFile(bundle.get().toString()), refused.text());
+  private void checkAsServer(TasukiConfiguration configuration) throws IOException {
+    Optional<ServerFiles> loaded =
+        ServerFiles.read(namedConfiguration().orElseThrow(), configuration);
+    if (loaded.isEmpty()) {
+      terminal()
+          .complain(text("repository.no-checkout", configuration.branch().orElseThrow().title()));
+      return;
+    }
+    files.addAll(loaded.get().files().sources());
+    files.forEach(file -> sources.put(file.file(), file));
+    checkFiles(loaded.get().root(), List.of(), Optional.of(configuration));
+    List<Problem> reported = List.copyOf(problems);
+    loaded.get().refusals().stream()
+        .filter(
+            refusal ->
+                reported.stream()
+                    .noneMatch(
+                        one ->
+                            one.place().equals(refusal.place())
+                                && one.text().equals(refusal.text())))
+        .forEach(problems::add);
+  }
+
+  private void checkFiles(Path root, List<Path> folders, Optional<TasukiConfiguration> around)
+      throws IOException {
+    problems.addAll(
+        SingleFiles.check(files, folders, around, runbook -> refusedStarts(runbook, around)));
+    for (SourceText file : files) {
+      if (!file.file().startsWith(Bundle.PLACE)) {
+        problems.addAll(CopyCheck.warnings(root.resolve(file.file())));
       }
     }
-    files.forEach(file -> sources.put(file.file(), file));
-    problems.addAll(unreadable.sorted());
   }
 
   private void check(Path path) throws IOException {

@@ -4,6 +4,7 @@ import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.TerminalCommand;
 import dev.tasuki.cli.plugin.PluginProject;
+import dev.tasuki.cli.repository.NewRepository;
 import dev.tasuki.runbook.copy.Origin;
 import dev.tasuki.runbook.copy.ShippedCopy;
 import dev.tasuki.runbook.format.RunbookSkeleton;
@@ -27,7 +28,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "new",
     description = {
-      "Creates a runbook, or a Java project for your own actions.",
+      "Creates a runbook, a repository for runbooks, or a Java project.",
       "\"new ID\" writes a runbook, and \"new action NAME\" a Maven project."
     })
 public final class NewCommand extends TerminalCommand {
@@ -59,8 +60,21 @@ public final class NewCommand extends TerminalCommand {
       description = "Where to write ID.yaml or the project's folder. Default: the current folder.")
   Path folder = Path.of("");
 
+  @Option(
+      names = "--repository",
+      paramLabel = "FOLDER",
+      description = "Creates a team's repository there: an example, its tests, the schema and CI.")
+  Optional<Path> repository = Optional.empty();
+
   @Override
   public ExitCode execute() throws IOException {
+    if (repository.isPresent()) {
+      if (named.isPresent() || from.isPresent()) {
+        throw wrongUsage("repository.usage");
+      }
+      new NewRepository(this).writeInto(folder.resolve(repository.get()));
+      return ExitCode.DONE;
+    }
     String id = named.or(() -> from).orElse("");
     if (action.isPresent()) {
       if (!id.equals("action") || from.isPresent()) {

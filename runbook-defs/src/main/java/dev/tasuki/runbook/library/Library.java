@@ -134,6 +134,17 @@ public final class Library {
         files.bundle());
   }
 
+  /** Loads these files and then the shipped ones, where there is no tasuki.yml. */
+  public static Library unconfigured(List<SourceText> own) {
+    return of(
+        own,
+        new Problems(),
+        StandardCatalogue.get(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
+  }
+
   private static Library load(
       List<Path> folders, Catalogue catalogue, Optional<TasukiConfiguration> configuration) {
     Problems problems = new Problems();

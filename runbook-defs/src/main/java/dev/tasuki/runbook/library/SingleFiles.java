@@ -16,11 +16,13 @@ import dev.tasuki.values.problem.Problems;
 import dev.tasuki.values.problem.Severity;
 import dev.tasuki.values.yaml.SourceText;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -41,7 +43,19 @@ public final class SingleFiles {
    */
   public static List<Problem> check(
       List<SourceText> files, List<Path> folders, Optional<TasukiConfiguration> configuration) {
+    return check(files, folders, configuration, _ -> List.of());
+  }
 
+  /**
+   * As {@link #check(List, List, Optional)}.
+   *
+   * @param further is asked about each runbook of the files that has no error so far
+   */
+  public static List<Problem> check(
+      List<SourceText> files,
+      List<Path> folders,
+      Optional<TasukiConfiguration> configuration,
+      Function<CheckedRunbook, List<Problem>> further) {
     Catalogue catalogue = Library.catalogueOf(configuration);
     SortedSet<String> names = new TreeSet<>();
     files.forEach(file -> names.add(file.file()));
@@ -55,12 +69,13 @@ public final class SingleFiles {
             Customised.named(configuration));
     FilesChecker.Checked checked =
         FilesChecker.check(List.of(files, others, needed), catalogue, configuration);
-    List<Problem> found = problemsOf(files, checked, configuration);
+    List<Problem> found = problemsOf(files, checked, configuration, further);
     // The nearest name to an unknown one may be that of any shipped file.
     if (found.stream().map(Problem::code).anyMatch(UNKNOWN::contains)) {
       List<List<SourceText>> layers = List.of(files, others, ShippedFiles.all());
       found =
-          problemsOf(files, FilesChecker.check(layers, catalogue, configuration), configuration);
+          problemsOf(
+              files, FilesChecker.check(layers, catalogue, configuration), configuration, further);
     }
     Problems problems = new Problems();
     problems.addAll(found);
@@ -72,7 +87,8 @@ public final class SingleFiles {
   private static List<Problem> problemsOf(
       List<SourceText> files,
       FilesChecker.Checked checked,
-      Optional<TasukiConfiguration> configuration) {
+      Optional<TasukiConfiguration> configuration,
+      Function<CheckedRunbook, List<Problem>> further) {
     Set<String> names = files.stream().map(SourceText::file).collect(Collectors.toSet());
     Problems problems = new Problems();
     checked.problems().stream()
@@ -82,6 +98,13 @@ public final class SingleFiles {
     Customised customised = Customised.of(checked, configuration, ShippedFiles.folders().keySet());
     problems.addAll(customised.allProblems());
     problems.addAll(FixSettingsCheck.problems(configuration, customised.runbooks()));
+    Set<String> sound = new HashSet<>(names);
+    problems.sorted().stream()
+        .filter(problem -> problem.severity() == Severity.ERROR)
+        .forEach(problem -> sound.remove(problem.place().file()));
+    customised.runbooks().values().stream()
+        .filter(runbook -> sound.contains(runbook.source().file()))
+        .forEach(runbook -> problems.addAll(further.apply(runbook)));
     SdkJars.installed()
         .map(MissingJars::new)
         .ifPresent(

@@ -6,21 +6,17 @@ import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.permission.ClusterRoles;
 import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.runner.Runner;
 import dev.tasuki.configuration.targets.ClusterSettings;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.protocol.policy.AllowAdvice;
+import dev.tasuki.protocol.start.StartRules;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
-import dev.tasuki.runbook.runner.RunnerCall;
-import dev.tasuki.runbook.runner.RunnerCalls;
-import dev.tasuki.runbook.runner.RunnerRefusals;
-import dev.tasuki.starter.library.NeededSystems;
 import dev.tasuki.starter.library.StartableRunbook;
 import dev.tasuki.starter.ring.OrganizationUnits;
 import dev.tasuki.starter.ring.RingRunbook;
@@ -84,33 +80,9 @@ public final class ConfiguredTargets {
                     runbook, ring, lookup::find, request.parameters(), mode, configuration, units));
   }
 
-  /**
-   * Checks that a run which may change something has the systems and runners that its steps need.
-   *
-   * @throws RunbookException {@code SYSTEM_MISSING}
-   */
+  /** See {@link StartRules#checkSystems}. */
   public void checkSystems(PinnedRunbook runbook, Target target, Mode mode) {
-    if (mode == Mode.EXECUTE) {
-      new NeededSystems(configuration, runbook, lookup::find).check(target);
-      RunnerCalls.of(runbook, Optional.of(target), all()).forEach(this::checkRunner);
-    }
-  }
-
-  /**
-   * Except in {@code tasuki server}, a worker may declare a runner that the starter's file lacks.
-   */
-  private void checkRunner(RunnerCall call) {
-    SortedMap<String, Runner> runners = configuration.runners();
-    if (call.isOptional()
-        || (!runners.containsKey(call.runner()) && configuration.temporal().database().isEmpty())) {
-      return;
-    }
-    List<RunnerRefusals.AtInput> refusals = RunnerRefusals.of(call, runners);
-    if (!refusals.isEmpty()) {
-      throw new RunbookException(
-          RunbookError.SYSTEM_MISSING,
-          Text.of("start.refused", call.step(), call.action(), refusals.getFirst().why()));
-    }
+    new StartRules(configuration).checkSystems(runbook, target, mode);
   }
 
   /**

@@ -2,10 +2,8 @@ package dev.tasuki.starter.schedule;
 
 import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.policy.Verb;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.protocol.policy.Allowances;
+import dev.tasuki.protocol.start.StartRules;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.definition.RunbookDefinition;
@@ -13,7 +11,6 @@ import dev.tasuki.runbook.definition.Schedule;
 import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.definition.Trigger;
 import dev.tasuki.runbook.definition.TriggerStart;
-import dev.tasuki.runbook.trigger.ScheduleTimes;
 import dev.tasuki.runbook.trigger.TriggerMatcher;
 import dev.tasuki.runs.signed.AlertOrigin;
 import dev.tasuki.runs.signed.Person;
@@ -24,7 +21,6 @@ import dev.tasuki.starter.readiness.NightlyChecks;
 import dev.tasuki.starter.run.ConfiguredTargets;
 import dev.tasuki.starter.run.RunStart;
 import dev.tasuki.values.json.Json;
-import dev.tasuki.values.message.Text;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Instant;
@@ -41,14 +37,12 @@ final class WantedSchedules {
   private final TasukiConfiguration configuration;
   private final Runbooks runbooks;
   private final ConfiguredTargets targets;
-  private final Allowances allowances;
   private final Clock clock;
 
   WantedSchedules(TasukiConfiguration configuration, Runbooks runbooks, Clock clock) {
     this.configuration = configuration;
     this.runbooks = runbooks;
     this.targets = new ConfiguredTargets(configuration);
-    this.allowances = Allowances.of(configuration);
     this.clock = clock;
   }
 
@@ -125,10 +119,7 @@ final class WantedSchedules {
       String id, StartableRunbook runbook, Trigger trigger, Schedule when) {
     String name = runbook.definition().id();
     try {
-      if (ScheduleTimes.of(when).next(clock.instant()).isEmpty()) {
-        throw new RunbookException(
-            RunbookError.VALUE_OUT_OF_BOUNDS, Text.of("schedule.never", when.cron()));
-      }
+      StartRules.checkComes(when, clock.instant());
       return TriggerMatcher.scheduled(runbook.definition(), trigger)
           .map(
               match ->
@@ -157,14 +148,13 @@ final class WantedSchedules {
   private Function<Instant, RunStart> allowed(
       StartableRunbook runbook, TriggerMatcher.Match match, Schedule when) {
     RunbookDefinition definition = runbook.definition();
-    Person requester = new Person("schedule:" + definition.id(), List.of());
+    Person requester = StartRules.scheduler(definition.id());
     Target target =
         targets.choose(
             definition,
             Optional.of(match.targetName()).filter(_ -> definition.target() != TargetKind.NONE));
-    Mode mode = match.start() == TriggerStart.EXECUTE ? Mode.EXECUTE : Mode.DIAGNOSE;
-    allowances.check(requester, Verb.ofMode(mode.word()), definition.id(), target);
-    targets.checkSystems(runbook.pin(), target, mode);
+    Mode mode = StartRules.modeOf(match.start());
+    new StartRules(configuration).checkScheduled(runbook.pin(), target, match.start());
     var _ = runbook.parameters(match.parameters());
     String reason = when.cron() + " " + when.zone();
     return due ->

@@ -26,6 +26,7 @@ final class Bundles {
   /** The bundles of messages about problems in files. */
   private static final List<String> PROBLEMS =
       List.of(
+          "accepted",
           "accounts",
           "branch",
           "callers",
@@ -131,6 +132,7 @@ final class Bundles {
           "planned",
           "problem",
           "readiness",
+          "repository",
           "ring",
           "rundeck",
           "schedules",

@@ -1,4 +1,4 @@
-package dev.tasuki.starter.library;
+package dev.tasuki.protocol.start;
 
 import dev.tasuki.catalogue.declared.DeclaredAction;
 import dev.tasuki.configuration.TasukiConfiguration;
@@ -30,7 +30,7 @@ import java.util.function.Function;
  * anything. What a template decides is known only at the step; here some system of the kind must
  * do.
  */
-public final class NeededSystems {
+final class NeededSystems {
   private final NamedSystems systems;
   private final TasukiConfiguration configuration;
   private final PinnedRunbook runbook;
@@ -43,7 +43,7 @@ public final class NeededSystems {
    */
   private record Need(String key, List<SystemKind> kinds) {}
 
-  public NeededSystems(
+  NeededSystems(
       TasukiConfiguration configuration,
       PinnedRunbook runbook,
       Function<String, Optional<Target>> targets) {
@@ -54,7 +54,7 @@ public final class NeededSystems {
   }
 
   /** Throws {@code SYSTEM_MISSING}. */
-  public void check(Target target) {
+  void check(Target target) {
     definition(runbook.definition(), Optional.of(target));
   }
 

@@ -1,0 +1,82 @@
+package dev.tasuki.protocol.start;
+
+import dev.tasuki.configuration.TargetLookup;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.policy.Verb;
+import dev.tasuki.configuration.runner.Runner;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.policy.Allowances;
+import dev.tasuki.record.Mode;
+import dev.tasuki.record.Target;
+import dev.tasuki.runbook.definition.Schedule;
+import dev.tasuki.runbook.definition.TriggerStart;
+import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.runbook.runner.RunnerCall;
+import dev.tasuki.runbook.runner.RunnerCalls;
+import dev.tasuki.runbook.runner.RunnerRefusals;
+import dev.tasuki.runbook.trigger.ScheduleTimes;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.values.message.Text;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/** The rules of a start that depend only on the runbook, its target and tasuki.yml. */
+public record StartRules(TasukiConfiguration configuration) {
+  /**
+   * Checks that a run which may change something has the systems and runners that its steps need.
+   *
+   * @throws RunbookException {@code SYSTEM_MISSING}
+   */
+  public void checkSystems(PinnedRunbook runbook, Target target, Mode mode) {
+    if (mode == Mode.EXECUTE) {
+      TargetLookup lookup = new TargetLookup(configuration);
+      new NeededSystems(configuration, runbook, lookup::find).check(target);
+      RunnerCalls.of(runbook, Optional.of(target), lookup.all()).forEach(this::checkRunner);
+    }
+  }
+
+  /**
+   * Except in {@code tasuki server}, a worker may declare a runner that the starter's file lacks.
+   */
+  private void checkRunner(RunnerCall call) {
+    SortedMap<String, Runner> runners = configuration.runners();
+    if (call.isOptional()
+        || (!runners.containsKey(call.runner()) && configuration.temporal().database().isEmpty())) {
+      return;
+    }
+    List<RunnerRefusals.AtInput> refusals = RunnerRefusals.of(call, runners);
+    if (!refusals.isEmpty()) {
+      throw new RunbookException(
+          RunbookError.SYSTEM_MISSING,
+          Text.of("start.refused", call.step(), call.action(), refusals.getFirst().why()));
+    }
+  }
+
+  /** Checks that a schedule may start the runbook on this target. */
+  public void checkScheduled(PinnedRunbook runbook, Target target, TriggerStart start) {
+    String id = runbook.definition().id();
+    Mode mode = modeOf(start);
+    Allowances.of(configuration).check(scheduler(id), Verb.ofMode(mode.word()), id, target);
+    checkSystems(runbook, target, mode);
+  }
+
+  /** Checks that the schedule names a time that is still to come. */
+  public static void checkComes(Schedule schedule, Instant now) {
+    if (ScheduleTimes.of(schedule).next(now).isEmpty()) {
+      throw new RunbookException(
+          RunbookError.VALUE_OUT_OF_BOUNDS, Text.of("schedule.never", schedule.cron()));
+    }
+  }
+
+  /** The requester of a runbook's scheduled runs. */
+  public static Person scheduler(String runbook) {
+    return new Person("schedule:" + runbook, List.of());
+  }
+
+  public static Mode modeOf(TriggerStart start) {
+    return start == TriggerStart.EXECUTE ? Mode.EXECUTE : Mode.DIAGNOSE;
+  }
+}
