@@ -177,8 +177,9 @@ public final class PermissionsCommand extends LibraryCommand {
     return output == Output.json ? Json.write(lines.byRunner()) + "\n" : lines.yaml();
   }
 
-  private String list(Collection<CheckedRunbook> wanted) {
-    List<PinnedRunbook> pinned = pinned(wanted);
+  /** The lines of the format {@code list}, in English. */
+  public static SortedSet<String> needs(
+      Collection<CheckedRunbook> wanted, Optional<TasukiConfiguration> configuration) {
     SortedSet<String> needs =
         new TreeSet<>(
             calls(wanted).stream()
@@ -186,7 +187,14 @@ public final class PermissionsCommand extends LibraryCommand {
                 .flatMap(PermissionsCommand::withFurther)
                 .map(PermissionsCommand::written)
                 .toList());
-    configuration().ifPresent(file -> needs.addAll(RunnerPermissions.of(file, pinned).lines()));
+    configuration.ifPresent(
+        file -> needs.addAll(RunnerPermissions.of(file, pinned(wanted)).lines()));
+    return needs;
+  }
+
+  private String list(Collection<CheckedRunbook> wanted) {
+    List<PinnedRunbook> pinned = pinned(wanted);
+    SortedSet<String> needs = needs(wanted, configuration());
     if (output == Output.json) {
       return Json.write(needs) + "\n";
     }

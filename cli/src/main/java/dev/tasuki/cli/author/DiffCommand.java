@@ -5,6 +5,8 @@ import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.Output;
 import dev.tasuki.cli.customise.CopyDifferences;
+import dev.tasuki.cli.meaning.ChangeReport;
+import dev.tasuki.cli.meaning.RevisionComparison;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.copy.Origin;
 import dev.tasuki.runbook.format.Differences;
@@ -27,10 +29,15 @@ import picocli.CommandLine.Parameters;
     name = "diff",
     description = {
       "Compares two runbooks. Exits with 1 if their meaning differs.",
-      "With one copy of a shipped runbook, shows your changes and the shipped ones apart. Exits with 1 if the shipped one has changed."
+      "With one copy of a shipped runbook, shows your changes and the shipped ones apart. Exits with 1 if the shipped one has changed.",
+      "With --base, reports what has changed in meaning since a Git revision. Exits with 1 if anything has, and with 2 if it cannot compare."
     })
 public final class DiffCommand extends LibraryCommand {
-  @Parameters(index = "0", paramLabel = "A", description = "A file, or the id of a runbook.")
+  @Parameters(
+      index = "0",
+      arity = "0..1",
+      paramLabel = "A",
+      description = "A file, or the id of a runbook. With --base, a folder.")
   String before = "";
 
   @Parameters(
@@ -45,8 +52,24 @@ public final class DiffCommand extends LibraryCommand {
       description = "Records that the copy A has taken over the changes of this release.")
   boolean merged;
 
+  @Option(
+      names = "--base",
+      paramLabel = "REVISION",
+      description =
+          "Compares all runbooks and tasuki.yml at this Git revision with the working tree.")
+  Optional<String> base = Optional.empty();
+
+  @Option(names = "--markdown", description = "With --base, prints the report as Markdown.")
+  boolean markdown;
+
   @Override
   public ExitCode execute() throws IOException {
+    if (base.isPresent()) {
+      return since(base.get());
+    }
+    if (before.isEmpty() || markdown) {
+      throw wrongUsage("meaning.usage");
+    }
     if (after.isEmpty()) {
       return withOrigin();
     }
@@ -64,6 +87,29 @@ public final class DiffCommand extends LibraryCommand {
       differences.forEach(difference -> terminal().print(difference.text() + "\n"));
     }
     return differences.isEmpty() ? ExitCode.DONE : ExitCode.NO;
+  }
+
+  private ExitCode since(String revision) throws IOException {
+    if (after.isPresent() || merged || (markdown && output == Output.json)) {
+      throw wrongUsage("meaning.usage");
+    }
+    Optional<Path> folder = Optional.of(before).filter(name -> !name.isEmpty()).map(Path::of);
+    if (folder.isPresent() && !Files.isDirectory(folder.get())) {
+      throw wrongUsage("meaning.no-folder", before);
+    }
+    Optional<Path> own =
+        folder
+            .map(it -> it.resolve("tasuki.yml"))
+            .filter(file -> config == null && Files.exists(file));
+    ChangeReport report =
+        new RevisionComparison(this, own.or(this::configurationFile), folder).with(revision);
+    // Terminal.print would rewrite the name of the command in what the report quotes.
+    terminal()
+        .out()
+        .print(
+            output == Output.json ? report.json() : markdown ? report.markdown() : report.text());
+    terminal().out().flush();
+    return report.isEmpty() ? ExitCode.DONE : ExitCode.NO;
   }
 
   private ExitCode withOrigin() throws IOException {

@@ -1,5 +1,6 @@
 package dev.tasuki.runbook.format;
 
+import com.google.common.base.Strings;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.ShortText;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** What differs in meaning between two runbooks, by the paths of what differs, not by lines. */
 public final class Differences {
   private static final int LONGEST = 200;
+  private static final int LEAD = 60;
 
   private final List<Difference> found = new ArrayList<>();
 
@@ -55,6 +57,32 @@ public final class Differences {
     return List.copyOf(differences.found);
   }
 
+  /** The differences between any two trees of maps, lists and values. */
+  public static List<Difference> betweenTrees(Object before, Object after) {
+    Differences differences = new Differences();
+    differences.values("", before, after);
+    return List.copyOf(differences.found);
+  }
+
+  /** Each value of a tree that is new as a whole. */
+  public static List<Difference> ofNew(Map<String, Object> tree) {
+    return betweenTrees(withoutValues(tree), tree);
+  }
+
+  private static Map<String, Object> withoutValues(Map<?, ?> tree) {
+    Map<String, Object> maps = new LinkedHashMap<>();
+    strings(tree)
+        .forEach(
+            (key, value) -> {
+              if (value instanceof Map<?, ?> inner) {
+                maps.put(key, withoutValues(inner));
+              } else if (value.equals(List.of())) {
+                maps.put(key, value);
+              }
+            });
+    return maps;
+  }
+
   private void values(String path, Object before, Object after) {
     if (before.equals(after)) {
       return;
@@ -64,8 +92,19 @@ public final class Differences {
     } else if (before instanceof List<?> a && after instanceof List<?> b) {
       lists(path, a, b);
     } else {
-      found.add(new Difference(path, Optional.of(shown(before)), Optional.of(shown(after))));
+      found.add(changed(path, written(before), written(after)));
     }
+  }
+
+  /** Long values are shown from near their first difference, which a cut would otherwise hide. */
+  private static Difference changed(String path, String before, String after) {
+    int same = Strings.commonPrefix(before, after).length();
+    int from = same < LONGEST - LEAD ? 0 : before.offsetByCodePoints(same, -LEAD / 2);
+    String cut = from == 0 ? "" : "…";
+    return new Difference(
+        path,
+        Optional.of(ShortText.of(cut + before.substring(from), LONGEST)),
+        Optional.of(ShortText.of(cut + after.substring(from), LONGEST)));
   }
 
   private void maps(String path, Map<String, Object> a, Map<String, Object> b) {
@@ -152,7 +191,10 @@ public final class Differences {
   }
 
   private static String shown(Object value) {
-    String text = value instanceof String word ? "\"" + word + "\"" : Json.write(value);
-    return ShortText.of(text, LONGEST);
+    return ShortText.of(written(value), LONGEST);
+  }
+
+  private static String written(Object value) {
+    return value instanceof String word ? "\"" + word + "\"" : Json.write(value);
   }
 }

@@ -91,7 +91,7 @@ public final class ShippedFiles {
   }
 
   /** The runbook, block or guard of this id. */
-  static Optional<SourceText> definition(String id) {
+  public static Optional<SourceText> definition(String id) {
     return INDEX.stream()
         .filter(file -> file.id().equals(id) && file.ending().equals(".yaml"))
         .findFirst()

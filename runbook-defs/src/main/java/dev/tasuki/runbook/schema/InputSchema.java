@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 /** The actions of the catalogue and their inputs. */
 final class InputSchema {
-  private static final String PARAMETER = "^\\$\\{ *params\\.[A-Za-z0-9]+ *}$";
+  private static final String PARAMETER = "^\\$\\{ *params\\.[A-Za-z0-9]+ *\\}$";
 
   private InputSchema() {}
 

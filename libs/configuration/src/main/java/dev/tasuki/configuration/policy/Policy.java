@@ -27,4 +27,13 @@ public record Policy(
   public Policy(List<GateRule> gates, List<Allowance> may, Optional<BreakGlass> breakGlass) {
     this(gates, may, breakGlass, Optional.empty(), false);
   }
+
+  /** The rule that decides a gate outside incidents; empty if nobody may pass it. */
+  public Optional<GateRule> gateRule(String risk, String environment) {
+    return gates.stream()
+        .filter(rule -> rule.severities().isEmpty())
+        .filter(rule -> rule.risks().isEmpty() || rule.risks().contains(risk))
+        .filter(rule -> rule.environments().isEmpty() || rule.environments().contains(environment))
+        .findFirst();
+  }
 }

@@ -128,6 +128,7 @@ final class Bundles {
           "gap",
           "incidents",
           "log",
+          "meaning",
           "notices",
           "planned",
           "problem",

@@ -105,11 +105,7 @@ public final class GatesPassable implements Rule {
   }
 
   private Optional<GateRule> rule(Risk risk, String environment) {
-    return configuration.policy().gates().stream()
-        .filter(rule -> rule.severities().isEmpty())
-        .filter(rule -> rule.risks().isEmpty() || rule.risks().contains(risk.word()))
-        .filter(rule -> rule.environments().isEmpty() || rule.environments().contains(environment))
-        .findFirst();
+    return configuration.policy().gateRule(risk.word(), environment);
   }
 
   private List<Somewhere> targets(TargetKind kind) {

@@ -1,0 +1,2 @@
+set -eu
+find "/var/$AREA" -mtime "+$DAYS" -delete

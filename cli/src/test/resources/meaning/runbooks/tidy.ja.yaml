@@ -1,0 +1,3 @@
+texts: ja
+title: 片付ける
+work.gate: 片付けますか？
