@@ -1,18 +1,20 @@
 package dev.tasuki.cli.repository;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.BeforeEach;
+
 import dev.tasuki.cli.CommandRun;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.nio.file.Files;
-import java.io.IOException;
 import dev.tasuki.values.json.Json;
-import java.util.Map;
-import org.junit.jupiter.params.ParameterizedTest;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 /** Creates a repository, edits it, and checks it as its CI does. */
 final class RepositoryTest {
   private static final String FOLLOWED =
@@ -48,8 +50,10 @@ final class RepositoryTest {
 
     CommandRun check = check("--annotate", "--report", report.toString());
 
-    assertThat(check.out).containsPattern("(?m)^::error file=runbooks/free-disk.yaml,line=17,col=13,title=TSK\\d+::.*script.rn.*%0A.*script.run");
-    assertThat(Json.mapper().readTree(report.toFile()).at("/0/location"))
+    assertThat(check.out)
+        .containsPattern(
+            "(?m)^::error file=runbooks/free-disk.yaml,line=17,col=13,title=TSK\\d+::.*script.rn.*%0A.*script.run");
+    assertThat(Json.mapper().readTree(report.toFile()).at("/1/location"))
         .hasToString("{\"lines\":{\"begin\":17},\"path\":\"runbooks/free-disk.yaml\"}");
   }
 
@@ -62,10 +66,12 @@ final class RepositoryTest {
           0 3 * * *  | execute  | a   | staging | schedule:nightly
           0 3 30 2 * | diagnose | a   | staging | never comes
           0 3 * * *  | diagnose | a   | prod    | no cluster "prod"
-          0 3 * * *  | diagnose | ${'A' + ' B'} | staging | "name"
+          0 3 * * *  | diagnose | ${'A' + ' B'} | staging | expected a name
           """)
-  void aScheduleThatTheServerWouldRefuseFailsTheCheck(String cron, String start, String name, String target, String said) throws IOException {
-    Files.writeString(folder.resolve("runbooks/nightly.yaml"),
+  void aScheduleThatTheServerWouldRefuseFailsTheCheck(
+      String cron, String start, String name, String target, String said) throws IOException {
+    Files.writeString(
+        folder.resolve("runbooks/nightly.yaml"),
         """
         runbook: nightly
         title: Look at a node
@@ -74,8 +80,9 @@ final class RepositoryTest {
         target: cluster
         parameters: { name: { type: name } }
         triggers: [{ source: schedule, cron: "%s", zone: UTC, start: %s, with: { name: "%s" }, target: %s }]
-        steps: [{ action: kubernetes.get, with: { kind: Node, name: "${params.name}" } }]
-        """.formatted(cron, start, name, target));
+        steps: [{ evidence: The node, action: kubernetes.get, with: { kind: Node, name: "${params.name}" } }]
+        """
+            .formatted(cron, start, name, target));
 
     CommandRun check = check();
 
@@ -98,11 +105,14 @@ final class RepositoryTest {
   }
 
   private CommandRun check(String... more) {
-    return CommandRun.of(Map.of("GITHUB_WORKSPACE", folder.toString()),
-        Stream.concat(Stream.of("check", "--config", folder + "/tasuki.yml"), Stream.of(more)).toArray(String[]::new));
+    return CommandRun.of(
+        Map.of("GITHUB_WORKSPACE", folder.toString()),
+        Stream.concat(Stream.of("check", "--config", folder + "/tasuki.yml"), Stream.of(more))
+            .toArray(String[]::new));
   }
 
   private void edit(String file, String from, String to) throws IOException {
-    Files.writeString(folder.resolve(file), Files.readString(folder.resolve(file)).replace(from, to));
+    Files.writeString(
+        folder.resolve(file), Files.readString(folder.resolve(file)).replace(from, to));
   }
 }

@@ -1,28 +1,30 @@
 package dev.tasuki.e2e.repository;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import dev.tasuki.runbook.check.CheckedRunbook;
-import java.util.stream.Collectors;
-import dev.tasuki.configuration.ConfigurationReader;
-import java.nio.file.Files;
-import java.io.IOException;
-import dev.tasuki.values.json.Json;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.runbook.library.Library;
-import java.util.List;
-import dev.tasuki.record.Mode;
-import java.util.Optional;
-import java.nio.file.Path;
-import java.util.Set;
-import java.util.stream.Stream;
+import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.TasukiConfiguration;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import dev.tasuki.e2e.Cli;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.Mode;
+import dev.tasuki.runbook.check.CheckedRunbook;
+import dev.tasuki.runbook.library.Library;
 import dev.tasuki.starter.run.ConfiguredTargets;
+import dev.tasuki.values.json.Json;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 /** Gives the same files to {@code tasuki check} and to the starter's code. No secret exists. */
 final class CheckAgreesWithServerIT {
   private static final String SETTINGS =
@@ -81,13 +83,15 @@ final class CheckAgreesWithServerIT {
   }
 
   private Set<String> refusedByStarter(Path settings) throws IOException {
-    TasukiConfiguration configuration = ConfigurationReader.read(settings, new TreeMap<>()).configuration().orElseThrow();
+    TasukiConfiguration configuration =
+        ConfigurationReader.read(settings, new TreeMap<>()).configuration().orElseThrow();
     Library library = Library.load(configuration);
     ConfiguredTargets targets = new ConfiguredTargets(configuration);
     try (Stream<Path> files = Files.list(folder.resolve("runbooks"))) {
       return files
           .map(file -> String.valueOf(file.getFileName()).replace(".yaml", ""))
-          .filter(id -> library.find(id).filter(runbook -> startsSomewhere(runbook, targets)).isEmpty())
+          .filter(
+              id -> library.find(id).filter(runbook -> startsSomewhere(runbook, targets)).isEmpty())
           .collect(Collectors.toSet());
     }
   }
@@ -97,7 +101,8 @@ final class CheckAgreesWithServerIT {
         .anyMatch(name -> starts(runbook, targets, name));
   }
 
-  private static boolean starts(CheckedRunbook runbook, ConfiguredTargets targets, Optional<String> name) {
+  private static boolean starts(
+      CheckedRunbook runbook, ConfiguredTargets targets, Optional<String> name) {
     try {
       targets.checkSystems(runbook.pin(), targets.choose(runbook.definition(), name), Mode.EXECUTE);
       return true;
@@ -109,6 +114,7 @@ final class CheckAgreesWithServerIT {
   private void runbook(String id, String target, String step) throws IOException {
     Files.writeString(
         Files.createDirectories(folder.resolve("runbooks")).resolve(id + ".yaml"),
-        "runbook: %s\ntitle: A sample\ncategory: pod\nowner: '@sre'\ntarget: %s\nsteps: [{ id: one, %s }]\n".formatted(id, target, step));
+        "runbook: %s\ntitle: A sample\ncategory: pod\nowner: '@sre'\ntarget: %s\nsteps: [{ id: one, %s }]\n"
+            .formatted(id, target, step));
   }
 }

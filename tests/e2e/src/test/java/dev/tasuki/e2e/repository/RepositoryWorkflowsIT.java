@@ -1,27 +1,30 @@
 package dev.tasuki.e2e.repository;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.BeforeAll;
-import java.util.stream.Collectors;
-import java.nio.file.Files;
-import java.io.IOException;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import java.util.Map;
-import java.nio.file.Path;
-import dev.tasuki.sandbox.process.ProgramOutput;
 import dev.tasuki.configuration.installation.Release;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import dev.tasuki.e2e.Cli;
-import dev.tasuki.e2e.documents.MarkdownPage;
 import dev.tasuki.e2e.documents.OtherPrograms;
 import dev.tasuki.e2e.documents.ShownConfiguration;
 import dev.tasuki.harness.TestTools;
+import dev.tasuki.sandbox.process.ProgramOutput;
+import dev.tasuki.testing.MarkdownPage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 /** Runs the commands of both workflows of a new repository, with the release archive and Git. */
 final class RepositoryWorkflowsIT {
-  private static final Path ARCHIVE = MarkdownPage.CHECKOUT.resolve("dist/target/tasuki-" + Release.VERSION + ".tar.gz");
+  private static final Path ARCHIVE =
+      MarkdownPage.CHECKOUT.resolve("dist/target/tasuki-" + Release.VERSION + ".tar.gz");
   private static final String GITHUB = ".github/workflows/runbooks.yml";
 
   @TempDir static Path folder;
@@ -29,28 +32,39 @@ final class RepositoryWorkflowsIT {
   /** The last commit widens a parameter. */
   @BeforeAll
   static void createAndCommit() throws IOException {
-    var _ = shell("""
+    var _ =
+        shell(
+                """
             '%s' new --repository .
             cp ci/install-tasuki.sh ../as-created.sh
             sed -i "s|^url=.*|url='%s'|; s|^sha256=.*|sha256=$(sha256sum <'%s' | cut -c 1-64)|" ci/install-tasuki.sh
             git init -q -b main && git config user.name Test && git config user.email test@example.com
             git add -A && git commit -q -m Begin
             sed -i 's/min: 3/min: 0/' runbooks/free-disk.yaml && git commit -q -a -m Widen
-            """.formatted(Cli.program(folder), ARCHIVE.toUri(), ARCHIVE)).ofSuccess();
+            """
+                    .formatted(Cli.program(folder), ARCHIVE.toUri(), ARCHIVE))
+            .ofSuccess();
   }
 
   @Test
   void theGitHubWorkflowPassesAndShowsTheChangesInItsSummary() throws IOException {
-    StringBuilder job = new StringBuilder("export RUNNER_TEMP=$PWD/.. GITHUB_PATH=../path GITHUB_STEP_SUMMARY=../summary\n");
+    StringBuilder job =
+        new StringBuilder(
+            "export RUNNER_TEMP=$PWD/.. GITHUB_PATH=../path GITHUB_STEP_SUMMARY=../summary\n");
     for (JsonNode step : workflow(GITHUB).at("/jobs/runbooks/steps")) {
       if (step.has("run")) {
-        job.append("bash -e -c '%s'\nPATH=$(cat ../path):$PATH\n".formatted(step.get("run").asText()));
+        job.append(
+            "bash -e -c '%s'\nPATH=$(cat ../path):$PATH\n".formatted(step.get("run").asText()));
       }
     }
-    job.append("tasuki new --repository ../second && diff ../second/runbook.schema.json <(tasuki schema)\n");
+    job.append(
+        "tasuki new --repository ../second && diff ../second/runbook.schema.json <(tasuki schema)\n");
 
-    assertThat(shell(job.toString()).ofSuccess()).contains("no problems", "all passed", "already formatted");
-    assertThat(folder.resolve("summary")).content().contains("### Parameters and limits", "min: 3 → 0");
+    assertThat(shell(job.toString()).ofSuccess())
+        .contains("no problems", "all passed", "already formatted");
+    assertThat(folder.resolve("summary"))
+        .content()
+        .contains("### Parameters and limits", "min: 3 → 0");
     assertThat(repository().resolve("reports/junit")).isDirectoryContaining("glob:**.xml");
     assertThat(shell("git status --porcelain").ofSuccess()).isEmpty();
   }
@@ -64,21 +78,30 @@ final class RepositoryWorkflowsIT {
             .map(JsonNode::asText)
             .collect(Collectors.joining("\n"));
 
-    var _ = shell("""
+    var _ =
+        shell(
+                """
             git clone -q . ../gitlab && cd ../gitlab
             export CI_PROJECT_DIR=$PWD CI_MERGE_REQUEST_DIFF_BASE_SHA=$(git rev-parse HEAD^)
-            """ + jobs).ofSuccess();
+            """
+                    + jobs)
+            .ofSuccess();
 
     Path clone = folder.resolve("gitlab");
-    assertThat(clone.resolve(pipeline.at("/changes/artifacts/paths/0").asText())).content().contains("min: 3 → 0");
-    assertThat(clone.resolve(pipeline.at("/check/artifacts/reports/codequality").asText())).hasContent("[]");
+    assertThat(clone.resolve(pipeline.at("/changes/artifacts/paths/0").asText()))
+        .content()
+        .contains("min: 3 → 0");
+    assertThat(clone.resolve(pipeline.at("/check/artifacts/reports/codequality").asText()))
+        .hasContent("[]");
     assertThat(clone.resolve("reports/junit")).isDirectoryContaining("glob:**.xml");
   }
 
   @Test
   void nothingIsInstalledWithoutAnAddressOrWithAnotherChecksum() throws IOException {
     ProgramOutput unset = shell("sh ../as-created.sh ../nothing");
-    ProgramOutput other = shell("sed \"s|^url=.*|url=file://$PWD/README.md|\" ci/install-tasuki.sh | sh -s ../nothing");
+    ProgramOutput other =
+        shell(
+            "sed \"s|^url=.*|url=file://$PWD/README.md|\" ci/install-tasuki.sh | sh -s ../nothing");
 
     assertThat(unset.text()).contains("Set url and sha256");
     assertThat(other.text()).contains("The download has the checksum");
@@ -88,7 +111,9 @@ final class RepositoryWorkflowsIT {
 
   @Test
   void actionlintAcceptsTheWorkflow() throws IOException {
-    assertThat(shell("'" + OtherPrograms.fetch(TestTools::fetchActionlint) + "' -shellcheck= " + GITHUB))
+    assertThat(
+            shell(
+                "'" + OtherPrograms.fetch(TestTools::fetchActionlint) + "' -shellcheck= " + GITHUB))
         .isEqualTo(new ProgramOutput(0, ""));
   }
 
@@ -101,13 +126,17 @@ final class RepositoryWorkflowsIT {
   }
 
   private static ProgramOutput shell(String commands) throws IOException {
-    ProcessBuilder shell = new ProcessBuilder("bash", "-e", "-c", commands).directory(repository().toFile());
-    shell.environment().putAll(Map.of(
-        "JAVA_HOME", System.getProperty("java.home"),
-        "JAVA_OPTS", "-XX:TieredStopAtLevel=1",
-        "XDG_CACHE_HOME", folder.resolve("cache").toString(),
-        "TMPDIR", folder.toString(),
-        "LC_ALL", "C.UTF-8"));
+    ProcessBuilder shell =
+        new ProcessBuilder("bash", "-e", "-c", commands).directory(repository().toFile());
+    shell
+        .environment()
+        .putAll(
+            Map.of(
+                "JAVA_HOME", System.getProperty("java.home"),
+                "JAVA_OPTS", "-XX:TieredStopAtLevel=1",
+                "XDG_CACHE_HOME", folder.resolve("cache").toString(),
+                "TMPDIR", folder.toString(),
+                "LC_ALL", "C.UTF-8"));
     return ProgramOutput.of(shell);
   }
 }
