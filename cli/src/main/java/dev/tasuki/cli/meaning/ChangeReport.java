@@ -25,13 +25,13 @@ public final class ChangeReport {
 
   private final String base;
   private final Optional<String> commit;
-  private final List<Change> changes;
+  private final List<MeaningChange> changes;
   private final Locale language;
 
-  ChangeReport(String base, Optional<String> commit, List<Change> changes, Locale language) {
+  ChangeReport(String base, Optional<String> commit, List<MeaningChange> changes, Locale language) {
     this.base = base;
     this.commit = commit;
-    this.changes = changes.stream().sorted(Comparator.comparing(Change::kind)).toList();
+    this.changes = changes.stream().sorted(Comparator.comparing(MeaningChange::kind)).toList();
     this.language = language;
   }
 
@@ -42,7 +42,7 @@ public final class ChangeReport {
   public String text() {
     StringBuilder text = new StringBuilder(TerminalText.line(summary())).append('\n');
     for (int i = 0; i < changes.size(); i++) {
-      Change change = changes.get(i);
+      MeaningChange change = changes.get(i);
       if (beginsKind(i)) {
         text.append('\n').append(change.kind().heading().in(language)).append('\n');
       }
@@ -62,7 +62,7 @@ public final class ChangeReport {
             + Text.of("meaning.more.changes", changes.size() - i).in(language)
             + "\n";
       }
-      Change change = changes.get(i);
+      MeaningChange change = changes.get(i);
       if (beginsKind(i)) {
         text.append("\n### ").append(change.kind().heading().in(language)).append("\n\n");
       }
@@ -79,7 +79,7 @@ public final class ChangeReport {
     return Json.write(report) + "\n";
   }
 
-  private Map<String, Object> tree(Change change) {
+  private Map<String, Object> tree(MeaningChange change) {
     return Map.of(
         "kind", change.kind().word(),
         "runbook", change.runbook(),
@@ -105,7 +105,7 @@ public final class ChangeReport {
     return index == 0 || changes.get(index - 1).kind() != changes.get(index).kind();
   }
 
-  private String place(Change change) {
+  private String place(MeaningChange change) {
     String runbook = change.runbook();
     if (runbook.isEmpty()) {
       runbook = change.kind() == ChangeKind.NOT_COMPARED ? base : "tasuki.yml";
@@ -116,7 +116,7 @@ public final class ChangeReport {
             + (change.targets().isEmpty() ? "" : " (" + String.join(", ", change.targets()) + ")"));
   }
 
-  private String message(Change change) {
+  private String message(MeaningChange change) {
     return TerminalText.line(change.message().in(language));
   }
 

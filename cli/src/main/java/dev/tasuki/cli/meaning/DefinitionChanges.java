@@ -34,7 +34,7 @@ record DefinitionChanges(String path, Findings findings) {
           ChangeKind.SAFEGUARD,
           path,
           Text.of("meaning.premise.removed"),
-          Lines.changed("", premises(old), premises(now)));
+          DiffLines.changed("", premises(old), premises(now)));
       findings.explain(old, "premise");
     }
     if (now.maxDuration().compareTo(old.maxDuration()) > 0) {
@@ -67,7 +67,7 @@ record DefinitionChanges(String path, Findings findings) {
           ChangeKind.TRIGGER,
           path,
           Text.of("meaning.trigger.executes"),
-          Lines.changed(
+          DiffLines.changed(
               "", old.stream().map(Json::write).toList(), now.stream().map(Json::write).toList()));
     }
     return executes;

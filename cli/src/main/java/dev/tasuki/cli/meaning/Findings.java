@@ -12,7 +12,7 @@ import java.util.Set;
 /** Collects the changes of one runbook, and remembers which differences they account for. */
 final class Findings {
   private final String runbook;
-  private final Set<Change> changes = new LinkedHashSet<>();
+  private final Set<MeaningChange> changes = new LinkedHashSet<>();
   private final Map<Object, List<String>> explained = new IdentityHashMap<>();
 
   Findings(String runbook) {
@@ -24,7 +24,7 @@ final class Findings {
   }
 
   void add(ChangeKind kind, String step, Text message, List<String> details) {
-    changes.add(new Change(kind, runbook, step, List.of(), message, details));
+    changes.add(new MeaningChange(kind, runbook, step, List.of(), message, details));
   }
 
   /** Notes that an entry shows what happened to this key of a step or definition of the base. */
@@ -45,7 +45,7 @@ final class Findings {
     return path.equals(key) || path.startsWith(key + ".") || path.startsWith(key + "/");
   }
 
-  List<Change> changes() {
+  List<MeaningChange> changes() {
     return List.copyOf(changes);
   }
 }

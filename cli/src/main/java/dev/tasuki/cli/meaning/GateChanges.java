@@ -79,7 +79,7 @@ record GateChanges(Body before, Body after, Findings findings) {
           ChangeKind.GATE,
           path,
           Text.of("meaning.gate.condition"),
-          Lines.changed("when: ", Body.conditions(old), Body.conditions(now)));
+          DiffLines.changed("when: ", Body.conditions(old), Body.conditions(now)));
       findings.explain(old, "when");
     }
     if (gate(now).onDenied() == OnDenied.CONTINUE && gate(old).onDenied() != OnDenied.CONTINUE) {

@@ -18,10 +18,10 @@ import java.util.stream.Stream;
 
 /** Compares all runbooks of two versions, on each target that has settings of its own. */
 record LibraryChanges(Version before, Version after, Locale language) {
-  List<Change> changes() {
+  List<MeaningChange> changes() {
     SortedSet<String> ids = new TreeSet<>(before.library().runbooks().keySet());
     ids.addAll(after.library().runbooks().keySet());
-    List<Change> changes = new ArrayList<>();
+    List<MeaningChange> changes = new ArrayList<>();
     for (String id : ids) {
       Optional<CheckedRunbook> old = before.library().find(id);
       Optional<CheckedRunbook> now = after.library().find(id);
@@ -32,7 +32,7 @@ record LibraryChanges(Version before, Version after, Locale language) {
     replaced.removeAll(before.replacedIds());
     for (String id : replaced) {
       changes.add(
-          new Change(
+          new MeaningChange(
               ChangeKind.RUNBOOK,
               id,
               "",
@@ -43,7 +43,7 @@ record LibraryChanges(Version before, Version after, Locale language) {
     return changes;
   }
 
-  private List<Change> presence(
+  private List<MeaningChange> presence(
       String id, Optional<CheckedRunbook> old, Optional<CheckedRunbook> now) {
     Findings findings = new Findings(id);
     if (now.isEmpty()) {
@@ -63,8 +63,8 @@ record LibraryChanges(Version before, Version after, Locale language) {
   }
 
   /** A change that only the settings of some targets bring names those targets. */
-  private List<Change> onEachTarget(Optional<CheckedRunbook> old, CheckedRunbook now) {
-    List<Change> everywhere = compare(old, now, Target.none());
+  private List<MeaningChange> onEachTarget(Optional<CheckedRunbook> old, CheckedRunbook now) {
+    List<MeaningChange> everywhere = compare(old, now, Target.none());
     boolean varies =
         Stream.concat(old.stream(), Stream.of(now))
             .anyMatch(
@@ -72,7 +72,7 @@ record LibraryChanges(Version before, Version after, Locale language) {
     if (!varies) {
       return everywhere;
     }
-    Map<Change, List<String>> targets = new LinkedHashMap<>();
+    Map<MeaningChange, List<String>> targets = new LinkedHashMap<>();
     for (Target target : after.targets()) {
       Target was =
           before.targets().stream()
@@ -87,12 +87,13 @@ record LibraryChanges(Version before, Version after, Locale language) {
                     targets.computeIfAbsent(change, _ -> new ArrayList<>()).add(target.name()));
       }
     }
-    List<Change> all = new ArrayList<>(everywhere);
+    List<MeaningChange> all = new ArrayList<>(everywhere);
     targets.forEach((change, names) -> all.add(change.on(names)));
     return all;
   }
 
-  private List<Change> compare(Optional<CheckedRunbook> old, CheckedRunbook now, Target target) {
+  private List<MeaningChange> compare(
+      Optional<CheckedRunbook> old, CheckedRunbook now, Target target) {
     Findings findings = new Findings(now.definition().id());
     RunbookChanges changes = new RunbookChanges(target, findings);
     if (old.isEmpty()) {
@@ -113,7 +114,7 @@ record LibraryChanges(Version before, Version after, Locale language) {
           ChangeKind.RIGHT,
           "",
           Text.of("meaning.rights"),
-          Lines.changed("", List.of(), List.copyOf(rights)));
+          DiffLines.changed("", List.of(), List.copyOf(rights)));
     }
     return findings.changes();
   }

@@ -23,7 +23,7 @@ record ParameterChanges(String path, Findings findings) {
                     ChangeKind.BOUND,
                     path,
                     Text.of("meaning.parameter.widened", now.name()),
-                    Lines.ofTrees(Json.tree(old), Json.tree(now)));
+                    DiffLines.ofTrees(Json.tree(old), Json.tree(now)));
                 findings.explain(owner, "parameters/" + old.name());
               });
     }
@@ -52,7 +52,7 @@ record ParameterChanges(String path, Findings findings) {
           ChangeKind.BOUND,
           path,
           Text.of("meaning.limit.widened", now.name()),
-          Lines.ofTrees(Json.tree(old.declared()), Json.tree(now.declared())));
+          DiffLines.ofTrees(Json.tree(old.declared()), Json.tree(now.declared())));
     }
   }
 

@@ -34,7 +34,7 @@ public record RevisionComparison(
       Path root = base.root();
       Optional<String> commit = base.checkOut(revision);
       Version after = workingTree(new TreeFiles(command, root, root), loaded);
-      List<Change> changes = new ArrayList<>();
+      List<MeaningChange> changes = new ArrayList<>();
       Version before = base(new TreeFiles(command, root, base.tree()), loaded, changes);
       changes.addAll(new LibraryChanges(before, after, command.language()).changes());
       changes.addAll(SettingChanges.between(before, after));
@@ -72,19 +72,21 @@ public record RevisionComparison(
   }
 
   /** Adds to the changes whatever keeps the base from being compared in full. */
-  private Version base(TreeFiles tree, Optional<Loaded> present, List<Change> changes)
+  private Version base(TreeFiles tree, Optional<Loaded> present, List<MeaningChange> changes)
       throws IOException {
     Optional<Loaded> loaded = present;
     Optional<Path> file = settings.isEmpty() ? Optional.empty() : tree.counterpart(settings.get());
     if (file.isPresent() && !Files.exists(file.get())) {
-      changes.add(Change.general(ChangeKind.SETTING, Text.of("meaning.setting.new"), List.of()));
+      changes.add(
+          MeaningChange.general(ChangeKind.SETTING, Text.of("meaning.setting.new"), List.of()));
     } else if (file.isPresent()) {
       Loaded earlier = read(file.get());
       if (earlier.configuration().isPresent()) {
         loaded = Optional.of(earlier);
+        tree.lendPlugins(earlier.configuration().get());
       } else {
         changes.add(
-            Change.general(
+            MeaningChange.general(
                 ChangeKind.NOT_COMPARED,
                 Text.of("meaning.base.settings"),
                 lines(earlier.problems(), tree)));
@@ -107,7 +109,7 @@ public record RevisionComparison(
             .toList();
     if (!errors.isEmpty()) {
       changes.add(
-          Change.general(
+          MeaningChange.general(
               ChangeKind.NOT_COMPARED, Text.of("meaning.base.errors"), lines(errors, tree)));
     }
     return version;

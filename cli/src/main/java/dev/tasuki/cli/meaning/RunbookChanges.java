@@ -34,7 +34,7 @@ record RunbookChanges(Target target, Findings findings) {
     compareDefinitions("", Optional.of(before), after);
     compareChildren(Optional.of(before), after);
     compareContracts(before, after);
-    List<String> differences = Lines.ofTrees(tree(before), tree(after));
+    List<String> differences = DiffLines.ofTrees(tree(before), tree(after));
     if (findings.changes().isEmpty() && !differences.isEmpty()) {
       findings.add(ChangeKind.CHANGED, "", Text.of("meaning.changed"), differences);
     }
@@ -88,7 +88,7 @@ record RunbookChanges(Target target, Findings findings) {
             (name, facts) -> {
               ActionFacts old = before.actions().getOrDefault(name, facts);
               if (!old.equals(facts)) {
-                List<String> lines = Lines.ofTrees(Json.tree(old), Json.tree(facts));
+                List<String> lines = DiffLines.ofTrees(Json.tree(old), Json.tree(facts));
                 if (!lines.isEmpty()) {
                   findings.add(
                       facts.risk().changes() ? ChangeKind.STEP : ChangeKind.CHANGED,

@@ -39,7 +39,7 @@ record SafeguardChanges(Body before, Body after, Findings findings) {
             ChangeKind.SAFEGUARD,
             after.path(now),
             Text.of("meaning.verification.condition"),
-            Lines.changed("when: ", Body.conditions(old), Body.conditions(now)));
+            DiffLines.changed("when: ", Body.conditions(old), Body.conditions(now)));
         findings.explain(old, "when");
       }
     }
@@ -69,7 +69,7 @@ record SafeguardChanges(Body before, Body after, Findings findings) {
           ChangeKind.SAFEGUARD,
           after.path(now),
           message,
-          Lines.changed("", around(old, names), has));
+          DiffLines.changed("", around(old, names), has));
       old.outwards().stream()
           .filter(node -> !has.containsAll(names.apply(node.step().cover())))
           .filter(node -> names.apply(node.step().cover()).stream().noneMatch(has::contains))

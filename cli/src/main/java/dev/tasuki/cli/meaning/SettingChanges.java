@@ -20,18 +20,19 @@ import java.util.stream.Stream;
 final class SettingChanges {
   private SettingChanges() {}
 
-  static List<Change> between(Version before, Version after) {
-    List<Change> changes = new ArrayList<>();
+  static List<MeaningChange> between(Version before, Version after) {
+    List<MeaningChange> changes = new ArrayList<>();
     if (before.configuration().isPresent() && after.configuration().isPresent()) {
       changes.addAll(gates(before.configuration().get(), after));
     }
     SortedSet<String> sections = new TreeSet<>(before.settings().keySet());
     sections.addAll(after.settings().keySet());
     for (String section : sections) {
-      List<String> lines = Lines.ofTrees(section(before, section), section(after, section));
+      List<String> lines = DiffLines.ofTrees(section(before, section), section(after, section));
       if (!lines.isEmpty()) {
         changes.add(
-            Change.general(ChangeKind.SETTING, Text.of("meaning.setting.changed", section), lines));
+            MeaningChange.general(
+                ChangeKind.SETTING, Text.of("meaning.setting.changed", section), lines));
       }
     }
     return changes;
@@ -44,7 +45,7 @@ final class SettingChanges {
   }
 
   /** The policy says who passes the gates of all runbooks. */
-  private static List<Change> gates(TasukiConfiguration before, Version after) {
+  private static List<MeaningChange> gates(TasukiConfiguration before, Version after) {
     TasukiConfiguration now = after.configuration().orElseThrow();
     Map<List<String>, List<String>> weaker = new LinkedHashMap<>();
     for (Target target :
@@ -66,17 +67,17 @@ final class SettingChanges {
               || !from.members().containsAll(to.members())) {
             weaker
                 .computeIfAbsent(
-                    Lines.ofTrees(Json.tree(from), Json.tree(to)), _ -> new ArrayList<>())
+                    DiffLines.ofTrees(Json.tree(from), Json.tree(to)), _ -> new ArrayList<>())
                 .add(target.name());
           }
         }
       }
     }
-    List<Change> changes = new ArrayList<>();
+    List<MeaningChange> changes = new ArrayList<>();
     weaker.forEach(
         (lines, targets) ->
             changes.add(
-                Change.general(ChangeKind.GATE, Text.of("meaning.gate.policy"), lines)
+                MeaningChange.general(ChangeKind.GATE, Text.of("meaning.gate.policy"), lines)
                     .on(
                         targets.contains(Target.none().name())
                             ? List.of()

@@ -65,7 +65,7 @@ final class StepChanges {
           ChangeKind.BOUND,
           path,
           Text.of("meaning.loop.widened"),
-          Lines.ofTrees(bounds(was), bounds(is)));
+          DiffLines.ofTrees(bounds(was), bounds(is)));
       List.of("atMost", "max", "stopAfter").forEach(key -> findings.explain(old, key));
     }
     if (!target(old).equals(target(now)) && after.acts(now)) {
@@ -73,7 +73,7 @@ final class StepChanges {
           ChangeKind.TARGET,
           path,
           Text.of("meaning.target.step"),
-          Lines.changed("target: ", target(old), target(now)));
+          DiffLines.changed("target: ", target(old), target(now)));
     }
   }
 
@@ -99,7 +99,8 @@ final class StepChanges {
       return;
     }
     List<String> lines =
-        Lines.ofTexts(Body.script(old).map(text).orElse(""), text.apply(Body.script(now).get()));
+        DiffLines.ofTexts(
+            Body.script(old).map(text).orElse(""), text.apply(Body.script(now).get()));
     if (!lines.isEmpty()) {
       findings.add(ChangeKind.STEP, after.path(now), message, lines);
       findings.explain(old, "with." + input);
@@ -146,7 +147,7 @@ final class StepChanges {
         lines.add(one.text());
       }
     }
-    script.ifPresent(code -> lines.addAll(Lines.ofTexts("", code.script())));
+    script.ifPresent(code -> lines.addAll(DiffLines.ofTexts("", code.script())));
     return lines;
   }
 
@@ -187,7 +188,8 @@ final class StepChanges {
                 old, Differences.betweenTrees(Trees.own(old.step()), Trees.own(now.step()))));
     if ((old.step().head().named() || now.step().head().named())
         && !old.step().name().equals(now.step().name())) {
-      lines.addAll(Lines.changed("id: ", List.of(old.step().name()), List.of(now.step().name())));
+      lines.addAll(
+          DiffLines.changed("id: ", List.of(old.step().name()), List.of(now.step().name())));
     }
     if (!lines.isEmpty()) {
       findings.add(

@@ -9,6 +9,7 @@ import dev.tasuki.values.problem.Problems;
 import dev.tasuki.values.yaml.SourceText;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -64,6 +65,19 @@ record TreeFiles(TerminalCommand command, Path root, Path tree) {
       }
     }
     return RunbookFiles.of(List.copyOf(sources.values()), problems);
+  }
+
+  /** Jars are usually built or downloaded, so the base has only those of the working tree. */
+  void lendPlugins(TasukiConfiguration ofBase) throws IOException {
+    Optional<Path> missing =
+        ofBase
+            .ownActions()
+            .folder()
+            .filter(it -> it.startsWith(tree) && !Files.exists(it, LinkOption.NOFOLLOW_LINKS));
+    if (missing.isPresent()) {
+      Files.createDirectories(missing.get().resolveSibling(""));
+      Files.createSymbolicLink(missing.get(), root.resolve(tree.relativize(missing.get())));
+    }
   }
 
   private List<Path> folders(TasukiConfiguration configuration) {

@@ -3,6 +3,7 @@ package dev.tasuki.runbook.library;
 import dev.tasuki.catalogue.Catalogue;
 import dev.tasuki.catalogue.aws.operation.SdkJars;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.installation.Installation;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.check.FilesChecker;
@@ -105,7 +106,9 @@ public final class SingleFiles {
     customised.runbooks().values().stream()
         .filter(runbook -> sound.contains(runbook.source().file()))
         .forEach(runbook -> problems.addAll(further.apply(runbook)));
+    // The small archive has no worker, and so none of the jars.
     SdkJars.installed()
+        .filter(jars -> !Installation.at(jars.core().resolveSibling("..").normalize()).isSmall())
         .map(MissingJars::new)
         .ifPresent(
             missing ->

@@ -80,10 +80,15 @@ public final class Installation {
    * @throws RunbookException with {@link RunbookError#TOOL_MISSING} in that archive
    */
   public void requireWhole() {
-    if (unpacked && Files.isDirectory(home.resolve("runtime"))) {
+    if (isSmall()) {
       throw new RunbookException(
           RunbookError.TOOL_MISSING, Text.of("installation.small", Release.VERSION));
     }
+  }
+
+  /** Whether this is the small archive. */
+  public boolean isSmall() {
+    return unpacked && Files.isDirectory(home.resolve("runtime"));
   }
 
   /** Whether the program has left that archive since it was last built. */

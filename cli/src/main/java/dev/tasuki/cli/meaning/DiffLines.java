@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The details of an entry, in the form of a diff. */
-final class Lines {
+final class DiffLines {
   private static final int CONTEXT = 2;
 
-  private Lines() {}
+  private DiffLines() {}
 
   /** The items that only one of the lists has. */
   static List<String> changed(String label, List<String> before, List<String> after) {

@@ -11,24 +11,24 @@ import java.util.List;
  * @param targets those to which settings confine the change; empty for all
  * @param details lines that quote the files, and so are outside data
  */
-record Change(
+record MeaningChange(
     ChangeKind kind,
     String runbook,
     String step,
     List<String> targets,
     Text message,
     List<String> details) {
-  Change {
+  MeaningChange {
     targets = List.copyOf(targets);
     details = List.copyOf(details);
   }
 
   /** One that is about no single runbook. */
-  static Change general(ChangeKind kind, Text message, List<String> details) {
-    return new Change(kind, "", "", List.of(), message, details);
+  static MeaningChange general(ChangeKind kind, Text message, List<String> details) {
+    return new MeaningChange(kind, "", "", List.of(), message, details);
   }
 
-  Change on(List<String> some) {
-    return new Change(kind, runbook, step, some, message, details);
+  MeaningChange on(List<String> some) {
+    return new MeaningChange(kind, runbook, step, some, message, details);
   }
 }
