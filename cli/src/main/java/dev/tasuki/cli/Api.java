@@ -37,7 +37,7 @@ public final class Api {
   private final HttpClient client;
   private final Outbound outbound;
 
-  Api(URI base, String token, Outbound outbound, Locale language) {
+  public Api(URI base, String token, Outbound outbound, Locale language) {
     this.outbound = outbound;
     this.client = outbound.http(CONNECT);
     this.base = base;
@@ -62,6 +62,15 @@ public final class Api {
     return send(posting(path, Json.write(body)), Json.mapper().constructType(type));
   }
 
+  /** The server takes all requests with this key for one. */
+  public <T> Reply<T> postOnce(String path, Object body, String key, Class<T> type) {
+    HttpRequest request =
+        HttpRequest.newBuilder(posting(path, Json.write(body)), (_, _) -> true)
+            .header("Idempotency-Key", key)
+            .build();
+    return send(request, Json.mapper().constructType(type));
+  }
+
   /** Sends JSON as it is, and gives the answer as it came. */
   public String postText(String path, String body) {
     return new String(exchange(posting(path, body)).body(), StandardCharsets.UTF_8);
@@ -79,7 +88,7 @@ public final class Api {
     return exchange(request(path).GET().build()).body();
   }
 
-  void close() {
+  public void close() {
     client.shutdownNow();
   }
 

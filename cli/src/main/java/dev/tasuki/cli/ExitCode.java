@@ -11,6 +11,8 @@ public enum ExitCode {
   NO(1),
   WRONG_USAGE(2),
   CANNOT_REACH(3),
+  /** The run of {@code tasuki run} waits for an approval or an answer. */
+  WAITING(4),
   INTERNAL_ERROR(InternalErrors.EXIT_CODE);
 
   private final int number;

@@ -32,6 +32,7 @@ import dev.tasuki.cli.incident.IncidentGroup;
 import dev.tasuki.cli.install.AllInOneCommand;
 import dev.tasuki.cli.install.AllowCommand;
 import dev.tasuki.cli.install.InitCommand;
+import dev.tasuki.cli.local.RunFileCommand;
 import dev.tasuki.cli.oncall.OnCallCommand;
 import dev.tasuki.cli.pause.BreakersCommand;
 import dev.tasuki.cli.pause.FreezesCommand;
@@ -106,6 +107,7 @@ public enum HelpSection {
       ImportCommand.class,
       CheckCommand.class,
       TestCommand.class,
+      RunFileCommand.class,
       FmtCommand.class,
       DiffCommand.class,
       ActionsCommand.class,

@@ -1,6 +1,7 @@
 package dev.tasuki.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.cli.settings.SettingNames;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.yaml.YamlSettings;
 import java.io.File;
@@ -9,11 +10,13 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
@@ -25,9 +28,26 @@ public record KubeContexts(List<Path> files, List<KubeContext> all, Optional<Str
    *
    * @param files those that define it, its cluster and its user, in the order of the merge
    * @param undefined the names of its cluster and its user, if no file defines them
+   * @param entry those names, under {@code cluster} and {@code user}
+   * @param server the address of the API server
+   * @param authority the digest of the certificate authority that its cluster names
    */
   public record KubeContext(
-      String name, String namespace, List<Path> files, List<String> undefined) {}
+      String name,
+      String namespace,
+      List<Path> files,
+      List<String> undefined,
+      Map<String, String> entry,
+      String server,
+      String authority) {
+
+    /** What to call its cluster, without the account, region or user that EKS puts around it. */
+    public String clusterName() {
+      return SettingNames.of(
+          name.replaceFirst(".*[/@]", "").replaceFirst("\\.[-a-z0-9]+\\.eksctl\\.io$", ""),
+          "cluster");
+    }
+  }
 
   /** Of the file that is named, else those of {@code KUBECONFIG}, else {@code ~/.kube/config}. */
   public static KubeContexts read(Optional<String> named, TerminalCommand command) {
@@ -45,6 +65,11 @@ public record KubeContexts(List<Path> files, List<KubeContext> all, Optional<Str
             .filter(name -> !name.isEmpty())
             .map(name -> Path.of(name).toAbsolutePath().normalize())
             .toList();
+    return of(files, command);
+  }
+
+  /** Of these files; missing ones are passed over. */
+  public static KubeContexts of(List<Path> files, TerminalCommand command) {
     Map<Path, JsonNode> trees = new LinkedHashMap<>();
     files.stream().filter(Files::exists).forEach(file -> trees.put(file, tree(file, command)));
     Map<String, KubeContext> all = new LinkedHashMap<>();
@@ -69,27 +94,59 @@ public record KubeContexts(List<Path> files, List<KubeContext> all, Optional<Str
   private static KubeContext context(String name, JsonNode context, Map<Path, JsonNode> trees) {
     List<Path> needed = new ArrayList<>();
     List<String> undefined = new ArrayList<>();
+    Map<String, String> names = new TreeMap<>();
     firstWith("contexts", name, trees).ifPresent(needed::add);
     for (String kind : List.of("cluster", "user")) {
       String entry = context.path(kind).asText("");
       if (!entry.isEmpty()) {
+        names.put(kind, entry);
         firstWith(kind + "s", entry, trees)
             .ifPresentOrElse(needed::add, () -> undefined.add(kind + ": " + entry));
       }
     }
+    String clusterName = names.getOrDefault("cluster", "");
+    Optional<Path> file = firstWith("clusters", clusterName, trees);
+    JsonNode cluster =
+        file.flatMap(
+                path -> entry("clusters", clusterName, Objects.requireNonNull(trees.get(path))))
+            .orElseGet(Json.mapper()::createObjectNode)
+            .path("cluster");
     return new KubeContext(
         name,
         context.path("namespace").asText("default"),
         trees.keySet().stream().filter(needed::contains).toList(),
-        undefined);
+        undefined,
+        names,
+        cluster.path("server").asText("").replaceFirst("/$", ""),
+        file.map(path -> authority(cluster, path)).orElse(""));
+  }
+
+  /** The same whether the certificate is embedded or in a file; empty if that cannot be read. */
+  private static String authority(JsonNode cluster, Path kubeconfig) {
+    String data = cluster.path("certificate-authority-data").asText("");
+    String file = cluster.path("certificate-authority").asText("");
+    try {
+      return Json.digestOfText(
+          data.isEmpty() && !file.isEmpty()
+              ? Base64.getEncoder()
+                  .encodeToString(Files.readAllBytes(kubeconfig.resolveSibling(file)))
+              : data.replaceAll("\\s", ""));
+    } catch (IOException reportedByItsClient) {
+      return "";
+    }
   }
 
   private static Optional<Path> firstWith(String section, String name, Map<Path, JsonNode> trees) {
-    for (Map.Entry<Path, JsonNode> file : trees.entrySet()) {
-      for (JsonNode entry : file.getValue().path(section)) {
-        if (entry.path("name").asText().equals(name)) {
-          return Optional.of(file.getKey());
-        }
+    return trees.entrySet().stream()
+        .filter(file -> entry(section, name, file.getValue()).isPresent())
+        .map(Map.Entry::getKey)
+        .findFirst();
+  }
+
+  private static Optional<JsonNode> entry(String section, String name, JsonNode tree) {
+    for (JsonNode entry : tree.path(section)) {
+      if (entry.path("name").asText().equals(name)) {
+        return Optional.of(entry);
       }
     }
     return Optional.empty();

@@ -46,6 +46,7 @@ import picocli.CommandLine.Spec;
       "1:problems found, or the run failed or was refused, denied or aborted",
       "2:wrong usage",
       "3:a required service cannot be reached",
+      "4:tasuki run has left its run waiting for an approval or an answer",
       "70:an internal error of Tasuki"
     })
 public final class Tasuki implements Runnable {

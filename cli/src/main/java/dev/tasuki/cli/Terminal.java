@@ -1,5 +1,6 @@
 package dev.tasuki.cli;
 
+import dev.tasuki.cli.settings.SettingNames;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
 import dev.tasuki.configuration.TasukiConfiguration;
@@ -70,6 +71,23 @@ public record Terminal(
     err.flush();
   }
 
+  /** The same terminal, for a command whose standard output is reserved for its result. */
+  public Terminal printingToErr() {
+    Function<String, Optional<String>> asking =
+        question -> {
+          err.print(question);
+          err.flush();
+          return ask.apply("");
+        };
+    return new Terminal(
+        err, err, asking, askSecret, interactive, color, environment, language, zone, clock);
+  }
+
+  /** The user's login, as a name that a member can have. */
+  public String loginName() {
+    return SettingNames.of(variable("USER").orElse(System.getProperty("user.name", "")), "me");
+  }
+
   /** Where the user's token is, unless a command names another file. */
   public Path credentialsFile() {
     return variable("XDG_CONFIG_HOME")
@@ -88,7 +106,11 @@ public record Terminal(
 
   /** Reads it; with mistakes in it the command ends and shows them. */
   public TasukiConfiguration configuration(Path file) {
-    Loaded loaded = ConfigurationReader.read(file, environment);
+    return valid(ConfigurationReader.read(file, environment));
+  }
+
+  /** The same for a file that has been read. */
+  public TasukiConfiguration valid(Loaded loaded) {
     return loaded
         .configuration()
         .orElseThrow(

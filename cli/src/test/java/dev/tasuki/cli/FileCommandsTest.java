@@ -58,10 +58,10 @@ class FileCommandsTest {
     Files.writeString(other, "# a comment\n" + Files.readString(file));
     assertThat(CommandRun.of(Map.of(), "diff", file.toString(), other.toString()).out)
         .isEqualTo("The two runbooks are equivalent.\n");
-    Files.writeString(other, Files.readString(file).replace("stable: 3m", "stable: 4m"));
+    Files.writeString(other, Files.readString(file).replace("stable: 15s", "stable: 4m"));
     CommandRun diff = CommandRun.of(Map.of(), "diff", file.toString(), other.toString());
     assertThat(diff.code).isEqualTo(1);
-    assertThat(diff.out).isEqualTo("~ verify/healthy.until.stable: \"3m\" → \"4m\"\n");
+    assertThat(diff.out).isEqualTo("~ steps/healthy.until.stable: \"15s\" → \"4m\"\n");
   }
 
   @Test

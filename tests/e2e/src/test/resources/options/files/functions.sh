@@ -15,3 +15,8 @@ digest() {
 journal_key() {
   sed -n '/^journal:/,$p' "$TASUKI_CONFIG" | grep -o 'MCow[A-Za-z0-9+/=]*' | head -n 1
 }
+
+# Prints the digest of what the run of "tasuki run" waits for, from the file "waiting".
+waiting() {
+  python3 -c 'import json; print(json.load(open("waiting"))["waiting"][0]["digest"][:12])'
+}

@@ -295,9 +295,15 @@ final class ApprovalCheck {
    */
   private record Approval(Person person, Instant at, boolean alone, boolean independent) {}
 
-  private static Approval approval(
+  private Approval approval(
       ActionCall call, DecisionRecord decision, StartRecord start, ChangedBy changed) {
     String name = decision.person().name();
+    if (decision.person().confirmsAlone()) {
+      Approval own = new Approval(decision.person(), decision.at(), false, true);
+      // Only the worker of that user's own command has such a member.
+      return current(own, call, start)
+          .orElseThrow(() -> unproven(call, Text.of("execution.confirmed-alone", name)));
+    }
     boolean alone = decision.breakGlass() && !decision.reason().isBlank();
     boolean requester = name.equals(start.requester().name());
     boolean changer = changed.people().contains(name);

@@ -369,6 +369,15 @@ class ApprovalCheckTest {
   }
 
   @Test
+  void aConfirmationOfALocalRunCountsOnlyWhereItsUserIsAMember() {
+    Person alone = new Person(Person.LOCAL + "hanako", List.of("@sre"));
+    allowed(run.approvedBy(alone));
+    run.members.put(alone.name(), Optional.empty());
+    refused(run.approvedBy(alone), "no server accepts that");
+    refused(takenBack(run.approvedBy(alone)), "no server accepts that");
+  }
+
+  @Test
   void whoAskedForTheRunDoesNotCount() {
     refused(run.approvedBy(Forgery.REQUESTER, Forgery.HANAKO), "ichiro asked for the run");
   }

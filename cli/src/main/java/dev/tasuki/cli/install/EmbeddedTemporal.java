@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.Optional;
 
 /** Temporal's own server on one file, on the loopback address and without its Web UI. */
-record EmbeddedTemporal(Path database, String namespace, int port) {
+public record EmbeddedTemporal(Path database, String namespace, int port) {
   /** Without it, Temporal forgets a run one day after its end. */
   private static final String RETENTION = "720h";
 
   /** Empty if the settings name a Temporal that runs elsewhere. */
-  static Optional<EmbeddedTemporal> of(TasukiConfiguration settings) {
+  public static Optional<EmbeddedTemporal> of(TasukiConfiguration settings) {
     TemporalSettings temporal = settings.temporal();
     String port = temporal.address().substring(temporal.address().lastIndexOf(':') + 1);
     return temporal
@@ -23,7 +23,7 @@ record EmbeddedTemporal(Path database, String namespace, int port) {
         .map(file -> new EmbeddedTemporal(file, temporal.namespace(), Integer.parseInt(port)));
   }
 
-  ProcessBuilder server(TemporalProgram program) {
+  public ProcessBuilder server(TemporalProgram program) {
     List<String> arguments =
         TemporalServer.arguments(database, port, List.of(RunAttribute.values()));
     arguments.addAll(
@@ -40,8 +40,12 @@ record EmbeddedTemporal(Path database, String namespace, int port) {
     return program.command(arguments).redirectError(ProcessBuilder.Redirect.INHERIT);
   }
 
+  public boolean listens() {
+    return ServerPort.of(this).listens();
+  }
+
   /** Succeeds once the server answers, and so also tells when it is ready. */
-  boolean setRetention(TemporalProgram program) throws IOException, InterruptedException {
+  public boolean setRetention(TemporalProgram program) throws IOException, InterruptedException {
     List<String> arguments =
         List.of(
             "operator",

@@ -21,10 +21,10 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** The keys and tokens of a new installation. Each is made once, and read again after that. */
-record FirstSecrets(Path settingsFile, LocalDate today) {
+public record FirstSecrets(Path settingsFile, LocalDate today) {
   private static final int TOKEN_BYTES = 32;
 
-  static FirstSecrets beside(Path settings, Terminal terminal) {
+  public static FirstSecrets beside(Path settings, Terminal terminal) {
     return new FirstSecrets(
         settings, LocalDate.ofInstant(terminal.clock().instant(), ZoneOffset.UTC));
   }
@@ -34,7 +34,7 @@ record FirstSecrets(Path settingsFile, LocalDate today) {
   }
 
   /** The edit that adds what settings lack of these keys, and a token of the member. */
-  UnaryOperator<EditedYaml> entries(String member) throws IOException {
+  public UnaryOperator<EditedYaml> entries(String member) throws IOException {
     String token = Files.readString(token(member)).strip();
     String starter = publicKey("starter");
     String journal = publicKey("journal");
@@ -63,7 +63,7 @@ record FirstSecrets(Path settingsFile, LocalDate today) {
   }
 
   /** The file with the token of a member or an integration. */
-  Path token(String owner) throws IOException {
+  public Path token(String owner) throws IOException {
     SecretFile.folder(folder());
     return made(
         owner + ".token",

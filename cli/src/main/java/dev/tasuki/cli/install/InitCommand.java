@@ -6,6 +6,7 @@ import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.KubeContexts;
 import dev.tasuki.cli.SecretFile;
 import dev.tasuki.cli.settings.EditedYaml;
+import dev.tasuki.cli.settings.SettingNames;
 import dev.tasuki.cli.settings.SettingsFile;
 import dev.tasuki.configuration.secret.SecretReference;
 import dev.tasuki.runs.terminal.TerminalText;
@@ -15,9 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -29,8 +28,6 @@ import picocli.CommandLine.Option;
       "Nothing can be changed in the cluster until you run tasuki allow."
     })
 public final class InitCommand extends ConfiguredCommand {
-  private static final Pattern NAME = Pattern.compile("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?");
-
   @Option(
       names = "--context",
       paramLabel = "NAME",
@@ -108,17 +105,7 @@ public final class InitCommand extends ConfiguredCommand {
                   TerminalText.line(chosen.name()),
                   TerminalText.line(entry)));
     }
-    String name =
-        checked(
-            "--cluster",
-            cluster.orElseGet(
-                () ->
-                    asName(
-                        chosen
-                            .name()
-                            .replaceFirst(".*[/@]", "")
-                            .replaceFirst("\\.[-a-z0-9]+\\.eksctl\\.io$", ""),
-                        "cluster")));
+    String name = checked("--cluster", cluster.orElseGet(chosen::clusterName));
     String member = member();
     terminal()
         .show(
@@ -243,8 +230,7 @@ public final class InitCommand extends ConfiguredCommand {
   }
 
   private String member() {
-    String login =
-        asName(terminal().variable("USER").orElse(System.getProperty("user.name", "")), "me");
+    String login = terminal().loginName();
     return checked("--user", user.orElseGet(() -> answer(text("cli.init.ask.user"), login)));
   }
 
@@ -261,15 +247,9 @@ public final class InitCommand extends ConfiguredCommand {
   }
 
   private String checked(String option, String name) {
-    if (!NAME.matcher(name).matches()) {
+    if (!SettingNames.isValid(name)) {
       throw wrongUsage("cli.init.name", option, TerminalText.line(name));
     }
     return name;
-  }
-
-  private static String asName(String text, String otherwise) {
-    String name =
-        text.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceAll("^-|-$", "");
-    return NAME.matcher(name).matches() ? name : otherwise;
   }
 }

@@ -29,12 +29,12 @@ import java.util.stream.Stream;
  *
  * @param server the major and minor version of the server within the program
  */
-record TemporalProgram(Path path, String server) {
+public record TemporalProgram(Path path, String server) {
   private static final String PINNED = "1.7.0";
   private static final Pattern SERVER = Pattern.compile("(?i)\\(server v?(\\d+\\.\\d+)");
 
   /** The installation's program, the pinned one in the user's cache, and those on the PATH. */
-  static List<Path> candidates(Path home, TerminalCommand command)
+  public static List<Path> candidates(Path home, TerminalCommand command)
       throws IOException, InterruptedException {
     Map<String, String> environment = command.terminal().environment();
     String path = environment.getOrDefault("PATH", "");
@@ -67,7 +67,7 @@ record TemporalProgram(Path path, String server) {
    *
    * @throws RunbookException with {@link RunbookError#TOOL_MISSING} if there is none
    */
-  static TemporalProgram choose(List<Path> candidates, Path database) {
+  public static TemporalProgram choose(List<Path> candidates, Path database) {
     Optional<String> recorded = recorded(database);
     List<String> others = new ArrayList<>();
     for (Path candidate : candidates) {
@@ -99,7 +99,7 @@ record TemporalProgram(Path path, String server) {
     }
   }
 
-  void recordFor(Path database) throws IOException {
+  public void recordFor(Path database) throws IOException {
     SecretFile.replace(versionFile(database), server + "\n");
   }
 

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Follows what the scripts of a run print, and returns each line once. */
-final class OutputWatch {
+public final class OutputWatch {
   private final Api api;
   private final Terminal terminal;
   private final Locale language;
@@ -28,7 +28,7 @@ final class OutputWatch {
     static final Seen NOTHING = new Seen(0, false, Optional.empty());
   }
 
-  OutputWatch(Api api, Terminal terminal, Locale language) {
+  public OutputWatch(Api api, Terminal terminal, Locale language) {
     this.api = api;
     this.terminal = terminal;
     this.language = language;
@@ -37,7 +37,7 @@ final class OutputWatch {
   /**
    * The lines since the last call. If they cannot be read, it says so and tries again next time.
    */
-  List<String> newLines(RunPage page) {
+  public List<String> newLines(RunPage page) {
     if (!page.scriptOutput()) {
       return List.of();
     }

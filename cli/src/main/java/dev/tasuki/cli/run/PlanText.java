@@ -11,17 +11,26 @@ import java.util.Locale;
 import java.util.function.Consumer;
 
 /** Formats a plan: its target, changes and approvers, and in the full form every step. */
-final class PlanText {
+public final class PlanText {
   private final Locale language;
   private final IndentedText text;
 
-  PlanText(Locale language, boolean color) {
+  public PlanText(Locale language, boolean color) {
     this.language = language;
     this.text = new IndentedText(color);
   }
 
   /** For the person who is about to start it. */
   String of(PlanAnswer plan) {
+    return of(plan, true);
+  }
+
+  /** For a user who confirms alone. */
+  public String withoutApprovers(PlanAnswer plan) {
+    return of(plan, false);
+  }
+
+  private String of(PlanAnswer plan, boolean withApprovers) {
     PlanCard card = PlanCard.of(plan, language);
     text.head(clean(card.where()));
     text.line(1, "%s (%s)".formatted(clean(plan.title()), clean(plan.runbook())));
@@ -31,7 +40,9 @@ final class PlanText {
       text.line(1, card.ruledOut());
     }
     part(card.scripts(), script -> script.lines().forEach(line -> text.line(1, line)));
-    part(card.approvers(), this::approvers);
+    if (withApprovers) {
+      part(card.approvers(), this::approvers);
+    }
     part(card.settings(), line -> text.line(1, clean(line)));
     part(card.open(), line -> text.line(1, clean(line)));
     return text.toString();

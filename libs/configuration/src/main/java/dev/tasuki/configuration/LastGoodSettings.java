@@ -1,5 +1,6 @@
 package dev.tasuki.configuration;
 
+import dev.tasuki.configuration.local.LocalRun;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -34,6 +35,10 @@ public record LastGoodSettings(List<String> accepted, Optional<String> revoking)
 
   /** Reads the settings that were handed to this process, or else the file itself. */
   public static Loaded orFile(Path file, SortedMap<String, String> environment, Instant now) {
+    String local = environment.get(LocalRun.VARIABLE);
+    if (local != null) {
+      return LocalConfiguration.load(LocalRun.read(Path.of(local)), file, environment);
+    }
     String handed = environment.get(VARIABLE);
     if (handed == null) {
       return ConfigurationReader.read(file, environment);

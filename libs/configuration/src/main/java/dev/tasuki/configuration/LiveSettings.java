@@ -94,6 +94,11 @@ public final class LiveSettings {
     this(sections, FileVersion.NONE);
   }
 
+  /** Other sections, which count as those of the same file. */
+  LiveSettings with(Sections sections) {
+    return new LiveSettings(sections, version);
+  }
+
   /** As the file in force has them. */
   public Sections written() {
     return written;

@@ -28,6 +28,7 @@ import dev.tasuki.configuration.targets.Ring;
 import dev.tasuki.configuration.temporal.TemporalSettings;
 import dev.tasuki.configuration.workflow.DeclaredWorkflow;
 import dev.tasuki.runs.breaker.Storms;
+import dev.tasuki.runs.signed.Person;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.List;
@@ -114,6 +115,11 @@ public record TasukiConfiguration(
   /** The branch that starters follow; absent where they read folders or a bundle. */
   public Optional<FollowedBranch> branch() {
     return systems.followed();
+  }
+
+  /** Whether it serves {@code tasuki run}; no tasuki.yml can make it so. */
+  public boolean isLocalRun() {
+    return people().members().keySet().stream().anyMatch(name -> name.startsWith(Person.LOCAL));
   }
 
   public People people() {

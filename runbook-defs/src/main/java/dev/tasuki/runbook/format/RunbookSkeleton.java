@@ -1,6 +1,6 @@
 package dev.tasuki.runbook.format;
 
-/** How a new runbook begins: a file that checks, reads something, and shows what comes next. */
+/** How a new runbook begins: a file that reads, asks, makes one change and verifies it. */
 public final class RunbookSkeleton {
   private RunbookSkeleton() {}
 
@@ -12,39 +12,36 @@ public final class RunbookSkeleton {
   public static String runbook(String id) {
     return """
     runbook: %s
-    title: Say in a few words what this fixes
-    category: pod
+    title: Restart a Deployment
+    category: workload
     owner: "@sre"
     summary: >-
       Say when somebody runs this, and what it does.
     target: cluster
+    lock: deployment/${params.namespace}/${params.name}
     parameters:
-      namespace: { type: name, description: Where the workload is }
+      namespace: { type: name, description: Where the Deployment is }
       name: { type: name, description: The Deployment }
-
-    preflight:
+    steps:
       - id: before
-        title: The Deployment as it is
+        title: Read the Deployment
         action: kubernetes.get
         with: { kind: Deployment, namespace: "${params.namespace}", name: "${params.name}" }
-
-    decide:
-      - when: steps.before.readyReplicas == steps.before.replicas
-        finish: { outcome: no-action, message: "${params.name} is whole." }
-
-    act:
-      - assert: steps.before.replicas > 0
-        message: ${params.name} is scaled to nothing; there is nothing to fix.
-        on-failure: hold
-
-    verify:
+      - when: steps.before.replicas == 0
+        finish: { outcome: no-action, message: "${params.name} has no pods to restart." }
+      - id: restart
+        title: Restart its pods
+        gate: Restart ${params.name} in ${params.namespace}?
+        action: kubernetes.rollout
+        with: { op: restart, kind: Deployment, namespace: "${params.namespace}", name: "${params.name}" }
+        undo: { none: The new pods are like the old ones. }
       - id: healthy
-        title: All replicas are Ready
-        action: kubernetes.get
+        title: Wait until the new pods stay Ready
+        action: kubernetes.rollout-status
         with: { kind: Deployment, namespace: "${params.namespace}", name: "${params.name}" }
-        until: result.readyReplicas == result.replicas
-        stable: 3m
-        within: 15m
+        until: result.done
+        stable: 15s
+        within: 10m
     """
         .formatted(id);
   }

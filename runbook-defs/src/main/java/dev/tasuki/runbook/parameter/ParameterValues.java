@@ -1,5 +1,7 @@
 package dev.tasuki.runbook.parameter;
 
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.values.message.ShortText;
@@ -38,6 +40,23 @@ public final class ParameterValues {
 
     public boolean ok() {
       return complaints.isEmpty();
+    }
+
+    /**
+     * The values, if nothing is wrong with them.
+     *
+     * @throws RunbookException {@code PARAMETER_INVALID} with all complaints
+     */
+    public SortedMap<String, Object> valid() {
+      if (!ok()) {
+        throw new RunbookException(
+            RunbookError.PARAMETER_INVALID,
+            complaints.stream()
+                .map(Complaint::whole)
+                .reduce((first, next) -> Text.of("sentences.two", first, next))
+                .orElseThrow());
+      }
+      return values;
     }
   }
 

@@ -230,12 +230,17 @@ public final class ChildProcess implements AutoCloseable {
   }
 
   private String endOfLog() {
+    return endOf(log());
+  }
+
+  /** The last lines of a log. */
+  public static String endOf(Path log) {
     try {
       List<String> lines =
-          new String(Files.readAllBytes(log()), StandardCharsets.UTF_8).lines().toList();
+          new String(Files.readAllBytes(log), StandardCharsets.UTF_8).lines().toList();
       return String.join("\n", lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()));
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot read " + log(), e);
+      throw new UncheckedIOException("cannot read " + log, e);
     }
   }
 

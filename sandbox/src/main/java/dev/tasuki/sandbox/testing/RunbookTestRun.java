@@ -2,6 +2,7 @@ package dev.tasuki.sandbox.testing;
 
 import com.google.common.base.Throwables;
 import dev.tasuki.catalogue.Catalogue;
+import dev.tasuki.runbook.pinned.GroupsNamed;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runbook.testing.PersonAct;
 import dev.tasuki.runbook.testing.RunbookTestCase;

@@ -2,8 +2,6 @@ package dev.tasuki.starter.library;
 
 import com.google.common.base.Suppliers;
 import dev.tasuki.catalogue.permission.ClusterRoles;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.protocol.doctor.RunbooksCheckup;
 import dev.tasuki.runbook.check.CheckedRunbook;
@@ -151,16 +149,7 @@ public record RunbookSnapshot(
 
     @Override
     public SortedMap<String, Object> parameters(SortedMap<String, Object> given) {
-      ParameterValues.Checked values = ParameterValues.check(definition(), given);
-      if (!values.ok()) {
-        throw new RunbookException(
-            RunbookError.PARAMETER_INVALID,
-            values.complaints().stream()
-                .map(ParameterValues.Complaint::whole)
-                .reduce((first, next) -> Text.of("sentences.two", first, next))
-                .orElseThrow());
-      }
-      return values.values();
+      return ParameterValues.check(definition(), given).valid();
     }
 
     @Override

@@ -49,6 +49,9 @@ final class WantedSchedules {
   /** By id, with those that are refused. */
   SortedMap<String, WantedSchedule> all() {
     SortedMap<String, WantedSchedule> all = new TreeMap<>();
+    if (configuration.isLocalRun()) {
+      return all;
+    }
     for (StartableRunbook runbook : runbooks.allVariants()) {
       for (Trigger trigger : runbook.definition().triggers()) {
         if (trigger.schedule().isPresent() && counts(runbook, trigger)) {

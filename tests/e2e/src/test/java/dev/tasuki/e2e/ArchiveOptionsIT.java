@@ -65,6 +65,11 @@ final class ArchiveOptionsIT {
     }
   }
 
+  @Test
+  void theOptionsOfALocalRunWork() throws IOException {
+    archives.play("run.txt", Map.of());
+  }
+
   private static String withEveryFeature(String yaml, FakeIssuer issuer) {
     return yaml.replace("runbooks: []", "runbooks: [../runbooks]")
             .replace("environment: production,", "environment: test, drills: true,")

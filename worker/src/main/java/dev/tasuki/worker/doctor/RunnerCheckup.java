@@ -3,6 +3,7 @@ package dev.tasuki.worker.doctor;
 import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.runner.JobRunner;
+import dev.tasuki.configuration.runner.LocalRunner;
 import dev.tasuki.configuration.runner.PodRunner;
 import dev.tasuki.configuration.runner.Runner;
 import dev.tasuki.configuration.runner.RunnerSecret;
@@ -113,7 +114,7 @@ record RunnerCheckup(
           Optional.ofNullable(configuration.accounts().get(target.account()))
               .filter(account -> !account.changeable())
               .map(account -> "accounts." + account.name());
-      case SshRunner _ -> Optional.empty();
+      case SshRunner _, LocalRunner _ -> Optional.empty();
     };
   }
 }

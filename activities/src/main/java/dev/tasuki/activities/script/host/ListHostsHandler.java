@@ -6,6 +6,7 @@ import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.script.ListHosts;
 import dev.tasuki.configuration.runner.JobRunner;
+import dev.tasuki.configuration.runner.LocalRunner;
 import dev.tasuki.configuration.runner.PodRunner;
 import dev.tasuki.configuration.runner.Runner;
 import dev.tasuki.configuration.runner.SshRunner;
@@ -48,6 +49,8 @@ public final class ListHostsHandler implements ReadingHandler<ListHosts.Input, L
                   tagged(runner, ssh.ec2Tags(), attempt));
           case SsmRunner ssm ->
               Stream.concat(ssm.instances().stream(), tagged(runner, ssm.ec2Tags(), attempt));
+          case LocalRunner _ ->
+              throw new RunbookException(RunbookError.INPUT_INVALID, Text.of("runner.local.hosts"));
           case JobRunner _, PodRunner _ ->
               throw new RunbookException(
                   RunbookError.INPUT_INVALID, Text.of("hosts.in-cluster", runner.name()));

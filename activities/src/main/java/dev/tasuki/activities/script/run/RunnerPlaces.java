@@ -5,12 +5,14 @@ import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.outbound.Systems;
 import dev.tasuki.activities.script.ScriptPlace;
 import dev.tasuki.activities.script.kubernetes.PodPlace;
+import dev.tasuki.activities.script.local.MachineShell;
 import dev.tasuki.activities.script.ssh.SshPlaces;
 import dev.tasuki.activities.script.ssh.SshShells;
 import dev.tasuki.activities.script.ssm.SsmPlace;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.catalogue.script.ScriptInput;
 import dev.tasuki.configuration.runner.JobRunner;
+import dev.tasuki.configuration.runner.LocalRunner;
 import dev.tasuki.configuration.runner.PodRunner;
 import dev.tasuki.configuration.runner.RunnerGrant;
 import dev.tasuki.configuration.runner.SshRunner;
@@ -34,6 +36,7 @@ public final class RunnerPlaces implements ScriptPlaces {
     return switch (grant.runner().place()) {
       case JobRunner runner -> PodPlace.inJob(clusters, runner, grant, attempt);
       case PodRunner runner -> PodPlace.inWorkload(clusters, runner, grant, input.pod(), attempt);
+      case LocalRunner runner -> MachineShell.place(runner, attempt.call().target());
       case SsmRunner runner -> new SsmPlace(aws, attempt, grant, runner);
       case SshRunner runner -> hosts.open(runner, grant, attempt);
     };

@@ -10,6 +10,7 @@ import dev.tasuki.activity.Attempt;
 import dev.tasuki.catalogue.answer.CredentialMasking;
 import dev.tasuki.catalogue.script.ScriptInput;
 import dev.tasuki.configuration.runner.JobRunner;
+import dev.tasuki.configuration.runner.LocalRunner;
 import dev.tasuki.configuration.runner.PodRunner;
 import dev.tasuki.configuration.runner.RunnerGrant;
 import dev.tasuki.configuration.runner.SshRunner;
@@ -110,6 +111,8 @@ final class ScriptSession implements AutoCloseable {
                   ssh.jump().map(SshRunner.Jump::host),
                   ssh.stateDirectory());
           case SsmRunner ssm -> ssm.stateDirectory();
+          // Its state lies in the folder of the run, which a CI job may restore elsewhere.
+          case LocalRunner local -> local.key();
           case JobRunner job -> job.namespace();
           case PodRunner _ -> grant.workload().map(it -> it.namespace() + "/" + it.reference());
         };

@@ -6,6 +6,8 @@ public enum Program {
   STARTER("starter", "dev.tasuki.starter.StarterApplication"),
   /** Looks whether what a worker needs is there. */
   WORKER_DOCTOR("worker", "dev.tasuki.worker.doctor.WorkerDoctorApplication"),
+  /** Says whose the AWS credentials of its environment are. */
+  AWS_CALLER("worker", "dev.tasuki.worker.doctor.AwsCallerApplication"),
   /** Names the cause of a failure in a cluster; it takes a {@link DiagnoseRequest}. */
   DIAGNOSE("worker", "dev.tasuki.worker.diagnosis.DiagnoseApplication"),
   /** Looks whether what a starter needs is there. */

@@ -42,7 +42,7 @@ public record Runner(
           job.source() instanceof JobRunner.FromTemplate template
               ? List.of(template.workload())
               : List.of();
-      case SshRunner _, SsmRunner _ -> List.of();
+      case SshRunner _, SsmRunner _, LocalRunner _ -> List.of();
     };
   }
 
@@ -51,6 +51,16 @@ public record Runner(
     return place instanceof JobRunner job
         ? List.of(job.namespace())
         : workloads().stream().map(RunnerWorkload::namespace).distinct().toList();
+  }
+
+  /** Whether its hosts or its secrets come from the AWS account of a step. */
+  public boolean needsAccount() {
+    return usesInstances()
+        || secrets.values().stream()
+            .anyMatch(
+                secret ->
+                    secret instanceof RunnerSecret.InSecretsManager
+                        || secret instanceof RunnerSecret.InParameterStore);
   }
 
   /** Whether it reaches or finds its hosts through the AWS account of a step. */

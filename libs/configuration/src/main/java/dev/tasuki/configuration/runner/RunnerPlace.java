@@ -1,7 +1,8 @@
 package dev.tasuki.configuration.runner;
 
 /** The settings of the place where a runner's scripts run. */
-public sealed interface RunnerPlace permits JobRunner, PodRunner, SsmRunner, SshRunner {
+public sealed interface RunnerPlace
+    permits JobRunner, LocalRunner, PodRunner, SsmRunner, SshRunner {
   /** Its key in tasuki.yml. */
   String key();
 

@@ -27,7 +27,10 @@ public record RunnerRules(Runner runner) {
   public static RunnerRules of(Map<String, Runner> runners, String name) {
     Runner runner = runners.get(name);
     if (runner == null) {
-      throw refused(Text.of("runner.undeclared", shown(name), listed(runners.keySet())));
+      throw refused(
+          name.equals(LocalRunner.NAME)
+              ? Text.of("runner.local.on-server", listed(runners.keySet()))
+              : Text.of("runner.undeclared", shown(name), listed(runners.keySet())));
     }
     return new RunnerRules(runner);
   }
@@ -39,6 +42,9 @@ public record RunnerRules(Runner runner) {
   }
 
   public void checkTarget(Target target) {
+    if (runner.place() instanceof LocalRunner) {
+      return;
+    }
     if (!target.isPlace() && !runner.targets().isEmpty()) {
       throw refused(Text.of("runner.target.needed", runner.name(), listed(runner.targets())));
     }
@@ -79,6 +85,7 @@ public record RunnerRules(Runner runner) {
     boolean applies =
         switch (runner.place()) {
           case SshRunner _, SsmRunner _ -> input.equals("host");
+          case LocalRunner _ -> false;
           case PodRunner _ -> !input.equals("host");
           case JobRunner job ->
               input.equals("namespace")
@@ -103,7 +110,7 @@ public record RunnerRules(Runner runner) {
                   "ssh.hosts"));
       case SsmRunner ssm ->
           Optional.of(hostAmong(name, ssm.instances(), !ssm.ec2Tags().isEmpty(), "ssm.instances"));
-      case JobRunner _, PodRunner _ -> Optional.empty();
+      case JobRunner _, PodRunner _, LocalRunner _ -> Optional.empty();
     };
   }
 
@@ -175,7 +182,10 @@ public record RunnerRules(Runner runner) {
     }
     String name = reference.substring(RunnerSecret.PREFIX.length());
     if (!runner.secrets().containsKey(name)) {
-      throw unlisted(name, "secrets", runner.secrets().keySet());
+      throw runner.place() instanceof LocalRunner
+          ? refused(
+              Text.of("runner.local.secret", shown(name), shown(LocalRunner.variableOf(name))))
+          : unlisted(name, "secrets", runner.secrets().keySet());
     }
     if (!identity.secrets().contains(name)) {
       throw unlisted(name, "identities." + identity.name() + ".secrets", identity.secrets());

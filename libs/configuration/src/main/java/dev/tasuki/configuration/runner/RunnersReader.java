@@ -164,7 +164,7 @@ public final class RunnersReader {
               Optional.empty(),
               in.required("run-as", HostRunnerReader.USER),
               none);
-      case JobRunner _, PodRunner _ ->
+      case JobRunner _, PodRunner _, LocalRunner _ ->
           new RunnerIdentity(
               name,
               reads,
@@ -208,7 +208,7 @@ public final class RunnersReader {
 
   private void checkTargets(Runner runner, Binder in) {
     boolean cluster = needsCluster(runner);
-    boolean account = needsAccount(runner);
+    boolean account = runner.needsAccount();
     if (runner.targets().isEmpty() && (cluster || account)) {
       in.refuse(
           runner.place().key(),
@@ -274,14 +274,5 @@ public final class RunnersReader {
   private static boolean needsCluster(Runner runner) {
     return !runner.namespaces().isEmpty()
         || runner.secrets().values().stream().anyMatch(RunnerSecret.InKubernetes.class::isInstance);
-  }
-
-  private static boolean needsAccount(Runner runner) {
-    return runner.usesInstances()
-        || runner.secrets().values().stream()
-            .anyMatch(
-                secret ->
-                    secret instanceof RunnerSecret.InSecretsManager
-                        || secret instanceof RunnerSecret.InParameterStore);
   }
 }

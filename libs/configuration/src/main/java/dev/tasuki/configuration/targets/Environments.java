@@ -22,7 +22,7 @@ import java.util.TreeSet;
  * rules are the strictest.
  */
 public final class Environments {
-  static final String PRODUCTION = "production";
+  public static final String PRODUCTION = "production";
   public static final String FREEZES = "freezes";
   private static final List<String> USUAL = List.of(PRODUCTION, "staging", "development", "test");
   private static final String LISTS = "environments";

@@ -55,7 +55,9 @@ public final class GatePolicies {
       }
     }
     int narrowed = 0;
-    for (String asked : request.runbookApprovers()) {
+    // The user of a local run confirms alone, whomever the runbook names.
+    for (String asked :
+        configuration.isLocalRun() ? List.<String>of() : request.runbookApprovers()) {
       String group = group(meant(asked, request), request);
       if (rule.each() && groups.contains(group)) {
         continue;

@@ -43,6 +43,14 @@ final class ApprovalRequestText {
     card.scripts().forEach(script -> script.lines().forEach(line -> lines.add(INDENT + line)));
 
     TextColumns table = WaitText.table(card.rows());
+    if (NextCommand.reaches(view)) {
+      addCommands(table, view, request);
+    }
+    lines.addAll(table.lines(INDENT, style.color()));
+    return lines;
+  }
+
+  private void addCommands(TextColumns table, RunView view, OpenApproval request) {
     String approve = NextCommand.approve(view, request);
     table.row(
         new Cell(Text.of("view.question.answer").in(language), TerminalColour.BOLD),
@@ -53,8 +61,6 @@ final class ApprovalRequestText {
             Text.of("view.question.offterminal", approve, ApprovalCard.digits(request))
                 .in(language)));
     table.row(Cell.of(""), Cell.of(NextCommand.deny(view, request)));
-    lines.addAll(table.lines(INDENT, style.color()));
-    return lines;
   }
 
   private List<String> change(AskedChange change) {

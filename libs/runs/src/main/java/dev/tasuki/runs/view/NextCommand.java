@@ -25,6 +25,11 @@ final class NextCommand {
     this.language = language;
   }
 
+  /** Whether a server's commands can reach the run. {@code tasuki run} asks its user itself. */
+  static boolean reaches(RunView view) {
+    return !view.start().requester().confirmsAlone();
+  }
+
   /** For one person who may decide {@code yours}; for anybody where that is not known. */
   List<String> of(RunView view, Optional<List<String>> yours) {
     if (view.state().ended()) {

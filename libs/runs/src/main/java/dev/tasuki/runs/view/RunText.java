@@ -86,6 +86,16 @@ public final class RunText {
     return String.join("\n", requests.lines(view, request)) + "\n";
   }
 
+  /** One open form. */
+  public String form(RunView view, OpenForm form) {
+    return String.join("\n", new WaitText(style, language).lines(view, form)) + "\n";
+  }
+
+  /** One held step with its options. */
+  public String held(RunView view, HeldStep held) {
+    return String.join("\n", new WaitText(style, language).lines(view, held)) + "\n";
+  }
+
   /** Only the title, and the rows from what is wrong to the next command. */
   public String brief(RunView view) {
     RunCard card = RunCard.of(view, style.language(), times -> LocalTimes.in(times, style.zone()));
@@ -210,6 +220,9 @@ public final class RunText {
     }
     if (finding.isEmpty() || !FindingCard.tellsResult(view)) {
       table.row(label("view.now"), new Cell(TerminalText.line(card.now(), LONGEST_NOW), ink(card)));
+    }
+    if (!NextCommand.reaches(view)) {
+      return table.lines("", style.color());
     }
     List<String> waits = card.waits().stream().map(TerminalText::line).toList();
     rows(

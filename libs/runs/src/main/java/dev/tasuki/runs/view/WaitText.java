@@ -42,7 +42,9 @@ final class WaitText {
     }
     lines.addAll(fields.lines(INDENT, style.color()));
     lines.addAll(table(card.rows()).lines(INDENT, style.color()));
-    lines.add(INDENT + NextCommand.answer(view, form));
+    if (NextCommand.reaches(view)) {
+      lines.add(INDENT + NextCommand.answer(view, form));
+    }
     return lines;
   }
 
@@ -53,7 +55,10 @@ final class WaitText {
     lines.addAll(table(card.rows()).lines(INDENT, style.color()));
     TextColumns ways = new TextColumns();
     for (HeldCard.Way way : card.ways()) {
-      for (String command : NextCommand.way(view, held, way.word())) {
+      for (String command :
+          NextCommand.reaches(view)
+              ? NextCommand.way(view, held, way.word())
+              : List.of(way.word())) {
         ways.row(Cell.of(command), Cell.of(meaning(held, way, command)));
       }
     }

@@ -127,6 +127,7 @@ final class Bundles {
           "evidence-page",
           "gap",
           "incidents",
+          "local",
           "log",
           "meaning",
           "notices",

@@ -30,6 +30,9 @@ final class ExcludedApprovers {
   }
 
   private static List<ExcludedApprover> of(Run run, boolean anyForm) {
+    if (run.start.body().requester().confirmsAlone()) {
+      return List.of();
+    }
     List<ExcludedApprover> all = new ArrayList<>();
     run.memory.forms.forEach(
         (path, form) ->

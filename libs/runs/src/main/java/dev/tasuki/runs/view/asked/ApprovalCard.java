@@ -122,8 +122,12 @@ public record ApprovalCard(
     if (dryRuns.size() == 1) {
       rows.add(SUBJECT, "dry-run", dryRuns);
     }
-    rows.add(DECISION, "needs", ChangeWords.approvers(request.approvals(), language));
-    rows.add(DECISION, "excluded", excluded(run, request, language));
+    if (run.start().requester().confirmsAlone()) {
+      rows.add(DECISION, "needs", Text.of("asked.alone").in(language));
+    } else {
+      rows.add(DECISION, "needs", ChangeWords.approvers(request.approvals(), language));
+      rows.add(DECISION, "excluded", excluded(run, request, language));
+    }
     if (!request.approved().isEmpty()) {
       String names = String.join(", ", request.approved());
       rows.add(

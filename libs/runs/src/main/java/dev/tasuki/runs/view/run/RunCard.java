@@ -1,6 +1,7 @@
 package dev.tasuki.runs.view.run;
 
 import dev.tasuki.record.Mode;
+import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.view.FixOffer;
 import dev.tasuki.runs.view.NowText;
 import dev.tasuki.runs.view.RunState;
@@ -145,6 +146,10 @@ public record RunCard(
   }
 
   private static List<String> startedBy(RunView run, Locale language) {
+    if (run.start().requester().confirmsAlone()) {
+      String user = run.start().requester().name().substring(Person.LOCAL.length());
+      return List.of(Text.of("view.by.alone", user).in(language));
+    }
     Optional<String> opener = run.start().origin().map(origin -> origin.openedBy().name());
     List<String> parts = new ArrayList<>();
     opener.ifPresent(name -> parts.add(Text.of("view.by.opener", name).in(language)));

@@ -1,18 +1,17 @@
-package dev.tasuki.sandbox.testing;
+package dev.tasuki.runbook.pinned;
 
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.outline.AskedApprovers;
 import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.runbook.outline.PlacedStep;
-import dev.tasuki.runbook.pinned.PinnedRunbook;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
 /** Every group that a runbook, or one that it runs, names. */
-final class GroupsNamed {
+public final class GroupsNamed {
   private GroupsNamed() {}
 
-  static SortedSet<String> in(PinnedRunbook runbook) {
+  public static SortedSet<String> in(PinnedRunbook runbook) {
     SortedSet<String> groups = new TreeSet<>();
     add(runbook.definition(), groups);
     runbook.runbooks().values().forEach(child -> add(child, groups));

@@ -1,0 +1,132 @@
+package dev.tasuki.cli.local;
+
+import dev.tasuki.cli.CliException;
+import dev.tasuki.cli.ExitCode;
+import dev.tasuki.protocol.api.RunPage;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.StepState;
+import dev.tasuki.values.time.LoadAwareDeadline;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Follows a run and its child runs, and gets the user's answers, until they end or have to wait.
+ */
+final class Attendant {
+  private static final Duration ROUND = Duration.ofMillis(250);
+  private static final Duration PATIENCE = Duration.ofMinutes(3);
+
+  private final RunFileCommand command;
+  private final RunReport report;
+  private final LocalServices services;
+  private final ReplyOptions options;
+  private final Set<String> aborted = new HashSet<>();
+  private Optional<String> unusedDigits;
+
+  /**
+   * Where the command leaves the run.
+   *
+   * @param runs the run itself, and then its child runs
+   * @param waiting empty if all of them have ended
+   */
+  record Stop(List<RunView> runs, List<OpenItem> waiting) {}
+
+  Attendant(
+      RunFileCommand command, RunReport report, LocalServices services, ReplyOptions options) {
+    this.command = command;
+    this.report = report;
+    this.services = services;
+    this.options = options;
+    this.unusedDigits = options.digits();
+  }
+
+  Stop attend(String id) throws InterruptedException {
+    RunFamily family = new RunFamily(services.api(), id);
+    ProgressLines progress = new ProgressLines(report.screen(), services.api());
+    LoadAwareDeadline silence = LoadAwareDeadline.after(PATIENCE);
+    while (true) {
+      services.keepRunning();
+      try {
+        List<RunPage> pages = family.pages();
+        silence.restart();
+        pages.forEach(progress::show);
+        Optional<Stop> stop = next(pages.stream().map(RunPage::view).toList());
+        if (stop.isPresent()) {
+          return stop.get();
+        }
+      } catch (CliException e) {
+        // A part that has crashed comes back, and so does Temporal after the machine has slept.
+        if (e.code() != ExitCode.CANNOT_REACH || silence.hasPassed()) {
+          throw e;
+        }
+      }
+      Thread.sleep(ROUND);
+    }
+  }
+
+  private Optional<Stop> next(List<RunView> runs) {
+    List<RunView> open = runs.stream().filter(run -> !run.state().ended()).toList();
+    if (open.isEmpty()) {
+      return Optional.of(new Stop(runs, List.of()));
+    }
+    // A run ends the child runs that it waits for, and the others come first afterwards.
+    if (options.abort.isPresent() && !aborted.contains(open.getFirst().id())) {
+      boolean undo = options.abort.get() == ReplyOptions.Abort.undo;
+      report.answered(
+          Reply.abort(undo, options.reason.orElse("--abort"))
+              .sendTo(services.api(), open.getFirst()));
+      aborted.add(open.getFirst().id());
+      return Optional.empty();
+    }
+    List<OpenItem> items = open.stream().flatMap(run -> OpenItem.of(run).stream()).toList();
+    if (items.isEmpty() || answeredByOption(items)) {
+      return Optional.empty();
+    }
+    if (command.terminal().interactive()) {
+      return answeredByUser(items.getFirst())
+          ? Optional.empty()
+          : Optional.of(new Stop(runs, items));
+    }
+    if (open.stream().anyMatch(Attendant::isActing)) {
+      return Optional.empty();
+    }
+    items.forEach(report::ask);
+    unusedDigits.ifPresent(report::otherDigest);
+    return Optional.of(new Stop(runs, items));
+  }
+
+  private boolean answeredByOption(List<OpenItem> items) {
+    Optional<OpenItem> named =
+        unusedDigits.flatMap(
+            digits -> items.stream().filter(it -> it.digest().startsWith(digits)).findFirst());
+    if (named.isPresent()) {
+      report.ask(named.get());
+      report.answered(options.to(named.get(), command).sendTo(services.api(), named.get()));
+      unusedDigits = Optional.empty();
+    }
+    return named.isPresent();
+  }
+
+  /**
+   * After a refused answer, such as one to a request that has changed, the next round asks again.
+   */
+  private boolean answeredByUser(OpenItem item) {
+    report.ask(item);
+    Optional<Reply> reply = new Prompts(report.screen()).ask(item);
+    try {
+      reply.ifPresent(given -> report.answered(given.sendTo(services.api(), item)));
+    } catch (CliException e) {
+      command.terminal().complain(String.valueOf(e.getMessage()));
+    }
+    return reply.isPresent();
+  }
+
+  /** The command does not stop in the middle of a step that runs beside a waiting one. */
+  private static boolean isActing(RunView run) {
+    return run.steps().stream()
+        .anyMatch(step -> step.state() == StepState.RUNNING && !step.action().isEmpty());
+  }
+}

@@ -1,0 +1,59 @@
+package dev.tasuki.cli.local;
+
+import dev.tasuki.record.Mode;
+import dev.tasuki.values.type.VisibleText;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.stream.Collectors;
+
+/**
+ * What makes two commands the same. Defaults such as the current context are no part of it, so a
+ * run continues on its own target after they have changed.
+ *
+ * @param file absolute
+ * @param typedFile as it was typed
+ * @param options those of {@link TargetOptions}
+ * @param state the state folder, if it was named
+ */
+record Invocation(
+    String file,
+    String typedFile,
+    Mode mode,
+    SortedMap<String, String> parameters,
+    SortedMap<String, String> options,
+    Optional<String> state) {
+
+  boolean executes() {
+    return mode == Mode.EXECUTE;
+  }
+
+  /** With a named state folder, the checkout may lie elsewhere, as it does in another CI job. */
+  boolean repeats(Invocation earlier) {
+    boolean sameFile =
+        file.equals(earlier.file) || (state.isPresent() && typedFile.equals(earlier.typedFile));
+    return sameFile
+        && mode == earlier.mode
+        && parameters.equals(earlier.parameters)
+        && options.equals(earlier.options);
+  }
+
+  /** The command, for a shell in this directory. */
+  String commandLine(Path directory) {
+    boolean here = directory.resolve(typedFile).normalize().toString().equals(file);
+    List<String> words = new ArrayList<>(List.of(here ? typedFile : file));
+    parameters.forEach((name, value) -> words.addAll(List.of("-p", name + "=" + value)));
+    options.forEach((name, value) -> words.addAll(List.of(name, value)));
+    words.addAll(List.of("--mode", mode.word()));
+    state.ifPresent(folder -> words.addAll(List.of("--state", folder)));
+    return "./tasuki run "
+        + words.stream().map(Invocation::quoted).collect(Collectors.joining(" "));
+  }
+
+  private static String quoted(String word) {
+    String shown = VisibleText.of(word);
+    return shown.matches("[-\\w./:=@,+]+") ? shown : "'" + shown.replace("'", "'\\''") + "'";
+  }
+}

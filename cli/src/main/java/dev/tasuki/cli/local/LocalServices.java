@@ -1,0 +1,177 @@
+package dev.tasuki.cli.local;
+
+import dev.tasuki.cli.Api;
+import dev.tasuki.cli.ChildJvm;
+import dev.tasuki.cli.CliException;
+import dev.tasuki.cli.ExitCode;
+import dev.tasuki.cli.install.EmbeddedTemporal;
+import dev.tasuki.cli.install.TemporalProgram;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.installation.Installation;
+import dev.tasuki.configuration.installation.JavaOptions;
+import dev.tasuki.configuration.installation.Program;
+import dev.tasuki.configuration.local.LocalRun;
+import dev.tasuki.configuration.outbound.Outbound;
+import dev.tasuki.protocol.api.StartAnswer;
+import dev.tasuki.sandbox.process.ChildProcess;
+import dev.tasuki.sandbox.process.Http;
+import dev.tasuki.sandbox.process.Supervisor;
+import dev.tasuki.values.time.LoadAwareDeadline;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The Temporal, the worker and the starter of one run. They die with the command, so that nothing
+ * is changed while nobody watches.
+ */
+final class LocalServices implements AutoCloseable {
+  static final String DATABASE = "data/temporal.db";
+
+  /** For a quick start. */
+  static final List<String> JVM_OPTIONS =
+      List.of(
+          "-Xmx384m",
+          "-Xss512k",
+          "-XX:+UseSerialGC",
+          "-XX:TieredStopAtLevel=1",
+          "-XX:+ExitOnOutOfMemoryError",
+          "-Xlog:disable",
+          "-Xlog:all=off");
+
+  private static final String TEMPORAL = "temporal";
+  private static final Duration ROUND = Duration.ofMillis(100);
+  private static final Duration TO_START = Duration.ofMinutes(5);
+  private static final int MOST_CRASHES = 3;
+
+  private final RunFileCommand command;
+  private final RunFolder folder;
+  private final LocalSettings settings;
+  private final Installation installation;
+  private final Supervisor supervisor = new Supervisor(InstantSource.system());
+  private Optional<Launched> launched = Optional.empty();
+
+  private record Launched(TasukiConfiguration configuration, TemporalProgram program, Api api) {}
+
+  LocalServices(RunFileCommand command, RunFolder folder) {
+    this.command = command;
+    this.folder = folder;
+    this.settings = new LocalSettings(command, folder);
+    this.installation = new ChildJvm(command.terminal(), command.language()).installation();
+  }
+
+  /** Starts all three without waiting, and returns their configuration. */
+  TasukiConfiguration launch(SavedRun run, boolean aborting)
+      throws IOException, InterruptedException {
+    Path database = folder.resolve(DATABASE);
+    TemporalProgram program =
+        TemporalProgram.choose(TemporalProgram.candidates(installation.home(), command), database);
+    TasukiConfiguration configuration = settings.write(run, aborting);
+    program.recordFor(database);
+    EmbeddedTemporal temporal = EmbeddedTemporal.of(configuration).orElseThrow();
+    supervisor.start(TEMPORAL, () -> logged(TEMPORAL, temporal.server(program)));
+    for (Program service : List.of(Program.WORKER, Program.STARTER)) {
+      supervisor.start(
+          service.module(), () -> logged(service.module(), builder(service, run.target())));
+    }
+    URI starter = URI.create("http://127.0.0.1:" + configuration.starter().port() + "/");
+    Api api = new Api(starter, settings.token(), Outbound.of(Map.of()), command.language());
+    launched = Optional.of(new Launched(configuration, program, api));
+    return configuration;
+  }
+
+  void awaitReady() throws IOException, InterruptedException {
+    Launched all = launched.orElseThrow();
+    EmbeddedTemporal temporal = EmbeddedTemporal.of(all.configuration()).orElseThrow();
+    LoadAwareDeadline deadline = LoadAwareDeadline.after(TO_START);
+    while (!temporal.listens() || !temporal.setRetention(all.program())) {
+      pauseFor(TEMPORAL, deadline);
+    }
+    while (!isReady(all.configuration().worker().managementPort())) {
+      pauseFor(Program.WORKER.module(), deadline);
+    }
+    while (!isReady(all.configuration().starter().managementPort())) {
+      pauseFor(Program.STARTER.module(), deadline);
+    }
+  }
+
+  Api api() {
+    return launched.orElseThrow().api();
+  }
+
+  /** Starts the run, unless it has been started. A start whose answer was lost is joined. */
+  String runId(SavedRun run) throws IOException {
+    Optional<String> known = folder.runId();
+    if (known.isPresent()) {
+      return known.get();
+    }
+    String key = run.started().toString();
+    String id = api().postOnce("runs", run.start(), key, StartAnswer.class).value().id();
+    folder.saveRunId(id);
+    return id;
+  }
+
+  /** Restarts a part that has crashed, and ends the command if one keeps crashing. */
+  void keepRunning() {
+    for (Supervisor.PartFailure failure : supervisor.restartCrashed()) {
+      if (failure.inARow() >= MOST_CRASHES) {
+        throw failed("local.part.crashes", failure.name());
+      }
+      command.terminal().complain(failure.text().in(command.language()));
+    }
+  }
+
+  @Override
+  public void close() {
+    launched.ifPresent(all -> all.api().close());
+    supervisor.close();
+  }
+
+  private ProcessBuilder builder(Program service, PinnedTarget target) {
+    Map<String, String> environment = command.terminal().environment();
+    List<String> options = new ArrayList<>(JVM_OPTIONS);
+    options.addAll(installation.archiving(service, environment));
+    List<String> line =
+        new ArrayList<>(installation.command(service, JavaOptions.of(options, environment)));
+    line.addAll(List.of("--config", settings.generatedFile().toString()));
+    ProcessBuilder builder = new ProcessBuilder(line);
+    builder.environment().put(LocalRun.VARIABLE, settings.localFile().toString());
+    UserAws.apply(target.awsVariables(), target.namedProfile(), builder.environment());
+    return builder;
+  }
+
+  private ChildProcess logged(String name, ProcessBuilder builder) {
+    builder
+        .redirectErrorStream(true)
+        .redirectOutput(ProcessBuilder.Redirect.appendTo(log(name).toFile()));
+    return ChildProcess.service(name, builder);
+  }
+
+  private Path log(String name) {
+    return folder.resolve("logs/" + name + ".log");
+  }
+
+  private static boolean isReady(int port) {
+    return Http.ok("http://127.0.0.1:" + port + "/health/ready");
+  }
+
+  private void pauseFor(String part, LoadAwareDeadline deadline) throws InterruptedException {
+    Thread.sleep(ROUND);
+    keepRunning();
+    if (deadline.hasPassed()) {
+      throw failed("local.part.late", part);
+    }
+  }
+
+  /** It quotes the log, since the folder of a run that has not started is removed. */
+  private CliException failed(String key, String part) {
+    return new CliException(
+        ExitCode.CANNOT_REACH, command.text(key, part) + "\n" + ChildProcess.endOf(log(part)));
+  }
+}

@@ -1,0 +1,65 @@
+package dev.tasuki.cli.local;
+
+import dev.tasuki.cli.Api;
+import dev.tasuki.cli.Terminal;
+import dev.tasuki.cli.run.OutputWatch;
+import dev.tasuki.protocol.api.RunPage;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.StepHeading;
+import dev.tasuki.runs.view.StepState;
+import dev.tasuki.runs.view.StepTreeText;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Prints a line whenever a step has news, and each line of its scripts once. */
+final class ProgressLines {
+  private static final Set<StepState> QUIET =
+      Set.of(StepState.PENDING, StepState.SKIPPED, StepState.NOT_RUN);
+
+  /** A step that polls has another detail each time. */
+  private static final Duration BETWEEN_DETAILS = Duration.ofSeconds(30);
+
+  private final Terminal terminal;
+  private final Api api;
+  private final StepTreeText steps;
+  private final Map<String, OutputWatch> scripts = new HashMap<>();
+  private final Map<String, Shown> shown = new HashMap<>();
+
+  private record Shown(StepState state, String line, Instant at) {}
+
+  ProgressLines(Terminal terminal, Api api) {
+    this.terminal = terminal;
+    this.api = api;
+    this.steps = new StepTreeText(terminal.runStyle(false));
+  }
+
+  void show(RunPage page) {
+    RunView run = page.view();
+    scripts
+        .computeIfAbsent(run.id(), _ -> new OutputWatch(api, terminal, terminal.language()))
+        .newLines(page)
+        .forEach(line -> terminal.out().println("    " + line));
+    terminal.out().flush();
+    Instant now = terminal.clock().instant();
+    for (StepHeading heading : steps.headings(run)) {
+      String key = run.id() + " " + heading.step().path();
+      Shown next = new Shown(heading.step().state(), steps.progress(run, heading), now);
+      if (!QUIET.contains(next.state()) && isNews(Optional.ofNullable(shown.get(key)), next)) {
+        shown.put(key, next);
+        String child = run.reasonNamesRun() ? "  [" + run.runbook() + "]" : "";
+        terminal.show(child + next.line() + "\n");
+      }
+    }
+  }
+
+  private static boolean isNews(Optional<Shown> last, Shown next) {
+    return last.isEmpty()
+        || last.get().state() != next.state()
+        || (!last.get().line().equals(next.line())
+            && next.at().isAfter(last.get().at().plus(BETWEEN_DETAILS)));
+  }
+}

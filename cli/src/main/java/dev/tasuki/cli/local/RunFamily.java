@@ -1,0 +1,70 @@
+package dev.tasuki.cli.local;
+
+import dev.tasuki.cli.Api;
+import dev.tasuki.protocol.api.RunPage;
+import dev.tasuki.protocol.api.RunSummary;
+import dev.tasuki.runs.view.StepView;
+import dev.tasuki.values.message.Text;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedSet;
+
+/** A run and all its child runs, also those that it does not wait for. */
+final class RunFamily {
+  private final Api api;
+  private final SequencedSet<String> ids = new LinkedHashSet<>();
+  private final Map<String, RunPage> ended = new HashMap<>();
+
+  RunFamily(Api api, String id) {
+    this.api = api;
+    ids.add(id);
+  }
+
+  /** The run first. */
+  List<RunPage> pages() {
+    RunPage root = page(ids.getFirst());
+    if (root.view().steps().stream().anyMatch(step -> step.kind().equals("run"))) {
+      ids.addAll(listed());
+    }
+    List<RunPage> pages = new ArrayList<>(List.of(root));
+    for (int i = 0; i < pages.size() || i < ids.size(); i++) {
+      if (i == pages.size()) {
+        pages.add(page(List.copyOf(ids).get(i)));
+      }
+      // Temporal lists a run a moment after it has started.
+      pages.get(i).view().steps().forEach(step -> startedBy(step).ifPresent(ids::add));
+    }
+    return pages;
+  }
+
+  private static Optional<String> startedBy(StepView step) {
+    return step.detailText().argumentOf("child.started", 0).map(Text::english);
+  }
+
+  private RunPage page(String id) {
+    RunPage page = ended.get(id);
+    if (page == null) {
+      page = api.get("runs/" + Api.encoded(id), RunPage.class).value();
+      if (page.view().state().ended()) {
+        ended.put(id, page);
+      }
+    }
+    return page;
+  }
+
+  /** This Temporal has no other runs. */
+  private List<String> listed() {
+    List<String> listed = new ArrayList<>();
+    Optional<String> next = Optional.of("1");
+    while (next.isPresent()) {
+      Api.Reply<List<RunSummary>> reply = api.list("runs?page=" + next.get(), RunSummary.class);
+      reply.value().forEach(run -> listed.add(run.id()));
+      next = reply.headers().firstValue(RunSummary.NEXT_PAGE);
+    }
+    return listed.reversed();
+  }
+}

@@ -1,0 +1,183 @@
+package dev.tasuki.cli.local;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.cli.CliException;
+import dev.tasuki.cli.ExitCode;
+import dev.tasuki.cli.SecretFile;
+import dev.tasuki.cli.TerminalCommand;
+import dev.tasuki.values.json.Json;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Everything of one run: its copy of the runbook, Temporal's database, the journal, keys and logs.
+ * One command holds it at a time. It may be moved between commands.
+ */
+final class RunFolder implements AutoCloseable {
+  static final String RECORD = "record.txt";
+
+  private static final String SAVED = "run.json";
+  private static final String RUN_ID = "run-id";
+  private static final String RESULT = "result.json";
+
+  private final Path path;
+  private final FileChannel lock;
+  private final TerminalCommand command;
+  private boolean discarded;
+
+  private RunFolder(Path path, FileChannel lock, TerminalCommand command) {
+    this.path = path;
+    this.lock = lock;
+    this.command = command;
+  }
+
+  /** Empty if another command holds it. */
+  static Optional<RunFolder> take(Path path, TerminalCommand command) throws IOException {
+    FileChannel lock =
+        FileChannel.open(path.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    if (lock.tryLock() == null) {
+      lock.close();
+      return Optional.empty();
+    }
+    RunFolder folder = new RunFolder(path, lock, command);
+    folder.makePrivate();
+    return Optional.of(folder);
+  }
+
+  /** Empty if no run was started in the folder. */
+  static Optional<SavedRun> saved(Path path, TerminalCommand command) throws IOException {
+    String text;
+    try {
+      text = Files.readString(path.resolve(SAVED));
+    } catch (NoSuchFileException e) {
+      return Optional.empty();
+    }
+    try {
+      if (Json.read(text, JsonNode.class).path("format").asInt() == SavedRun.FORMAT) {
+        return Optional.of(Json.read(text, SavedRun.class));
+      }
+    } catch (IllegalArgumentException e) {
+      throw new CliException(ExitCode.NO, command.text("local.damaged", path.resolve(SAVED)), e);
+    }
+    throw new CliException(ExitCode.NO, command.text("local.damaged", path.resolve(SAVED)));
+  }
+
+  static boolean hasEnded(Path path) {
+    return Files.exists(path.resolve(RESULT));
+  }
+
+  Path resolve(String name) {
+    return path.resolve(name);
+  }
+
+  Path path() {
+    return path;
+  }
+
+  SavedRun saved() throws IOException {
+    return saved(path, command).orElseThrow();
+  }
+
+  void save(SavedRun run) throws IOException {
+    // Without its keys and its runbook, a run could not be continued after a loss of power.
+    for (Path file : files()) {
+      if (file.startsWith(path.resolve("secrets")) || file.startsWith(path.resolve("runbooks"))) {
+        sync(file);
+      }
+    }
+    write(SAVED, Json.write(run));
+    sync(path.resolveSibling(""));
+  }
+
+  Optional<String> runId() throws IOException {
+    Path file = path.resolve(RUN_ID);
+    return Files.exists(file) ? Optional.of(Files.readString(file).strip()) : Optional.empty();
+  }
+
+  void saveRunId(String id) throws IOException {
+    write(RUN_ID, id + "\n");
+  }
+
+  void copyIn(Map<String, String> texts) throws IOException {
+    for (Map.Entry<String, String> text : texts.entrySet()) {
+      Path file = path.resolve("runbooks").resolve(text.getKey());
+      SecretFile.folder(file.resolveSibling(""));
+      SecretFile.write(file, text.getValue());
+    }
+  }
+
+  /** After this, the same command starts a new run. */
+  void end(String record, String result) throws IOException {
+    write(RECORD, record);
+    write(RESULT, result);
+  }
+
+  /** Has the folder removed when it is closed. */
+  void discard() {
+    discarded = true;
+  }
+
+  @Override
+  public void close() throws IOException {
+    try (lock) {
+      if (discarded || !Files.exists(path.resolve(SAVED))) {
+        // What a kill leaves of it is then removed by the next command.
+        Files.deleteIfExists(path.resolve(SAVED));
+        for (Path file : files().reversed()) {
+          Files.deleteIfExists(file);
+        }
+      }
+    }
+  }
+
+  private void write(String name, String text) throws IOException {
+    Path copy = path.resolve(name + ".new");
+    Files.deleteIfExists(copy);
+    SecretFile.write(copy, text);
+    sync(copy);
+    Files.move(copy, path.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+    sync(path);
+  }
+
+  private static void sync(Path file) throws IOException {
+    try (FileChannel channel = FileChannel.open(file)) {
+      channel.force(true);
+    }
+  }
+
+  /** The artifacts of a CI job come back without their permissions. */
+  private void makePrivate() throws IOException {
+    for (Path file : files()) {
+      if (Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
+      } else if (file.startsWith(path.resolve("secrets"))) {
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+      }
+    }
+  }
+
+  /** Each folder before its files. It passes over a file that a running script has just removed. */
+  private List<Path> files() throws IOException {
+    List<Path> all = new ArrayList<>(List.of(path));
+    for (int i = 0; i < all.size(); i++) {
+      if (Files.isDirectory(all.get(i), LinkOption.NOFOLLOW_LINKS)) {
+        try (Stream<Path> inside = Files.list(all.get(i))) {
+          inside.forEach(all::add);
+        }
+      }
+    }
+    return all;
+  }
+}
