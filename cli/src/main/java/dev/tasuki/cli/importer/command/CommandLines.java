@@ -27,7 +27,9 @@ public final class CommandLines {
               + "|\\[\\[?\\h+[-!\"$]|[\\w-]+\\h*\\(\\)\\h*(?:\\{|$)");
   private static final Pattern WITH_OPTION =
       Pattern.compile("[a-z/][\\w./-]*(?:\\h[^\\s:]\\S*)*?\\h(?:--?[a-zA-Z]|\\\\$)");
-  private static final Pattern PLAIN_WORDS = Pattern.compile("[a-z/$][\\w./{}-]*(?:\\h\\S+)*");
+  private static final Pattern PLAIN_WORDS =
+      Pattern.compile(
+          "[a-z][a-z\\d-]*|[/$][\\w./{}-]*|[a-z/$][\\w./{}-]*(?:\\h(?![=!<>]=|\\(|[<>]\\h\\d)\\S+)+");
   private static final Pattern PROSE =
       Pattern.compile(
           "\\h(?:the|that|this|is|are|was|were|has|been|your?|should|will|sure|please)\\h|\\p{IsHiragana}");

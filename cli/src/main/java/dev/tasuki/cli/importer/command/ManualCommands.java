@@ -7,6 +7,7 @@ import dev.tasuki.cli.importer.draft.DraftScript;
 import dev.tasuki.cli.importer.draft.DraftStep;
 import dev.tasuki.cli.importer.draft.DraftText;
 import dev.tasuki.cli.importer.draft.NotUnderstoodException;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,9 @@ final class ManualCommands {
   /** Whether that was under the current heading, so that commands are surely typed there. */
   private boolean inSession;
 
+  /** The session, if scripts can join it. */
+  Optional<SshSession> ssh = Optional.empty();
+
   ManualCommands(Draft draft, String document, ShellVariables variables, ShellSettings settings) {
     this.draft = draft;
     this.document = document;
@@ -43,6 +47,8 @@ final class ManualCommands {
       String command = DraftText.line(DraftText.masked(found.get().command()), 60);
       if (found.get().need() == TerminalCommands.Need.SESSION) {
         login = Optional.of(command);
+        // A second ssh is more often the next host than a hop from the first.
+        ssh = inSession && ssh.isEmpty() ? Optional.empty() : SshSession.openedBy(text);
         inSession = true;
       }
       boolean endless = found.get().need() == TerminalCommands.Need.ENDLESS;
@@ -51,7 +57,9 @@ final class ManualCommands {
               ? draft.text("draft.why.endless", command)
               : draft.text("draft.why.terminal", command));
     }
-    if (inSession) {
+    if (inSession
+        && ssh.filter(open -> Collections.disjoint(open.variables, ShellNames.readBy(text)))
+            .isEmpty()) {
       return login.map(command -> draft.text("draft.why.session", command));
     }
     if (SecretReads.prints(text)) {
@@ -72,16 +80,21 @@ final class ManualCommands {
 
   /** What the author has to decide about a script that follows a login under another heading. */
   Optional<String> doubt() {
-    return login.map(command -> draft.text("draft.todo.session", command));
+    return login.filter(_ -> !inSession).map(command -> draft.text("draft.todo.session", command));
+  }
+
+  boolean isInSession() {
+    return inSession;
   }
 
   void endSection() {
+    ssh = Optional.empty();
     inSession = false;
   }
 
   void leave() {
     login = Optional.empty();
-    inSession = false;
+    endSection();
   }
 
   /** A responder enters the variables that the command sets and the rest of the document reads. */

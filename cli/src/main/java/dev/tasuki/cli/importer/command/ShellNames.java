@@ -4,6 +4,7 @@ import dev.tasuki.cli.importer.draft.ShellQuoting;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Finds the variables that a piece of shell code reads and sets. */
@@ -51,6 +52,15 @@ final class ShellNames {
   /** Whether it reads a variable only with a default, as in {@code ${NAME:-x}}. */
   static boolean hasDefault(String text, String name) {
     return Pattern.compile("\\$\\{" + name + ":?[-=+]").matcher(text).find();
+  }
+
+  /** Whether it surely gives the variable a new value before it reads the old one. */
+  static boolean isSetFirst(String text, String name) {
+    Matcher assignment =
+        Pattern.compile("(?m)^(?:export\\h+)?" + name + "=.*").matcher(outer(text));
+    return assignment.find()
+        && setBy(text).contains(name)
+        && !readBy(text.substring(0, assignment.end())).contains(name);
   }
 
   /** The variables that stay set after it. */

@@ -39,15 +39,23 @@ final class ShellScript {
   private final List<String> prelude = new ArrayList<>();
   private final ShellDefinitions definitions;
   private final ShellDefinitions.Earlier earlier;
+  private final Optional<SshSession> ssh;
   private ScriptTarget target;
 
-  ShellScript(Draft draft, ShellVariables variables, DraftOrigin origin, ScriptTarget first) {
+  ShellScript(
+      Draft draft,
+      ShellVariables variables,
+      DraftOrigin origin,
+      ScriptTarget first,
+      Optional<SshSession> ssh) {
     this.draft = draft;
     this.variables = variables;
     this.origin = origin;
     target = first;
     script = new DraftScript(draft, "script");
-    directory = variables.directory;
+    this.ssh = ssh;
+    directory = variables.directory.filter(_ -> ssh.isEmpty());
+    ssh.ifPresent(open -> open.moves.forEach(move -> prelude.add(reading(move))));
     definitions = variables.definitions;
     earlier = definitions.soFar();
     variables.exported().forEach(given::put);
@@ -81,6 +89,13 @@ final class ShellScript {
     boolean defines = definitions.note(text);
     boolean inFunction = ShellDefinitions.hasFunction(text);
     lines.add(reading(inFunction ? text : CommandWrappers.replaced(text, RETURN, _ -> "exit")));
+    if (ssh.isPresent()) {
+      set.addAll(ShellNames.setBy(text));
+      if (SshSession.moves(text)) {
+        ssh.get().moves.add(text);
+      }
+      return;
+    }
     ShellNames.unsetBy(text).forEach(variables::unset);
     for (String name : ShellNames.setBy(text)) {
       if (!defines
@@ -101,13 +116,8 @@ final class ShellScript {
     Set<String> own = ShellNames.ownOf(text);
     Set<String> assigned = ShellNames.setBy(text);
     Set<String> names = ShellNames.readBy(text);
-    if (text.lines().count() > 1
-        || text.matches("(?s).*(?:\\|\\||&&|\\+=|\\bthen\\b).*")
-        || !text.contains("=")) {
-      assigned.stream()
-          .filter(name -> !text.matches("(?s)(?:export\\h+)?" + name + "=.*"))
-          .forEach(names::add);
-    }
+    names.addAll(assigned);
+    names.removeIf(name -> ShellNames.isSetFirst(text, name));
     for (String name : names) {
       boolean local = own.contains(name) || (assigned.contains(name) && !variables.isKnown(name));
       if (!local && !set.contains(name)) {
@@ -117,6 +127,16 @@ final class ShellScript {
       }
     }
     return text;
+  }
+
+  private DraftStep onHost(SshSession session, String text) {
+    session.variables.addAll(set);
+    set.forEach(variables::setInShell);
+    String login = Placeholders.filled(session.login, variables);
+    for (String name : ShellNames.readBy(login)) {
+      variables.forScript(name, false).ifPresent(value -> script.env(name, value));
+    }
+    return script.shellThrough(login, text).comment(draft.text("draft.note.ssh"));
   }
 
   List<DraftStep> steps() {
@@ -140,7 +160,11 @@ final class ShellScript {
     directory.ifPresent(value -> all.add("cd \"$" + script.variable("directory", value) + "\""));
     all.addAll(prelude);
     all.add(body);
-    DraftStep step = script.shell(ownInterpreter ? "" : "bash", String.join("\n", all));
+    String text = String.join("\n", all);
+    DraftStep step =
+        ssh.isPresent()
+            ? onHost(ssh.get(), text)
+            : script.shell(ownInterpreter ? "" : "bash", text);
     target.target().ifPresent(name -> step.set("target", name));
     decisions.forEach(step::decide);
     if (!ShellDefinitions.hasFunction(body) && ShellNames.readsArguments(body)) {

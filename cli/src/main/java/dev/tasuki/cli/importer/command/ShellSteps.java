@@ -5,6 +5,7 @@ import dev.tasuki.cli.importer.draft.DraftOrigin;
 import dev.tasuki.cli.importer.draft.DraftStep;
 import dev.tasuki.cli.importer.draft.NotUnderstoodException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -31,6 +32,11 @@ final class ShellSteps {
   private Optional<ShellScript> script = Optional.empty();
   private List<String> aboveScript = List.of();
 
+  /** A manual task that the commands of its session may still join. */
+  private Optional<OpenTask> task = Optional.empty();
+
+  private record OpenTask(DraftOrigin origin, String why, List<String> above) {}
+
   ShellSteps(Draft draft, String document) {
     this.draft = draft;
     variables = new ShellVariables(draft);
@@ -40,7 +46,7 @@ final class ShellSteps {
   }
 
   boolean isEmpty() {
-    return steps.isEmpty() && script.isEmpty();
+    return steps.isEmpty() && script.isEmpty() && task.isEmpty();
   }
 
   /** Marks the step that the last command went into. */
@@ -73,12 +79,20 @@ final class ShellSteps {
 
   /** Takes text that must not run as it stands. */
   void byHand(String written, String place, String title, String why) {
+    openTask(new DraftOrigin(draft.nextOrigin(), place, title, written, written), why);
     endScript();
-    task(new DraftOrigin(draft.nextOrigin(), place, title, written, written), why);
   }
 
   void pipeline(String written, String place, String title) {
     String text = wrappers.expanded(written);
+    if (task.filter(
+                open ->
+                    !Collections.disjoint(
+                        ShellNames.setBy(open.origin().written()), ShellNames.readBy(text)))
+            .isPresent()
+        && TOOL.matcher(text).find()) {
+      endTask();
+    }
     String plain = CommandWrappers.plain(text);
     ShellWords words = new ShellWords(plain, variables, true);
     if (words.commands.isEmpty()) {
@@ -91,12 +105,14 @@ final class ShellSteps {
     String line = String.join(" ", first);
     boolean simple = words.shellOnly.isEmpty() && words.commands.size() == 1;
     if (line.matches("exit|logout|\\\\?q|quit")) {
+      endScript();
       manual.leave();
       comments.add(place + ": " + written);
     } else if (wrappers.define(written)
         || takes(origin, first, simple, words.commands.size() == 1)) {
       comments.add(place + ": " + written);
     } else if (simple && script.isEmpty() && line.matches("sleep\\x20[1-9][0-9]{0,5}[smh]?")) {
+      endScript();
       add(List.of(new DraftStep().set("wait", first.getLast().replaceFirst("(?<=[0-9])$", "s"))));
     } else if (TOOL.matcher(plain).find()) {
       tool(origin, text, plain, words);
@@ -142,37 +158,82 @@ final class ShellSteps {
     }
   }
 
-  private void inShell(DraftOrigin origin, String text, Optional<String> whyNoAction) {
+  private void inShell(DraftOrigin origin, String written, Optional<String> whyNoAction) {
+    String text = Prompts.asPlaceholders(written);
+    boolean sameSession = manual.isInSession() && manual.ssh.isEmpty() && task.isPresent();
     // The script has a number of its own, because the checker may have refused the typed action.
     DraftOrigin own = origin.numbered(-origin.number());
     Optional<String> why = manual.reason(own, text);
-    if (why.isPresent()) {
-      endScript();
-      task(origin, why.get());
+    if (why.isPresent() && sameSession) {
+      task =
+          task.map(
+              open -> new OpenTask(open.origin().followedBy(origin), open.why(), open.above()));
       return;
     }
-    ScriptTarget command = ScriptTarget.of(text, settings, variables);
+    if (why.isPresent()) {
+      openTask(origin, why.get());
+      if (!manual.isInSession()) {
+        endScript();
+      }
+      return;
+    }
+    // The script logs in by itself, so the login directly before it needs no task.
+    task.filter(
+            open ->
+                manual.ssh.isPresent() && SshSession.openedBy(open.origin().written()).isPresent())
+        .ifPresent(
+            open -> {
+              comments.addAll(0, open.above());
+              task = Optional.empty();
+            });
+    endTask();
+    if (script.isEmpty() && manual.ssh.isPresent() && SshSession.moves(text)) {
+      manual.ssh.get().moves.add(Placeholders.filled(text, variables));
+      comments.add(origin.place() + ": " + written);
+      return;
+    }
+    ScriptTarget command =
+        manual.ssh.isPresent()
+            ? new ScriptTarget(text, Optional.empty(), false, false)
+            : ScriptTarget.of(text, settings, variables);
     if (script.filter(open -> !open.accepts(command)).isPresent()) {
       endScript();
     }
     if (script.isEmpty()) {
-      script = Optional.of(new ShellScript(draft, variables, own, command));
+      script = Optional.of(new ShellScript(draft, variables, own, command, manual.ssh));
       aboveScript = new ArrayList<>();
     }
     aboveScript.addAll(comments);
     comments.clear();
     whyNoAction.ifPresent(reason -> aboveScript.add(draft.text("draft.note.script", reason)));
     manual.doubt().ifPresent(script.get()::decide);
+    if (!text.equals(written)) {
+      script.get().decide(draft.text("draft.todo.asked"));
+    }
     script.get().add(command);
     settings.afterTask(origin, variables);
   }
 
-  private void task(DraftOrigin origin, String why) {
-    add(manual.tasks(origin, why));
-    settings.afterTask(origin, variables);
+  private void openTask(DraftOrigin origin, String why) {
+    endScript();
+    task = Optional.of(new OpenTask(origin, why, List.copyOf(comments)));
+    comments.clear();
   }
 
+  private void endTask() {
+    task.ifPresent(
+        open -> {
+          List<DraftStep> made = manual.tasks(open.origin(), open.why());
+          made.getFirst().commentFirst(open.above());
+          steps.addAll(made);
+          settings.afterTask(open.origin(), variables);
+        });
+    task = Optional.empty();
+  }
+
+  /** Completes the script or the task that is open. */
   void endScript() {
+    endTask();
     if (script.isPresent()) {
       List<DraftStep> made = script.get().steps();
       made.getFirst().commentFirst(aboveScript);

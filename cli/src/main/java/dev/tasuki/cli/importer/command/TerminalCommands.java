@@ -79,7 +79,7 @@ final class TerminalCommands {
               "(?:terraform|terragrunt|tofu)(?: -\\S++)*+ (?:apply|destroy)(?!.*-auto-approve)(?: -var(?:-file)? \\S++| -target \\S++| -\\S++)*+$"),
           new Rule(
               Need.INPUT,
-              "(?:awsARGS (?:configure(?: sso)?(?: --\\S+ \\S+)*$|sso login)|(?:gcloud|gh) auth login|az login$)"),
+              "(?:awsARGS (?:configure(?: sso)?(?: --\\S+ \\S+)*$|sso login)|\\S+(?: auth)? login(?!.*(?:token|password|identity|key| -p)))"),
           new Rule(
               Need.ENDLESS,
               "(?:watch|htop|iotop|k9s|stern(?!.* --no-follow)|top(?!.* -\\w*[bl])|(?:ping|tcpdump)(?!.* -\\w*c))"),

@@ -3,7 +3,9 @@ package dev.tasuki.cli.importer.draft;
 import static dev.tasuki.cli.importer.draft.DraftStep.map;
 
 import dev.tasuki.catalogue.script.VariableNames;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -119,6 +121,19 @@ public final class DraftScript {
         !DraftText.isConstant(template)
             && OTHER_SHELL.matcher(new ShellQuoting(text).code()).find();
     return passedOn ? step.decide(draft.text("draft.todo.otherShell")) : step;
+  }
+
+  /**
+   * The same for a script that runs in the Bash of another place, which gets its variables too.
+   *
+   * @param login the command that leads there, such as {@code ssh app-1}
+   */
+  public DraftStep shellThrough(String login, String template) {
+    String script = render("remote() {\n" + template + "\n}\n" + login + " bash -s");
+    List<String> names = new ArrayList<>(env.keySet());
+    names.addAll(secrets.keySet());
+    String values = names.isEmpty() ? "" : "declare -p " + String.join(" ", names) + "; ";
+    return step("bash", script + " <<< \"$(" + values + "declare -f remote); remote </dev/null\"");
   }
 
   /**

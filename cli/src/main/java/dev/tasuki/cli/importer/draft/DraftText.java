@@ -21,7 +21,7 @@ public final class DraftText {
 
   private static final Pattern EXPRESSION = Pattern.compile(OPEN + "([^" + CLOSE + "]*)" + CLOSE);
   private static final String SECRET =
-      "(?:password|passwd|passphrase|token|secret(?:[-_]?(?:access[-_]?)?key|-string)?|api[-_]?key|private[-_]?key|パスワード)";
+      "(?:password|passwd|passphrase|token|secret(?:[-_]?(?:access[-_]?)?key|-string)?|api[-_]?key|private[-_]?key|webhook[-_]?url|パスワード)";
   private static final Pattern SECRET_NAME = Pattern.compile("(?is).*" + SECRET);
   private static final Pattern SECRET_VALUE =
       Pattern.compile(

@@ -18,7 +18,7 @@ public enum ProseWords {
   CONDITION("\\b(if|unless|only|otherwise|alternatively|optionally)\\b|場合|なら[、ば]|たら|れば|必要に応じ|または"),
   /** Of a label: a condition so plain that a responder is asked. */
   ONLY_IF(
-      "\\b(if|unless|in\\scase|optional(ly)?|last\\sresort|(when|as)\\s(needed|necessary))\\b"
+      "\\b((?<!(?:check|see|verify|determine)\\s)if|unless|in\\scase|optional(ly)?|last\\sresort|(when|as)\\s(needed|necessary))\\b"
           + "|場合|なら[、ば]|ないとき|ければ|あれば|必要(なら|に応じ|時)|最終手段|最後の手段|任意"),
   OPTION(ProseWords.OPTION_WORD + "(?:[0-9０-９]+|(?-i:[A-ZＡ-Ｚ])|[①-⑳])(?![a-z])"),
   FIRST_OPTION(ProseWords.OPTION_WORD + "[1１AＡ①](?![0-9a-z])"),
