@@ -1,9 +1,9 @@
 package dev.tasuki.cli.importer;
 
-import dev.tasuki.cli.importer.command.CommandLines;
-import dev.tasuki.cli.importer.command.CommandWrappers;
-import dev.tasuki.cli.importer.command.ShellSession;
 import dev.tasuki.cli.importer.draft.ProseWords;
+import dev.tasuki.cli.importer.shell.CommandLines;
+import dev.tasuki.cli.importer.shell.CommandWrappers;
+import dev.tasuki.cli.importer.shell.ShellStatement;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -56,7 +56,7 @@ final class CodeBlocks {
     if (text.matches("(?s)\\s*#!(?![^\\n]*sh\\b).*")) {
       return Kind.OTHER_PROGRAM;
     }
-    if (lines.stream().anyMatch(ShellSession::hasPrompt) || looksTyped(first)) {
+    if (lines.stream().anyMatch(ShellStatement::hasPrompt) || looksTyped(first)) {
       return announcedAsOutput
               && !text.matches("(?s)\\s*[$#\\[].*")
               && !SHELL.matcher(language).matches()
@@ -71,7 +71,7 @@ final class CodeBlocks {
       return ofData(lines);
     }
     if (SHELL.matcher(language).matches()
-        || ShellSession.hasRootPrompts(lines)
+        || ShellStatement.hasRootPrompts(lines)
         || (PLAIN.matcher(language).matches() && lines.stream().anyMatch(CodeBlocks::isCommand))) {
       return Kind.COMMANDS;
     }
@@ -87,7 +87,7 @@ final class CodeBlocks {
             .filter(
                 line ->
                     line.matches("[a-z$].*")
-                        && (ShellSession.hasPrompt(line)
+                        && (ShellStatement.hasPrompt(line)
                             || isCommand(line)
                             || (looksTyped(line)
                                 && line.matches("(?:cat|sudo|curl|helm|git|docker|ssh)\\h.*"))))
@@ -96,7 +96,7 @@ final class CodeBlocks {
       return Kind.TEXT;
     }
     boolean shellReadsAll =
-        typed.stream().anyMatch(line -> line.contains("<<") || ShellSession.hasPrompt(line))
+        typed.stream().anyMatch(line -> line.contains("<<") || ShellStatement.hasPrompt(line))
             || lines.stream().noneMatch(line -> DATA_LINE.matcher(line).lookingAt());
     return shellReadsAll ? Kind.COMMANDS : Kind.MIXED;
   }

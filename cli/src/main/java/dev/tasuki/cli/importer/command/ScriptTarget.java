@@ -2,6 +2,8 @@ package dev.tasuki.cli.importer.command;
 
 import dev.tasuki.catalogue.kubernetes.ReviewedKind;
 import dev.tasuki.cli.importer.draft.DraftScript;
+import dev.tasuki.cli.importer.shell.CommandWrappers;
+import dev.tasuki.cli.importer.shell.ShellNames;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;

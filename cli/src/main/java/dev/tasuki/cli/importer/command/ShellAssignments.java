@@ -35,7 +35,7 @@ final class ShellAssignments {
       List<String> words,
       ShellVariables variables,
       ShellSettings settings,
-      ManualCommands manual) {
+      ManualTasks manual) {
     boolean exported = words.getFirst().equals("export");
     for (Matcher one : matchers(words).stream().filter(Matcher::matches).toList()) {
       String name = one.group(1);

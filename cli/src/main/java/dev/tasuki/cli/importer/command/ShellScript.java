@@ -5,6 +5,11 @@ import dev.tasuki.cli.importer.draft.DraftOrigin;
 import dev.tasuki.cli.importer.draft.DraftScript;
 import dev.tasuki.cli.importer.draft.DraftStep;
 import dev.tasuki.cli.importer.draft.DraftText;
+import dev.tasuki.cli.importer.shell.CommandWrappers;
+import dev.tasuki.cli.importer.shell.SecretReads;
+import dev.tasuki.cli.importer.shell.ShellDefinitions;
+import dev.tasuki.cli.importer.shell.ShellNames;
+import dev.tasuki.cli.importer.shell.SshSession;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -84,7 +89,7 @@ final class ShellScript {
     if (command.unsure()) {
       decide(draft.text("draft.todo.scriptTarget"));
     }
-    String text = Placeholders.filled(command.text(), variables);
+    String text = ScriptPlaceholders.filled(command.text(), variables);
     earlier.neededBy(text).forEach(one -> prelude.add(reading(one)));
     boolean defines = definitions.note(text);
     boolean inFunction = ShellDefinitions.hasFunction(text);
@@ -132,7 +137,7 @@ final class ShellScript {
   private DraftStep onHost(SshSession session, String text) {
     session.variables.addAll(set);
     set.forEach(variables::setInShell);
-    String login = Placeholders.filled(session.login, variables);
+    String login = ScriptPlaceholders.filled(session.login, variables);
     for (String name : ShellNames.readBy(login)) {
       variables.forScript(name, false).ifPresent(value -> script.env(name, value));
     }

@@ -4,6 +4,8 @@ import dev.tasuki.cli.importer.draft.Alternatives.Part;
 import dev.tasuki.cli.importer.draft.Alternatives.Relation;
 import dev.tasuki.cli.importer.draft.Draft;
 import dev.tasuki.cli.importer.draft.ProseWords;
+import dev.tasuki.cli.importer.shell.DependentStatements;
+import dev.tasuki.cli.importer.shell.ShellStatement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -42,16 +44,6 @@ public final class ShellSession {
   /** A login under an earlier heading no longer says where the next commands are typed. */
   public void endSection() {
     part.manual.endSection();
-  }
-
-  /** Whether a line begins with the prompt of a shell. */
-  public static boolean hasPrompt(String line) {
-    return ShellStatement.hasPrompt(line);
-  }
-
-  /** Whether the commands of a block follow a {@code #}, as the prompt of root. */
-  public static boolean hasRootPrompts(List<String> lines) {
-    return ShellStatement.hasRootPrompts(lines);
   }
 
   /**

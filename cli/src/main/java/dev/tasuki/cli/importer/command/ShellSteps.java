@@ -4,6 +4,10 @@ import dev.tasuki.cli.importer.draft.Draft;
 import dev.tasuki.cli.importer.draft.DraftOrigin;
 import dev.tasuki.cli.importer.draft.DraftStep;
 import dev.tasuki.cli.importer.draft.NotUnderstoodException;
+import dev.tasuki.cli.importer.shell.CommandWrappers;
+import dev.tasuki.cli.importer.shell.ReadQuestions;
+import dev.tasuki.cli.importer.shell.ShellNames;
+import dev.tasuki.cli.importer.shell.SshSession;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -23,7 +27,7 @@ final class ShellSteps {
   /** The text that will stand above the next step. */
   final List<String> comments = new ArrayList<>();
 
-  final ManualCommands manual;
+  final ManualTasks manual;
   private final Draft draft;
   private final ShellVariables variables;
   private final ShellSettings settings;
@@ -42,7 +46,7 @@ final class ShellSteps {
     variables = new ShellVariables(draft);
     settings = new ShellSettings(draft);
     typed = new TypedCommands(draft, settings, variables);
-    manual = new ManualCommands(draft, document, variables, settings);
+    manual = new ManualTasks(draft, document, variables, settings);
   }
 
   boolean isEmpty() {
@@ -159,7 +163,7 @@ final class ShellSteps {
   }
 
   private void inShell(DraftOrigin origin, String written, Optional<String> whyNoAction) {
-    String text = Prompts.asPlaceholders(written);
+    String text = ReadQuestions.asPlaceholders(written);
     boolean sameSession = manual.isInSession() && manual.ssh.isEmpty() && task.isPresent();
     // The script has a number of its own, because the checker may have refused the typed action.
     DraftOrigin own = origin.numbered(-origin.number());
@@ -188,7 +192,7 @@ final class ShellSteps {
             });
     endTask();
     if (script.isEmpty() && manual.ssh.isPresent() && SshSession.moves(text)) {
-      manual.ssh.get().moves.add(Placeholders.filled(text, variables));
+      manual.ssh.get().moves.add(ScriptPlaceholders.filled(text, variables));
       comments.add(origin.place() + ": " + written);
       return;
     }

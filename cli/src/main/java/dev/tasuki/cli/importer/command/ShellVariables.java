@@ -5,6 +5,7 @@ import static dev.tasuki.cli.importer.draft.DraftStep.map;
 import dev.tasuki.cli.importer.draft.Draft;
 import dev.tasuki.cli.importer.draft.DraftScript;
 import dev.tasuki.cli.importer.draft.DraftText;
+import dev.tasuki.cli.importer.shell.ShellDefinitions;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

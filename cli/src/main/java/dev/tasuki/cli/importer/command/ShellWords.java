@@ -1,6 +1,7 @@
 package dev.tasuki.cli.importer.command;
 
 import dev.tasuki.cli.importer.draft.DraftText;
+import dev.tasuki.cli.importer.shell.PlaceholderSyntax;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -100,9 +101,9 @@ final class ShellWords {
 
   private int read(int at) {
     char c = text.charAt(at);
-    Optional<Matcher> placeholder = at(Placeholders.PATTERN, at);
+    Optional<Matcher> placeholder = at(PlaceholderSyntax.PATTERN, at);
     if (placeholder.isPresent()) {
-      String written = Placeholders.name(placeholder.get());
+      String written = PlaceholderSyntax.name(placeholder.get());
       List<String> before = words.stream().map(DraftText::withoutExpressions).toList();
       String meant =
           declare
@@ -112,7 +113,8 @@ final class ShellWords {
     }
     Optional<Matcher> variable = quote == '\'' ? Optional.empty() : at(VARIABLE, at);
     if (variable.isPresent()) {
-      return value(variable.get(), variables.variable(Placeholders.name(variable.get()), declare));
+      return value(
+          variable.get(), variables.variable(PlaceholderSyntax.name(variable.get()), declare));
     }
     int end = quote == 0 ? bare(at, c) : quoted(at, c);
     filled.append(text, at, end);

@@ -1,4 +1,4 @@
-package dev.tasuki.cli.importer.command;
+package dev.tasuki.cli.importer.shell;
 
 import dev.tasuki.cli.importer.draft.ProseWords;
 import java.util.ArrayList;
@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
  * @param text without prompts
  * @param corrected whether characters were replaced, or lines joined, that a shell would not take
  */
-record ShellStatement(Kind kind, int line, String text, boolean corrected) {
-  enum Kind {
+public record ShellStatement(Kind kind, int line, String text, boolean corrected) {
+  public enum Kind {
     COMMAND,
     /** A loop, a condition, a function or a here-document. */
     COMPOUND,
@@ -43,7 +43,7 @@ record ShellStatement(Kind kind, int line, String text, boolean corrected) {
   private static final Pattern GOES_ON = Pattern.compile("(\\\\|\\||&&)\\z");
 
   /** The comment at its end; empty if it has none. */
-  String comment() {
+  public String comment() {
     return QUOTED_OR_COMMENT
         .matcher(text)
         .results()
@@ -54,25 +54,25 @@ record ShellStatement(Kind kind, int line, String text, boolean corrected) {
         .orElse("");
   }
 
-  static boolean hasPrompt(String line) {
+  public static boolean hasPrompt(String line) {
     return PROMPT.matcher(line).lookingAt() && !line.stripLeading().startsWith(">");
   }
 
   /** Whether a block begins with a command after a #, and has none that is written otherwise. */
-  static boolean hasRootPrompts(List<String> lines) {
+  public static boolean hasRootPrompts(List<String> lines) {
     return !lines.isEmpty()
         && followsRootPrompt(lines.getFirst())
         && lines.stream().noneMatch(CommandLines::isCommand);
   }
 
-  static boolean followsRootPrompt(String line) {
+  public static boolean followsRootPrompt(String line) {
     return line.matches(
             "\\s*#\\x20(?!(?:if|for|while|until|set|wait|test|read|find|make)\\h[a-z])[a-z./]\\S*\\x20.*")
         && CommandLines.isCommand(line.strip().substring(1));
   }
 
   /** Where any line has a prompt, lines without one are output. */
-  static List<ShellStatement> split(List<String> lines) {
+  public static List<ShellStatement> split(List<String> lines) {
     boolean prompted = lines.stream().anyMatch(ShellStatement::hasPrompt);
     List<ShellStatement> found = new ArrayList<>();
     boolean inOutput = false;

@@ -1,16 +1,16 @@
-package dev.tasuki.cli.importer.command;
+package dev.tasuki.cli.importer.shell;
 
 import java.util.regex.Pattern;
 
 /** A script has no terminal, so what it would ask with {@code read -p} becomes a parameter. */
-final class Prompts {
+public final class ReadQuestions {
   private static final Pattern READ =
       Pattern.compile(
           "(?m)(?<=^|^\\h{1,20})read((?:\\h+-[rse]+)*\\h+-[rse]*p)\\h+_+(?:\\h+-r)?\\h+([A-Za-z]\\w*)\\h*$");
 
-  private Prompts() {}
+  private ReadQuestions() {}
 
-  static String asPlaceholders(String text) {
+  public static String asPlaceholders(String text) {
     return CommandWrappers.replaced(
         text,
         READ,

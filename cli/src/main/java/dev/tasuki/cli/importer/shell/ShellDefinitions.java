@@ -1,4 +1,4 @@
-package dev.tasuki.cli.importer.command;
+package dev.tasuki.cli.importer.shell;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  * Keeps the state of a shell that no output can carry: functions, arrays and the files that it has
  * read with {@code source}. A later script repeats the definitions that it needs.
  */
-final class ShellDefinitions {
+public final class ShellDefinitions {
   private static final String FUNCTION = "(?:function\\h+([\\w-]+)|([\\w-]+)\\h*\\(\\))";
   private static final Pattern NAMED =
       Pattern.compile(FUNCTION + "|(?:declare\\h+-[aA]\\h+)?(\\w+)=\\(");
@@ -22,14 +22,14 @@ final class ShellDefinitions {
   private final Map<String, String> texts = new LinkedHashMap<>();
 
   /** The definitions that were made before a script began, and that it has not repeated yet. */
-  static final class Earlier {
+  public static final class Earlier {
     private final Map<String, String> left;
 
     private Earlier(Map<String, String> texts) {
       left = new LinkedHashMap<>(texts);
     }
 
-    List<String> neededBy(String command) {
+    public List<String> neededBy(String command) {
       List<String> needed = new ArrayList<>();
       for (String name : List.copyOf(left.keySet())) {
         String text = left.get(name);
@@ -43,7 +43,7 @@ final class ShellDefinitions {
     }
   }
 
-  static boolean hasFunction(String text) {
+  public static boolean hasFunction(String text) {
     return Pattern.compile("(?m)^\\h*" + FUNCTION).matcher(text).find();
   }
 
@@ -51,27 +51,27 @@ final class ShellDefinitions {
     return Pattern.compile("(?<![\\w-])" + name + "(?![\\w-])").matcher(command).find();
   }
 
-  Earlier soFar() {
+  public Earlier soFar() {
     return new Earlier(texts);
   }
 
   /** Keeps a command if it is a definition, and says whether it is one. */
-  boolean note(String command) {
+  public boolean note(String command) {
     Matcher named = NAMED.matcher(command);
     boolean hasName = named.lookingAt();
     if (hasName || LOADS.matcher(command).lookingAt()) {
-      texts.put(hasName ? Placeholders.name(named) : command, command);
+      texts.put(hasName ? PlaceholderSyntax.name(named) : command, command);
       return true;
     }
     return false;
   }
 
-  boolean has(String name) {
+  public boolean has(String name) {
     return texts.containsKey(name);
   }
 
   /** Whether a file has been read that may have set any variable. */
-  boolean hasLoadedFile() {
+  public boolean hasLoadedFile() {
     return texts.keySet().stream()
         .anyMatch(name -> name.matches("(?s)(?:source|\\.|eval)\\h(?!.*activate$).*"));
   }

@@ -1,13 +1,13 @@
-package dev.tasuki.cli.importer.command;
+package dev.tasuki.cli.importer.shell;
 
-import dev.tasuki.cli.importer.command.ShellStatement.Kind;
+import dev.tasuki.cli.importer.shell.ShellStatement.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Joins the statements of a block that would change their meaning in separate steps. */
-final class DependentStatements {
+public final class DependentStatements {
   /** A trap, a job in the background, or an exit that skips the rest without a failure. */
   private static final Pattern SPANS_BLOCK =
       Pattern.compile(
@@ -15,7 +15,7 @@ final class DependentStatements {
 
   private DependentStatements() {}
 
-  static List<ShellStatement> joined(List<ShellStatement> statements) {
+  public static List<ShellStatement> joined(List<ShellStatement> statements) {
     if (isOneScript(statements)) {
       return List.of(join(statements));
     }

@@ -1,13 +1,13 @@
-package dev.tasuki.cli.importer.command;
+package dev.tasuki.cli.importer.shell;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Recognises the commands that a script cannot run, because they need a user at a terminal. */
-final class TerminalCommands {
+public final class TerminalCommands {
   /** Why a command needs a terminal. */
-  enum Need {
+  public enum Need {
     /** Opens a shell or console, in which the commands after it are typed. */
     SESSION,
     INPUT,
@@ -99,11 +99,11 @@ final class TerminalCommands {
       Pattern.compile("sudo(?:\\h+-\\w*u\\h+\\S+|\\h+-[isEH]+)+");
 
   /** A command that needs a terminal. */
-  record Found(Need need, String command) {}
+  public record Found(Need need, String command) {}
 
   private TerminalCommands() {}
 
-  static Optional<Found> in(String text) {
+  public static Optional<Found> in(String text) {
     for (var one : COMMAND.matcher(CommandWrappers.code(text)).results().toList()) {
       String whole = one.group(2).strip();
       String command = PREFIX.matcher(whole).replaceFirst("");

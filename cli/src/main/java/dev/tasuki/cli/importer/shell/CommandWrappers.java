@@ -1,4 +1,4 @@
-package dev.tasuki.cli.importer.command;
+package dev.tasuki.cli.importer.shell;
 
 import dev.tasuki.cli.importer.draft.ShellQuoting;
 import java.util.LinkedHashMap;
@@ -12,10 +12,10 @@ import java.util.regex.Pattern;
 /** Rewrites the many ways to call kubectl and the AWS CLI as plain calls with options. */
 public final class CommandWrappers {
   /** Matches where a command begins. */
-  static final String START =
+  public static final String START =
       "(?:^|(?<=[\\n;&|(`!{])|(?<=\\b(?:if|do|then|else|elif|while|until)\\h))\\h*+";
 
-  static final String WORD = "[^\\s;&|()`]++";
+  public static final String WORD = "[^\\s;&|()`]++";
 
   /**
    * What may stand before a tool.
@@ -52,7 +52,7 @@ public final class CommandWrappers {
   private final Map<String, String> aliases = new LinkedHashMap<>();
 
   /** Takes the definition of an alias; false for any other command. */
-  boolean define(String command) {
+  public boolean define(String command) {
     Matcher alias = ALIAS.matcher(command);
     if (alias.matches()) {
       aliases.put(alias.group(1), alias.group(3));
@@ -61,7 +61,7 @@ public final class CommandWrappers {
   }
 
   /** The text without aliases, which a script does not have. */
-  String expanded(String text) {
+  public String expanded(String text) {
     return replaced(
         text,
         Pattern.compile("(" + START + ")([\\w-]++)(?=\\s|$)"),
@@ -73,7 +73,8 @@ public final class CommandWrappers {
   }
 
   /** Replaces what a pattern finds in the code of a text, and so not in its quotes or comments. */
-  static String replaced(String text, Pattern pattern, Function<MatchResult, String> replacement) {
+  public static String replaced(
+      String text, Pattern pattern, Function<MatchResult, String> replacement) {
     StringBuilder result = new StringBuilder(text);
     for (MatchResult found : pattern.matcher(code(text)).results().toList().reversed()) {
       result.replace(found.start(), found.end(), replacement.apply(found));
@@ -82,12 +83,12 @@ public final class CommandWrappers {
   }
 
   /** As long as the text, without its quotes, comments and placeholders. */
-  static String code(String text) {
-    return Placeholders.hidden(new ShellQuoting(text).code());
+  public static String code(String text) {
+    return PlaceholderSyntax.hidden(new ShellQuoting(text).code());
   }
 
   /** The text with each wrapped call of kubectl, oc or aws as a plain one. */
-  static String unwrapped(String text) {
+  public static String unwrapped(String text) {
     String code = code(text);
     StringBuilder result = new StringBuilder();
     int done = 0;

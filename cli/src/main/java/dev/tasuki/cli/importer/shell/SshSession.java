@@ -1,4 +1,4 @@
-package dev.tasuki.cli.importer.command;
+package dev.tasuki.cli.importer.shell;
 
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -7,27 +7,27 @@ import java.util.Optional;
 import java.util.Set;
 
 /** A login with ssh. Each script for the commands after it logs in again and runs them there. */
-final class SshSession {
+public final class SshSession {
   /** The login, without the request for a terminal. */
-  final String login;
+  public final String login;
 
   /** The {@code cd} commands so far, which each script repeats. */
-  final List<String> moves = new ArrayList<>();
+  public final List<String> moves = new ArrayList<>();
 
   /** The variables that were set on the host, and ended with their script. */
-  final Set<String> variables = new HashSet<>();
+  public final Set<String> variables = new HashSet<>();
 
   private SshSession(String login) {
     this.login = login;
   }
 
   /** Whether the command does nothing but change the directory. */
-  static boolean moves(String command) {
+  public static boolean moves(String command) {
     return command.matches("cd\\h[^\\n;&|]*");
   }
 
   /** Empty unless the command does nothing but log in with ssh. */
-  static Optional<SshSession> openedBy(String command) {
+  public static Optional<SshSession> openedBy(String command) {
     String code = CommandWrappers.code(command).stripTrailing();
     boolean opens =
         code.matches("ssh\\h[^;&|\\n]*")

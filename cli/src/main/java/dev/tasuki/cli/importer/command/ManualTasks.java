@@ -7,6 +7,12 @@ import dev.tasuki.cli.importer.draft.DraftScript;
 import dev.tasuki.cli.importer.draft.DraftStep;
 import dev.tasuki.cli.importer.draft.DraftText;
 import dev.tasuki.cli.importer.draft.NotUnderstoodException;
+import dev.tasuki.cli.importer.shell.CommandLines;
+import dev.tasuki.cli.importer.shell.CommandWrappers;
+import dev.tasuki.cli.importer.shell.SecretReads;
+import dev.tasuki.cli.importer.shell.ShellNames;
+import dev.tasuki.cli.importer.shell.SshSession;
+import dev.tasuki.cli.importer.shell.TerminalCommands;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,7 +21,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Decides which commands cannot be scripts, and makes manual tasks of them. */
-final class ManualCommands {
+final class ManualTasks {
   private static final Pattern ELLIPSIS =
       Pattern.compile("(?m)(?<!\\S)(?:\\[?\\.\\.\\.]?|…)(?!\\S)");
 
@@ -33,7 +39,7 @@ final class ManualCommands {
   /** The session, if scripts can join it. */
   Optional<SshSession> ssh = Optional.empty();
 
-  ManualCommands(Draft draft, String document, ShellVariables variables, ShellSettings settings) {
+  ManualTasks(Draft draft, String document, ShellVariables variables, ShellSettings settings) {
     this.draft = draft;
     this.document = document;
     this.variables = variables;

@@ -1,4 +1,4 @@
-package dev.tasuki.cli.importer.command;
+package dev.tasuki.cli.importer.shell;
 
 import dev.tasuki.cli.importer.draft.ShellQuoting;
 import dev.tasuki.values.message.ResourceText;
@@ -85,13 +85,13 @@ public final class CommandLines {
   }
 
   /** Whether a command has the words of a sentence, outside of its quotes and placeholders. */
-  static boolean isProse(String text) {
+  public static boolean isProse(String text) {
     return bare(text)
         .lines()
         .anyMatch(line -> !ONLY_SAYS.matcher(line).find() && PROSE.matcher(line).find());
   }
 
   private static String bare(String text) {
-    return Placeholders.hidden(new ShellQuoting(text).code()).strip();
+    return PlaceholderSyntax.hidden(new ShellQuoting(text).code()).strip();
   }
 }

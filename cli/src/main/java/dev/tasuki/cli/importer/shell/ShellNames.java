@@ -1,4 +1,4 @@
-package dev.tasuki.cli.importer.command;
+package dev.tasuki.cli.importer.shell;
 
 import dev.tasuki.cli.importer.draft.ShellQuoting;
 import java.util.LinkedHashSet;
@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Finds the variables that a piece of shell code reads and sets. */
-final class ShellNames {
+public final class ShellNames {
   private static final Pattern READ = Pattern.compile("\\$\\{?[#!]?([A-Za-z_]\\w*)");
   private static final Pattern WORD = Pattern.compile("(?<![\\w$])[A-Za-z_]\\w*");
   private static final String START = "(?:" + CommandWrappers.START + "|\\)\\h+)";
@@ -27,7 +27,7 @@ final class ShellNames {
 
   private ShellNames() {}
 
-  static Set<String> readBy(String text) {
+  public static Set<String> readBy(String text) {
     ShellQuoting quoting = new ShellQuoting(text);
     Set<String> names = new LinkedHashSet<>();
     READ.matcher(text)
@@ -41,7 +41,7 @@ final class ShellNames {
     return names;
   }
 
-  static boolean readsArguments(String text) {
+  public static boolean readsArguments(String text) {
     ShellQuoting quoting = new ShellQuoting(text);
     return Pattern.compile("\\$\\{?[1-9@]")
         .matcher(text)
@@ -50,12 +50,12 @@ final class ShellNames {
   }
 
   /** Whether it reads a variable only with a default, as in {@code ${NAME:-x}}. */
-  static boolean hasDefault(String text, String name) {
+  public static boolean hasDefault(String text, String name) {
     return Pattern.compile("\\$\\{" + name + ":?[-=+]").matcher(text).find();
   }
 
   /** Whether it surely gives the variable a new value before it reads the old one. */
-  static boolean isSetFirst(String text, String name) {
+  public static boolean isSetFirst(String text, String name) {
     Matcher assignment =
         Pattern.compile("(?m)^(?:export\\h+)?" + name + "=.*").matcher(outer(text));
     return assignment.find()
@@ -64,7 +64,7 @@ final class ShellNames {
   }
 
   /** The variables that stay set after it. */
-  static Set<String> setBy(String text) {
+  public static Set<String> setBy(String text) {
     String code = outer(text);
     Set<String> names = names(code, ASSIGNED);
     names.addAll(names(code, DECLARED));
@@ -73,18 +73,18 @@ final class ShellNames {
   }
 
   /** Those of its loops, and those that it sets inside parentheses. */
-  static Set<String> ownOf(String text) {
+  public static Set<String> ownOf(String text) {
     Set<String> names = names(CommandWrappers.code(text), ASSIGNED);
     names.removeAll(names(outer(text), ASSIGNED));
     names.addAll(loopedIn(text));
     return names;
   }
 
-  static Set<String> exportedBy(String text) {
+  public static Set<String> exportedBy(String text) {
     return names(outer(text), EXPORTED);
   }
 
-  static Set<String> unsetBy(String text) {
+  public static Set<String> unsetBy(String text) {
     return names(outer(text), UNSET);
   }
 
@@ -97,14 +97,14 @@ final class ShellNames {
     return names;
   }
 
-  static String outer(String text) {
-    return Placeholders.hidden(new ShellQuoting(text).outerCode());
+  public static String outer(String text) {
+    return PlaceholderSyntax.hidden(new ShellQuoting(text).outerCode());
   }
 
   private static Set<String> names(String code, Pattern statement) {
     Set<String> names = new LinkedHashSet<>();
     for (var found : statement.matcher(code).results().toList()) {
-      names.addAll(namesIn(Placeholders.name(found)));
+      names.addAll(namesIn(PlaceholderSyntax.name(found)));
     }
     return names;
   }

@@ -1,9 +1,9 @@
-package dev.tasuki.cli.importer.command;
+package dev.tasuki.cli.importer.shell;
 
 import java.util.regex.Pattern;
 
 /** Recognises commands that read a stored secret, whose value must stay out of a script's log. */
-final class SecretReads {
+public final class SecretReads {
   private static final Pattern READS =
       Pattern.compile(
           "(?s)\\bget\\h[^|;]*?(?<![\\w-])secrets?\\b(?!-)[^|;]*?\\h(?:-o|--output|--template)(?![=\\h]*(?:name|wide))"
@@ -15,12 +15,12 @@ final class SecretReads {
 
   private SecretReads() {}
 
-  static boolean in(String command) {
+  public static boolean in(String command) {
     return READS.matcher(command).find();
   }
 
   /** Whether the value goes to the screen, and not to a variable, a file or another program. */
-  static boolean prints(String command) {
+  public static boolean prints(String command) {
     return in(command) && !KEPT.matcher(CommandWrappers.code(command)).find();
   }
 }

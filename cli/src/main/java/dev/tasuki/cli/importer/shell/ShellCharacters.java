@@ -1,4 +1,4 @@
-package dev.tasuki.cli.importer.command;
+package dev.tasuki.cli.importer.shell;
 
 /**
  * Restores shell characters that word processors or Japanese input methods replaced, such as quotes

@@ -1,0 +1,9 @@
+/**
+ * Reads shell text without making steps of it: where a command begins and ends, what is only its
+ * output, which variables it uses, and whether it needs a terminal. Enter at {@link
+ * dev.tasuki.cli.importer.shell.ShellStatement}.
+ */
+@NullMarked
+package dev.tasuki.cli.importer.shell;
+
+import org.jspecify.annotations.NullMarked;
