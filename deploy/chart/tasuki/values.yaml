@@ -26,7 +26,7 @@ trial:                          # one pod with its own Temporal, while "config" 
     requests: { cpu: 100m, memory: 768Mi }
     limits: { memory: 1536Mi }
 
-runbooks:                       # your own; the shipped ones come with the image
+runbooks:                       # your own; the shipped ones come with the image. To follow a branch, write config.runbooks instead (docs/operate/runbooks.md)
   configMap: ""                 # an existing ConfigMap, each key a file of the language
   bundle: ""                    # the key that holds a reviewed bundle, which then stands in the place of single files
 

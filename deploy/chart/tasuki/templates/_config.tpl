@@ -8,7 +8,9 @@
 {{- else if not (dig "evidence" "s3" "" .Values.config) -}}
 {{- fail "payloads.volume is false and config.evidence.s3 is empty; name a bucket there" -}}
 {{- end -}}
-{{- if .Values.runbooks.bundle -}}
+{{- if and .Values.runbooks.configMap (include "tasuki.gitPort" .) -}}
+{{- fail "runbooks.configMap and config.runbooks.repository are both set; runbooks come from one of them" -}}
+{{- else if .Values.runbooks.bundle -}}
 {{- $_ := set $own "runbooks" (dict "bundle" (printf "runbooks/%s" .Values.runbooks.bundle)) -}}
 {{- else if .Values.runbooks.configMap -}}
 {{- $_ := set $own "runbooks" (list "runbooks") -}}
@@ -63,6 +65,18 @@
 
 {{- define "tasuki.urlPort" -}}
 {{- (urlParse .).host | regexFind ":[0-9]+$" | trimPrefix ":" | default (ternary 443 80 (hasPrefix "https:" .)) -}}
+{{- end -}}
+
+{{/* The port at which the starter reaches the followed branch, or its system's proxy; empty without one. */}}
+{{- define "tasuki.gitPort" -}}
+{{- $runbooks := .Values.config.runbooks -}}
+{{- if kindIs "map" $runbooks -}}
+{{- range .Values.config.systems -}}
+{{- if hasKey (default dict .repositories) (toString $runbooks.repository) -}}
+{{- include "tasuki.urlPort" (coalesce .proxy (get . "site-url") .url "https://") -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
 {{- end -}}
 
 {{/* As JSON, the ports that workers connect to for SSH runners. */}}

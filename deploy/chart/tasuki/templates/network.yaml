@@ -57,7 +57,14 @@ spec:
   podSelector:
     matchLabels:
       {{- include "tasuki.selector" (list $ "starter") | nindent 6 }}
+  {{- with include "tasuki.gitPort" $ }}
+  policyTypes: [Ingress, Egress]
+  egress:
+    # The Git server of the followed branch.
+    - ports: [{ port: {{ . }} }]
+  {{- else }}
   policyTypes: [Ingress]
+  {{- end }}
   ingress:
     - ports: [{ port: http }]
       {{- with .starterFrom }}

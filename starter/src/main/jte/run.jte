@@ -17,6 +17,7 @@
         @for(var by : told.startedBy())<span>${by}</span>@endfor
         <span>@template.parts.time(words = words, at = run.start().at(), ago = true)</span>
       </p>
+      @if(run.start().bundle().isPresent())<p class="muted">${words.text("web.run.origin", run.start().bundle().get())}</p>@endif
     </div>
   </header>
   <div class="columns">

@@ -4,6 +4,7 @@ import dev.tasuki.cli.admin.DemoCommand;
 import dev.tasuki.cli.admin.DoctorCommand;
 import dev.tasuki.cli.admin.KeysCommand;
 import dev.tasuki.cli.admin.PermissionsCommand;
+import dev.tasuki.cli.admin.ReloadCommand;
 import dev.tasuki.cli.admin.SchedulesCommand;
 import dev.tasuki.cli.admin.SetupCommand;
 import dev.tasuki.cli.admin.SlackCommand;
@@ -119,6 +120,7 @@ public enum HelpSection {
       InitCommand.class,
       AllInOneCommand.class,
       AllowCommand.class,
+      ReloadCommand.class,
       DemoCommand.class,
       UpCommand.class,
       WorkerCommand.class,

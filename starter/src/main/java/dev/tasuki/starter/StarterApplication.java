@@ -7,6 +7,7 @@ import dev.tasuki.configuration.Loaded;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.installation.InternalErrors;
 import dev.tasuki.configuration.secret.Secrets;
+import dev.tasuki.journal.store.KeptRunbooks;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.telemetry.JsonLogs;
@@ -18,6 +19,7 @@ import java.net.BindException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +36,7 @@ import org.slf4j.LoggerFactory;
 public final class StarterApplication {
   private static final Logger LOG = LoggerFactory.getLogger(StarterApplication.class);
   private static final Duration BETWEEN_ATTEMPTS = Duration.ofSeconds(2);
-  private static final Duration BETWEEN_BUNDLES = Duration.ofSeconds(10);
+  private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(10);
   private static final int WRONG = 2;
 
   private StarterApplication() {}
@@ -78,7 +80,11 @@ public final class StarterApplication {
     try (LibraryRunbooks runbooks =
         Boolean.getBoolean(FileWatch.RELOAD)
             ? LibraryRunbooks.following(configuration)
-            : LibraryRunbooks.load(configuration, BETWEEN_BUNDLES)) {
+            : LibraryRunbooks.serving(
+                configuration,
+                Secrets.ofThisProcess(),
+                BETWEEN_LOOKS,
+                Optional.ofNullable(System.getProperty(KeptRunbooks.SINCE)).map(Instant::parse))) {
       Optional<StarterServer> listening = listening(configuration, runbooks, told);
       if (listening.isPresent()) {
         try (StarterServer server = listening.get()) {

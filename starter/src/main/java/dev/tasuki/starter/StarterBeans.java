@@ -20,8 +20,10 @@ import dev.tasuki.starter.breaker.TemporalBreakers;
 import dev.tasuki.starter.decision.Decisions;
 import dev.tasuki.starter.health.OverviewGauges;
 import dev.tasuki.starter.health.Readiness;
+import dev.tasuki.starter.health.SourceHealth;
 import dev.tasuki.starter.identity.Identities;
 import dev.tasuki.starter.identity.OidcLogins;
+import dev.tasuki.starter.library.BranchNotices;
 import dev.tasuki.starter.library.LeftOutFiles;
 import dev.tasuki.starter.library.Runbooks;
 import dev.tasuki.starter.lock.RunLocks;
@@ -49,7 +51,6 @@ import dev.tasuki.workflows.history.HistoryProtection;
 import dev.tasuki.workflows.namespace.connection.TemporalCredentials;
 import dev.tasuki.workflows.namespace.sharing.SharingWatch;
 import dev.tasuki.workflows.pause.recovery.SwitchesRecovery;
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micronaut.context.annotation.Bean;
@@ -222,8 +223,10 @@ final class StarterBeans {
   /** From the beginning: nobody asks for a runbook that they do not know to be missing. */
   @Context
   @Bean(preDestroy = "close")
-  LeftOutFiles leftOutFiles(Runbooks runbooks, Memories memories) {
-    LeftOutFiles files = new LeftOutFiles(runbooks, memories);
+  LeftOutFiles leftOutFiles(
+      Runbooks runbooks, Memories memories, TasukiConfiguration configuration, Clock clock) {
+    BranchNotices notices = new BranchNotices(configuration, memories::tell, clock);
+    LeftOutFiles files = new LeftOutFiles(runbooks, memories, notices::tell);
     files.begin();
     return files;
   }
@@ -253,21 +256,8 @@ final class StarterBeans {
 
   /** An alert on the first tells that a new bundle lies there and is not in force. */
   @Singleton
-  MeterBinder bundleMeters(Runbooks runbooks) {
-    return meters -> {
-      Gauge.builder("tasuki.bundle.refused", () -> runbooks.bundleRefused().isPresent() ? 1 : 0)
-          .description(
-              "1 while another bundle lies at its place than the one in force, since it was"
-                  + " refused.")
-          .register(meters);
-      Gauge.builder(
-              "tasuki.bundle.made.seconds",
-              () -> runbooks.bundleInForce().map(is -> is.madeAt().getEpochSecond()).orElse(0L))
-          .description(
-              "When the bundle in force was packed, as Unix time; 0 where runbooks come from"
-                  + " folders.")
-          .register(meters);
-    };
+  MeterBinder bundleMeters(Runbooks runbooks, TasukiConfiguration configuration) {
+    return new SourceHealth(runbooks, configuration);
   }
 
   @Context

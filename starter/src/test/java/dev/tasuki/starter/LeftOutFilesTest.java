@@ -33,7 +33,7 @@ final class LeftOutFilesTest {
       String id =
           MemoryWorkflow.idOf(
               Json.digest(List.of("left-out", new NodeReplace().leftOut().getFirst().text())));
-      try (LeftOutFiles files = new LeftOutFiles(new NodeReplace(), memories)) {
+      try (LeftOutFiles files = new LeftOutFiles(new NodeReplace(), memories, _ -> {})) {
         files.begin();
         LoadAwareDeadline deadline = LoadAwareDeadline.after(SOON);
         while (!told(starter, id)) {

@@ -12,7 +12,10 @@ import dev.tasuki.runbook.definition.TriggerStart;
 import dev.tasuki.runbook.library.BundleOrigin;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.starter.library.Runbooks;
+import dev.tasuki.starter.library.SourceState;
 import dev.tasuki.starter.library.StartableRunbook;
+import dev.tasuki.starter.library.StartableRunbook.TriggerMatch;
+import dev.tasuki.starter.library.StartableRunbook.Triggered;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -83,13 +86,14 @@ final class NodeReplace implements Runbooks, StartableRunbook {
   }
 
   @Override
-  public Optional<BundleOrigin> bundle() {
-    return Optional.of(BUNDLE);
+  public Optional<String> origin() {
+    return Optional.of(BUNDLE.text());
   }
 
   @Override
-  public Optional<BundleOrigin> bundleInForce() {
-    return Optional.of(BUNDLE);
+  public SourceState state() {
+    return new SourceState(
+        Optional.of(BUNDLE), Optional.empty(), Optional.empty(), Optional.empty());
   }
 
   @Override

@@ -51,6 +51,8 @@ public final class GitRepositories {
   public RemoteRepository open(DeclaredRepository declared) {
     return opened.computeIfAbsent(
         declared.system().name() + "/" + declared.name(),
-        _ -> new RemoteRepository(declared, systems.client(declared.system())));
+        _ ->
+            new RemoteRepository(
+                declared, systems.client(declared.system()), systems.configured().followed()));
   }
 }

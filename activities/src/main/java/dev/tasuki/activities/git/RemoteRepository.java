@@ -7,11 +7,13 @@ import dev.tasuki.activities.outbound.SystemClient;
 import dev.tasuki.activities.outbound.SystemFailure;
 import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.configuration.systems.DeclaredRepository;
+import dev.tasuki.configuration.systems.FollowedBranch;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +27,7 @@ public final class RemoteRepository {
 
   private final DeclaredRepository declared;
   private final SystemClient client;
+  private final Optional<FollowedBranch> followed;
   private final ReentrantLock inUse = new ReentrantLock();
   private @Nullable RepositoryCopy copy;
 
@@ -33,7 +36,9 @@ public final class RemoteRepository {
     T with(RepositoryCopy copy) throws IOException;
   }
 
-  RemoteRepository(DeclaredRepository declared, SystemClient client) {
+  RemoteRepository(
+      DeclaredRepository declared, SystemClient client, Optional<FollowedBranch> followed) {
+    this.followed = followed;
     this.declared = declared;
     this.client = client;
   }
@@ -49,6 +54,18 @@ public final class RemoteRepository {
   /** Identifies the repository in approval facts. */
   public String identity() {
     return declared.site() + "/" + declared.project();
+  }
+
+  /**
+   * Refuses to merge into the branch that runbooks come from, whoever has approved it: a run must
+   * not decide what later runs do. Pushes cannot reach it, as they go only to {@code tasuki/}
+   * branches.
+   */
+  public void checkMayChange(String branch) {
+    if (followed.isPresent() && followed.get().is(declared, branch)) {
+      throw new RunbookException(
+          RunbookError.TARGET_DENIED, Text.of("branch.never-merged", followed.get().title()));
+    }
   }
 
   public String defaultBranch() {

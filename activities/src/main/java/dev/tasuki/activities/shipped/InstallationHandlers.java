@@ -35,6 +35,7 @@ import dev.tasuki.configuration.policy.SlackConfiguration;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.configuration.systems.DeclaredDatabase;
 import dev.tasuki.configuration.systems.ProbeSettings;
+import dev.tasuki.journal.store.KeptRunbooks;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.library.Library;
 import java.time.InstantSource;
@@ -100,7 +101,7 @@ public record InstallationHandlers(
         List.copyOf(configuration.clusters().keySet()),
         secrets,
         new Addressees(configuration::people, configuration.language(), InstantSource.system()),
-        () -> Library.load(configuration),
+        () -> KeptRunbooks.library(configuration, secrets),
         () -> configuration.fixes().stream().map(FixSetting::row).toList(),
         freezes,
         places,

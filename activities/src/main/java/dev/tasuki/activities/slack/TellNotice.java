@@ -78,12 +78,18 @@ public final class TellNotice implements EngineActivity<NoticeRequest, NoticeTol
           case SWITCHES -> "notices.slack.notice.switches";
           case RESTORE -> "notices.slack.notice.restore";
           case SILENCE -> "notices.slack.notice.silence";
+          case BRANCH_REFUSED -> "notices.slack.notice.branch";
+          case BRANCH_IN_FORCE -> "notices.slack.notice.branch-good";
         };
     String title =
         Text.of(kind, SlackText.line(notice.alert(), 200), SlackText.line(notice.runbook(), 100))
             .in(language);
     if (notice.kind() == Notice.Kind.READINESS) {
       return report(title, notice);
+    }
+    if (notice.kind() == Notice.Kind.BRANCH_IN_FORCE) {
+      return SlackMessage.of(
+          title, List.of(Block.Section.of(title + "\n" + SlackText.line(notice.why(), LONGEST))));
     }
     String reason =
         notice

@@ -70,6 +70,7 @@ public final class AuditCommand extends JournalCommand {
           "session",
           "configuration",
           "bundle",
+          "runbooks",
           "switches",
           "outage",
           "dropped",

@@ -5,6 +5,8 @@ import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.OutputCommand;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.secret.Secrets;
+import dev.tasuki.journal.store.KeptRunbooks;
 import dev.tasuki.protocol.doctor.RunbooksCheckup;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.input.UnknownActions;
@@ -35,10 +37,14 @@ public abstract class LibraryCommand extends OutputCommand {
 
   /** Loads the library. Files with errors are reported and skipped. */
   public final Library library() {
-    Library library = configuration().map(Library::load).orElseGet(Library::shipped);
+    Library library = configuration().map(this::load).orElseGet(Library::shipped);
     RunbooksCheckup.findings(library, terminal().language())
         .forEach(file -> terminal().complain(TerminalText.line(file.line())));
     return library;
+  }
+
+  private Library load(TasukiConfiguration configuration) {
+    return KeptRunbooks.library(configuration, Secrets.of(terminal().environment()));
   }
 
   /** Warns of plug-ins and workflows that {@link #catalogue} leaves out. */

@@ -10,6 +10,7 @@ import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.installation.Installation;
 import dev.tasuki.configuration.installation.JavaOptions;
 import dev.tasuki.configuration.installation.Program;
+import dev.tasuki.journal.store.KeptRunbooks;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.sandbox.process.ChildProcess;
@@ -23,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -63,6 +65,7 @@ final class ServerParts implements AutoCloseable {
   private final Installation installation;
   private final List<Path> temporalPrograms;
   private final Supervisor supervisor = new Supervisor(InstantSource.system());
+  private final Instant began = Instant.now();
   private Optional<EmbeddedTemporal> temporal = Optional.empty();
 
   /** Finds the programs, and starts nothing yet. */
@@ -195,9 +198,10 @@ final class ServerParts implements AutoCloseable {
           Text.of("process.start", program.module(), lastGood, CauseText.message(e)),
           e);
     }
-    List<String> line =
-        new ArrayList<>(
-            installation.command(program, JavaOptions.of(SMALL, command.terminal().environment())));
+    List<String> options = new ArrayList<>(JavaOptions.of(SMALL, command.terminal().environment()));
+    // A starter that comes back keeps its runbooks, and loads no edit on the side.
+    options.add("-D" + KeptRunbooks.SINCE + "=" + began);
+    List<String> line = new ArrayList<>(installation.command(program, options));
     line.addAll(List.of("--config", file.toString()));
     ProcessBuilder builder = new ProcessBuilder(line).inheritIO();
     builder.environment().put(LastGoodSettings.VARIABLE, lastGood.toString());

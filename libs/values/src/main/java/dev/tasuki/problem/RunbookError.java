@@ -96,6 +96,8 @@ public enum RunbookError {
   PARAMETER_INVALID("TSK303", USAGE, "A parameter is missing, unknown, or of the wrong type."),
   RUN_UNKNOWN("TSK304", USAGE, "No run of this id, or the id is ambiguous."),
   RUNBOOK_CHANGED("TSK305", REFUSED, "The runbook has changed since it was shown."),
+  RUNBOOKS_REFUSED(
+      "TSK306", REFUSED, "The runbooks cannot be loaded again; the last good ones stay in force."),
   UNAUTHENTICATED(
       "TSK310", REFUSED, "The caller is not known, or the signature or token is wrong or too old."),
   NOT_ALLOWED("TSK311", REFUSED, "The caller may not do this."),

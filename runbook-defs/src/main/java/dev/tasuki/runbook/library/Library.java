@@ -10,11 +10,9 @@ import dev.tasuki.runbook.check.FilesChecker;
 import dev.tasuki.runbook.customise.Customised;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runbook.testing.TestedRunbooks;
-import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.Problems;
-import dev.tasuki.values.problem.Severity;
 import dev.tasuki.values.yaml.SourceText;
 import dev.tasuki.values.yaml.SourceTexts;
 import java.lang.ref.SoftReference;
@@ -94,31 +92,9 @@ public final class Library {
    * @throws RunbookException {@code BUNDLE_REFUSED}
    */
   public static Library load(TasukiConfiguration configuration) {
-    return configuration
-        .bundle()
-        .map(file -> BundleFile.read(file, configuration.keys().reviewing()))
-        .map(signed -> load(signed, configuration))
-        .orElseGet(
-            () ->
-                load(
-                    configuration.runbooks(),
-                    configuration.catalogue(),
-                    Optional.of(configuration)));
-  }
-
-  /**
-   * Loads the files of a bundle, and then the shipped ones.
-   *
-   * @param verified by {@link BundleFile#read(Path, SortedMap)}
-   */
-  public static Library load(Signed<Bundle> verified, TasukiConfiguration configuration) {
-    return of(
-        verified.body().sources(),
-        new Problems(),
-        configuration.catalogue(),
-        Optional.of(configuration),
-        Optional.of(configuration),
-        Optional.of(verified.body().origin(BundleFile.signer(verified))));
+    return configuration.bundle().isPresent()
+        ? load(RunbookFiles.read(configuration), configuration)
+        : load(configuration.runbooks(), configuration.catalogue(), Optional.of(configuration));
   }
 
   /** Loads files that were read earlier, and then the shipped ones. */
@@ -309,14 +285,6 @@ public final class Library {
   /** The warnings about files that replace a shipped one without saying so. */
   public List<Problem> silentReplacements() {
     return problems.stream().filter(ReplacedFiles::isSilentReplacement).toList();
-  }
-
-  /** Errors in the files of the bundle itself, not in the shipped ones behind it. */
-  public List<Problem> bundleErrors() {
-    return problems.stream()
-        .filter(problem -> problem.severity() == Severity.ERROR)
-        .filter(problem -> problem.place().file().startsWith(Bundle.PLACE))
-        .toList();
   }
 
   /** The lines of all files, to render problems with. */

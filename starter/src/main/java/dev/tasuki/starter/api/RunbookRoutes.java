@@ -1,16 +1,22 @@
 package dev.tasuki.starter.api;
 
+import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.RunbookSummary;
+import dev.tasuki.protocol.library.ReloadAnswer;
 import dev.tasuki.protocol.policy.Allowances;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.trigger.AlertFailure;
 import dev.tasuki.runs.signed.Person;
+import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.library.Runbooks;
 import dev.tasuki.starter.library.StartableRunbook;
 import io.micronaut.http.HttpRequest;
+import io.micronaut.http.MediaType;
+import io.micronaut.http.annotation.Consumes;
 import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Get;
+import io.micronaut.http.annotation.Post;
 import io.micronaut.http.annotation.QueryValue;
 import io.micronaut.scheduling.TaskExecutors;
 import io.micronaut.scheduling.annotation.ExecuteOn;
@@ -25,8 +31,10 @@ import java.util.Optional;
 final class RunbookRoutes {
   private final Runbooks runbooks;
   private final Allowances allowances;
+  private final Audit audit;
 
-  RunbookRoutes(Runbooks runbooks, Allowances allowances) {
+  RunbookRoutes(Runbooks runbooks, Allowances allowances, Audit audit) {
+    this.audit = audit;
     this.allowances = allowances;
     this.runbooks = runbooks;
   }
@@ -46,6 +54,20 @@ final class RunbookRoutes {
             one ->
                 !Allowances.isClient(caller) || allowances.mayView(caller, one.id(), Target.none()))
         .toList();
+  }
+
+  /** Reads the folders, the bundle or the branch now. With any error, nothing changes. */
+  @Post("/reload")
+  @Consumes(MediaType.ALL)
+  ReloadAnswer reload(HttpRequest<?> request) {
+    Person caller = ApiAuthentication.personOf(request);
+    try {
+      allowances.checkReload(caller);
+      return runbooks.reload(caller.name());
+    } catch (RunbookException e) {
+      audit.refused("command", caller.name(), "reload", e);
+      throw e;
+    }
   }
 
   private static String text(StartableRunbook runbook) {

@@ -17,6 +17,7 @@ import dev.tasuki.protocol.doctor.PluginsCheckup;
 import dev.tasuki.protocol.doctor.PolicyCheckup;
 import dev.tasuki.protocol.doctor.RunbooksCheckup;
 import dev.tasuki.protocol.doctor.outbound.Ways;
+import dev.tasuki.starter.library.git.RemoteBranch;
 import dev.tasuki.values.message.TerminalLanguage;
 import dev.tasuki.workflows.namespace.Namespace;
 import dev.tasuki.workflows.namespace.TemporalCheckup;
@@ -78,7 +79,12 @@ public final class StarterDoctorApplication {
             temporal,
             language));
     all.add(PluginsCheckup.ofStarter(configuration, language));
-    all.add(new RunbooksCheckup(configuration, language));
+    if (configuration.branch().isPresent()) {
+      RemoteBranch remote = new RemoteBranch(configuration, secrets);
+      all.add(ways.shown(new BranchCheckup(configuration, remote, language), remote::way));
+    } else {
+      all.add(new RunbooksCheckup(configuration, language));
+    }
     all.add(new PolicyCheckup(configuration, language));
     configuration
         .slack()

@@ -81,31 +81,33 @@ public final class FixStarts {
             Optional.empty(),
             temporal.known(found.id()).incident(),
             Optional.of(found.start().drill()));
-    if (Allowances.isClient(person)
-        || found.start().agent().isPresent()
-        || !asksFirst(person, request)) {
+    Optional<String> definition =
+        Allowances.isClient(person) || found.start().agent().isPresent()
+            ? Optional.empty()
+            : definitionThatAsksFirst(person, request);
+    if (definition.isEmpty()) {
       return new FixStart(request, Optional.empty());
     }
     Optional<UnavailableFix> unavailable = found.results().whyUnavailable(offer.runbook());
     if (unavailable.isPresent()) {
       throw new RunbookException(RunbookError.NOT_ALLOWED, unavailable.get().refusal());
     }
-    return new FixStart(
-        request,
-        Optional.of(
-            runs.start(
-                unused(fixing(found, offer, runs.allowed(person, request, Optional.empty()))))));
+    // A runbook that was reloaded since the plan may change something before it asks.
+    StartRequest planned = request.confirmed(request.target(), definition.get());
+    RunStart allowed = runs.allowed(person, planned, Optional.empty());
+    return new FixStart(request, Optional.of(runs.start(unused(fixing(found, offer, allowed)))));
   }
 
   /** A proposal may leave a parameter to the responder, or need another kind of target. */
-  private boolean asksFirst(Person person, StartRequest request) {
+  private Optional<String> definitionThatAsksFirst(Person person, StartRequest request) {
     try {
-      return asksFirst(
-          runs.plan(person, request),
-          configuration.policy().containFirst().map(ContainFirst::actions).orElse(List.of()));
+      PlanAnswer plan = runs.plan(person, request);
+      List<String> unasked =
+          configuration.policy().containFirst().map(ContainFirst::actions).orElse(List.of());
+      return asksFirst(plan, unasked) ? Optional.of(plan.definitionDigest()) : Optional.empty();
     } catch (RunbookException e) {
       if (e.error() == RunbookError.PARAMETER_INVALID || e.error() == RunbookError.USAGE_WRONG) {
-        return false;
+        return Optional.empty();
       }
       throw e;
     }

@@ -11,6 +11,7 @@ import java.util.Optional;
  * @param missing the dependencies that are not ready
  * @param bundle the active reviewed bundle
  * @param bundleRefused why the bundle on disk was rejected
+ * @param branch the followed branch
  * @param configuration the active tasuki.yml
  * @param warnings problems that affect only some runs, such as a skipped runbook
  */
@@ -19,6 +20,7 @@ public record Health(
     List<String> missing,
     Optional<BundleOrigin> bundle,
     Optional<String> bundleRefused,
+    Optional<SourceHealth.Branch> branch,
     List<String> warnings,
     Optional<FileState> configuration) {
   public Health {
@@ -27,6 +29,13 @@ public record Health(
   }
 
   Health(String status, List<String> missing) {
-    this(status, missing, Optional.empty(), Optional.empty(), List.of(), Optional.empty());
+    this(
+        status,
+        missing,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        List.of(),
+        Optional.empty());
   }
 }

@@ -54,6 +54,7 @@ public final class Readiness implements AutoCloseable {
   private final CheckupRounds store;
   private final CheckupRounds outbound;
   private final CheckupRounds seldom;
+  private final SourceHealth source;
   private final SharingWatch sharing;
   private final ConfigurationHealth file;
   private final SwitchesWatch switches;
@@ -78,6 +79,7 @@ public final class Readiness implements AutoCloseable {
       AlertPolls polls,
       Ways ways,
       List<ExpiryCheckup> expiries) {
+    this.source = new SourceHealth(runbooks, configuration);
     this.polls = polls;
     this.restore = restore;
     this.heartbeats = heartbeats;
@@ -127,8 +129,9 @@ public final class Readiness implements AutoCloseable {
     return new Health(
         missing.isEmpty() ? "ready" : "not-ready",
         missing,
-        runbooks.bundleInForce(),
-        runbooks.bundleRefused(),
+        runbooks.state().bundle(),
+        source.bundleRefused(),
+        source.branch(),
         Stream.of(
                 wrong(Condition.DEGRADED),
                 watched().stream(),
@@ -162,6 +165,7 @@ public final class Readiness implements AutoCloseable {
   private List<Diagnosis> watched() {
     return Stream.of(
             file.problems().stream(),
+            source.problem().stream(),
             sharing.differences().stream(),
             switches.warning().stream(),
             socket.problem().stream(),

@@ -11,24 +11,30 @@ import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells users in chat of files that were left out since they have errors, each one once. */
+/**
+ * Tells users in chat of files and commits that were left out since they have errors, each one
+ * once.
+ */
 public final class LeftOutFiles implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LeftOutFiles.class);
-  private static final Duration OFTEN = Duration.ofSeconds(30);
+  private static final Duration OFTEN = Duration.ofSeconds(5);
 
   /** The maximum number of skipped files to report. */
   private static final int MOST = 10;
 
   private final Runbooks runbooks;
   private final Memories memories;
+  private final Consumer<SourceState> branch;
   private final ScheduledExecutorService looking =
       new ScheduledThreadPoolExecutor(
           1, Thread.ofPlatform().name("tasuki-left-out").daemon().factory());
 
-  public LeftOutFiles(Runbooks runbooks, Memories memories) {
+  public LeftOutFiles(Runbooks runbooks, Memories memories, Consumer<SourceState> branch) {
+    this.branch = branch;
     this.runbooks = runbooks;
     this.memories = memories;
   }
@@ -40,6 +46,7 @@ public final class LeftOutFiles implements AutoCloseable {
 
   private void look() {
     try {
+      branch.accept(runbooks.state());
       runbooks.leftOut().stream().limit(MOST).forEach(this::tell);
     } catch (RunbookException e) {
       LOG.info(

@@ -1,114 +1,113 @@
 package dev.tasuki.starter.library;
 
-import dev.tasuki.configuration.LiveSettings;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.targets.Account;
-import dev.tasuki.configuration.targets.ClusterSettings;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.configuration.secret.Secrets;
+import dev.tasuki.configuration.systems.FollowedBranch;
+import dev.tasuki.journal.store.PayloadStores;
 import dev.tasuki.protocol.doctor.Diagnosis;
-import dev.tasuki.runbook.library.BundleOrigin;
+import dev.tasuki.protocol.library.ReloadAnswer;
 import dev.tasuki.runbook.library.FileWatch;
-import dev.tasuki.runbook.library.Library;
+import dev.tasuki.runbook.library.RunbookFiles;
 import dev.tasuki.values.problem.Problem;
-import dev.tasuki.values.problem.ProblemRenderer;
-import dev.tasuki.values.problem.Severity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashSet;
+import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The library, read beside whatever else starts; a bundle is read again, as a whole, when another
- * one lies in its place. A runbook with errors is left out at the start and its problems are
- * logged: it must not keep the others from running.
- */
+/** The library, which is loaded beside whatever else starts, and then follows its source. */
 public final class LibraryRunbooks implements Runbooks, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LibraryRunbooks.class);
-  private static final String PRODUCTION = "production";
 
-  private final CompletableFuture<RunbookSnapshot> first;
-  private final Optional<BundleWatch> watch;
-  private final ScheduledExecutorService looking;
-  private final Optional<FileWatch> folders;
-  private final Runnable again;
-  private List<Object> checkedAgainst;
-  private volatile Consumer<BundleOrigin> listener = _ -> {};
-  private volatile Optional<RunbookSnapshot> replaced = Optional.empty();
+  private final CompletableFuture<SourceFollower> follower;
+  private final Optional<FileWatch> edits;
+  private final Optional<PayloadStores> stores;
+  private final ChangeListener listener = new ChangeListener();
+
+  /** Two threads, so that a slow Git server does not hold up a change of the settings. */
+  private final ScheduledExecutorService looking =
+      new ScheduledThreadPoolExecutor(
+          2, Thread.ofPlatform().name("tasuki-runbooks").daemon().factory());
 
   private LibraryRunbooks(
-      Supplier<Library> library,
       TasukiConfiguration configuration,
-      Optional<BundleWatch> watch,
-      Optional<FileWatch> folders,
+      Beginning beginning,
+      Optional<FileWatch> edits,
+      Optional<PayloadStores> stores,
       Duration betweenLooks) {
-    Locale language = configuration.language();
-    this.checkedAgainst = basis(configuration);
-    this.folders = folders;
-    this.again = () -> checkAgain(library, configuration);
-    Executor once = command -> Thread.ofPlatform().name("library").daemon().start(command);
-    this.first = CompletableFuture.supplyAsync(() -> read(library, language), once);
+    this.edits = edits;
+    this.stores = stores;
+    this.follower =
+        CompletableFuture.supplyAsync(
+            () -> begin(configuration, beginning),
+            command -> Thread.ofPlatform().name("library").daemon().start(command));
     var _ =
-        first.whenComplete(
+        follower.whenComplete(
             (_, failure) -> {
               if (failure != null) {
                 LOG.error("the runbooks cannot be loaded; the starter does not get ready", failure);
               }
             });
-    this.watch = watch;
-    this.looking =
-        new ScheduledThreadPoolExecutor(
-            1, Thread.ofPlatform().name("tasuki-bundle").daemon().factory());
-    var _ = looking.scheduleWithFixedDelay(again, 1, 1, TimeUnit.SECONDS);
-    watch.ifPresent(
-        bundle -> {
-          var _ =
-              looking.scheduleWithFixedDelay(
-                  () -> look(bundle),
-                  betweenLooks.toMillis(),
-                  betweenLooks.toMillis(),
-                  TimeUnit.MILLISECONDS);
+    every(Duration.ofSeconds(1), this::followSettings);
+    every(
+        betweenLooks,
+        it -> {
+          it.look();
+          it.share();
         });
   }
 
   /**
-   * Begins to load the runbooks of the configured folders or bundle, and the shipped ones.
+   * Begins to load the runbooks for a starter.
    *
-   * @param betweenLooks after which it is looked whether another bundle lies there
-   * @throws dev.tasuki.problem.RunbookException {@code BUNDLE_REFUSED} when the bundle is damaged,
-   *     or no reviewer signed it
+   * @param betweenLooks after which a bundle, or a reload by another starter, is looked for
+   * @param keptSince when {@code tasuki server} began, whose starter keeps the runbooks of folders
+   *     when it is restarted
+   * @throws RunbookException {@code BUNDLE_REFUSED} when the file of a bundle is damaged, or no
+   *     reviewer signed it
+   */
+  public static LibraryRunbooks serving(
+      TasukiConfiguration configuration,
+      Secrets secrets,
+      Duration betweenLooks,
+      Optional<Instant> keptSince) {
+    Optional<FollowedBranch> branch = configuration.branch();
+    if (branch.isEmpty() && configuration.runbooks().isEmpty()) {
+      return load(configuration, betweenLooks);
+    }
+    PayloadStores stores = PayloadStores.of(configuration, secrets);
+    Beginning beginning =
+        branch.isPresent()
+            ? Beginning.ofBranch(configuration, secrets, stores.store())
+            : Beginning.ofFolders(configuration, secrets, stores.store(), keptSince);
+    return new LibraryRunbooks(
+        configuration,
+        beginning,
+        Optional.empty(),
+        Optional.of(stores),
+        branch.map(FollowedBranch::every).orElse(betweenLooks));
+  }
+
+  /**
+   * Begins to load the runbooks that this machine has, and shares nothing with starters.
+   *
+   * @throws RunbookException as {@link #serving}
    */
   public static LibraryRunbooks load(TasukiConfiguration configuration, Duration betweenLooks) {
-    if (configuration.bundle().isEmpty()) {
-      warnUnreviewed(configuration);
-      return new LibraryRunbooks(
-          () -> Library.load(configuration),
-          configuration,
-          Optional.empty(),
-          Optional.empty(),
-          betweenLooks);
-    }
-    Path file = configuration.bundle().get();
-    BundleWatch watch = BundleWatch.begin(file, configuration);
-
+    Beginning.warnUnreviewed(configuration);
     return new LibraryRunbooks(
-        () -> Library.load(watch.inForce(), configuration),
         configuration,
-        Optional.of(watch),
+        Beginning.local(configuration),
+        Optional.empty(),
         Optional.empty(),
         betweenLooks);
   }
@@ -119,34 +118,78 @@ public final class LibraryRunbooks implements Runbooks, AutoCloseable {
    */
   public static LibraryRunbooks following(TasukiConfiguration configuration) {
     try {
+      Optional<FileWatch> edits = Optional.of(new FileWatch(configuration.runbooks()));
       return new LibraryRunbooks(
-          () -> Library.load(configuration),
           configuration,
+          Beginning.local(configuration),
+          edits,
           Optional.empty(),
-          Optional.of(new FileWatch(configuration.runbooks())),
-          Duration.ZERO);
+          Duration.ofDays(1));
     } catch (IOException e) {
       throw new UncheckedIOException("the folders of the runbooks cannot be read", e);
     }
   }
 
-  private static void warnUnreviewed(TasukiConfiguration configuration) {
-    boolean production =
-        Stream.concat(
-                configuration.clusters().values().stream().map(ClusterSettings::environment),
-                configuration.accounts().values().stream().map(Account::environment))
-            .anyMatch(PRODUCTION::equals);
-    if (production && !configuration.runbooks().isEmpty()) {
-      LOG.warn(
-          "runbooks come from folders, and whoever can write there changes what runs in production;"
-              + " have them reviewed and signed (tasuki bundle FOLDER --key FILE --key-id ID --out"
-              + " FILE), and write runbooks: { bundle: FILE } into tasuki.yml (docs/operate/security.md)");
+  private SourceFollower begin(TasukiConfiguration configuration, Beginning beginning) {
+    RunbookFiles files = beginning.files().get();
+    SourceFollower begun =
+        new SourceFollower(
+            beginning.source(),
+            beginning.copy(),
+            new RunbooksInForce(files, configuration),
+            configuration,
+            listener);
+    if (files.origin().isPresent()) {
+      listener.accept(new RunbookChange(files, "", Optional.empty()));
     }
+    if (configuration.branch().isPresent()) {
+      // Only with nothing kept does the starter wait for the Git server before it is ready.
+      Executor when = files.origin().isPresent() ? looking : Runnable::run;
+      when.execute(begun::look);
+    }
+    return begun;
+  }
+
+  /** An error is caught, so that the next round still runs. */
+  private void every(Duration pause, Consumer<SourceFollower> round) {
+    var _ =
+        looking.scheduleWithFixedDelay(
+            () -> {
+              try {
+                if (loaded()) {
+                  round.accept(follower.join());
+                }
+              } catch (RuntimeException e) {
+                LOG.error("the runbooks cannot be loaded again; the old ones stay", e);
+              }
+            },
+            pause.toMillis(),
+            pause.toMillis(),
+            TimeUnit.MILLISECONDS);
+  }
+
+  private void followSettings(SourceFollower begun) {
+    if (edits.isEmpty()) {
+      begun.inForce().followSettings();
+      return;
+    }
+    try {
+      begun.inForce().followEdits(edits.get());
+    } catch (IOException e) {
+      LOG.error("the runbooks cannot be loaded again; the old ones stay", e);
+    }
+  }
+
+  private RunbookSnapshot current() {
+    SourceFollower begun = follower.join();
+    // In the sandbox, a runbook that is started right after saving uses the new version.
+    edits.ifPresent(_ -> followSettings(begun));
+    return begun.inForce().snapshot();
   }
 
   @Override
   public boolean loaded() {
-    return replaced.isPresent() || (first.isDone() && !first.isCompletedExceptionally());
+    return follower.isDone() && !follower.isCompletedExceptionally();
   }
 
   @Override
@@ -160,19 +203,18 @@ public final class LibraryRunbooks implements Runbooks, AutoCloseable {
   }
 
   @Override
-  public Optional<BundleOrigin> bundleInForce() {
-    return loaded() ? current().bundle() : Optional.empty();
+  public SourceState state() {
+    return loaded() ? follower.join().state() : SourceState.NONE;
   }
 
   @Override
-  public void onBundle(Consumer<BundleOrigin> listener) {
-    this.listener = listener;
-    var _ = first.thenRun(() -> bundleInForce().ifPresent(listener));
+  public ReloadAnswer reload(String person) {
+    return follower.join().reload(person);
   }
 
   @Override
-  public Optional<String> bundleRefused() {
-    return watch.flatMap(BundleWatch::refused);
+  public void onChange(Consumer<RunbookChange> next) {
+    listener.set(next);
   }
 
   @Override
@@ -199,95 +241,6 @@ public final class LibraryRunbooks implements Runbooks, AutoCloseable {
   @Override
   public void close() {
     looking.shutdownNow();
-  }
-
-  private RunbookSnapshot current() {
-    // Reload first, so that a runbook started right after saving uses the new version.
-    folders.ifPresent(_ -> again.run());
-    return replaced.orElseGet(first::join);
-  }
-
-  /**
-   * What decides which runbooks there are, their values and groups, and whether its gates and forms
-   * can be answered.
-   */
-  private static List<Object> basis(TasukiConfiguration configuration) {
-    LiveSettings.Sections written = configuration.live().written();
-    return List.of(
-        written.people().members().keySet(),
-        written.people().groups(),
-        written.people().roles(),
-        written.policy().gates(),
-        written.starts().shipped(),
-        written.starts().runbookSettings(),
-        written.starts().fixes());
-  }
-
-  /** After a reload of tasuki.yml, the runbooks are what a restart would make them. */
-  private synchronized void checkAgain(
-      Supplier<Library> library, TasukiConfiguration configuration) {
-    if (!first.isDone()) {
-      return;
-    }
-    try {
-      List<Object> basis = basis(configuration);
-      boolean edited = folders.isPresent() && folders.get().changed().isPresent();
-      if (edited || !basis.equals(checkedAgainst)) {
-        checkedAgainst = basis;
-        RunbookSnapshot next = read(library, configuration.language());
-        replaced =
-            Optional.of(
-                folders.isPresent() && loaded()
-                    ? next.keepingBroken(replaced.orElseGet(first::join))
-                    : next);
-      }
-    } catch (IOException | RuntimeException e) {
-      LOG.error("the runbooks cannot be loaded again; the old ones stay", e);
-    }
-  }
-
-  /** Checks for a new bundle. Errors are caught so that the next check still runs. */
-  private void look(BundleWatch bundle) {
-    if (!first.isDone()) {
-      return;
-    }
-    try {
-      bundle
-          .look()
-          .ifPresent(
-              snapshot -> {
-                snapshot.bundle().ifPresent(listener);
-                replaced = Optional.of(snapshot);
-              });
-    } catch (RuntimeException e) {
-      LOG.error("another bundle cannot be loaded, by a mistake of Tasuki; the old one stays", e);
-    }
-  }
-
-  /** A team with one approver would get the same warning for every gate. */
-  private static List<Problem> withoutRepeats(List<Problem> problems) {
-    Set<String> warned = new HashSet<>();
-    return problems.stream()
-        .filter(
-            one ->
-                one.code() != RunbookError.GATE_UNPASSABLE
-                    || one.severity() == Severity.ERROR
-                    || warned.add(one.message()))
-        .toList();
-  }
-
-  private static RunbookSnapshot read(Supplier<Library> from, Locale language) {
-    Library library = from.get();
-    if (!library.problems().isEmpty()) {
-      LOG.warn(
-          "runbooks have problems; those with errors are not loaded:\n{}",
-          ProblemRenderer.text(withoutRepeats(library.problems()), library.sources()));
-    }
-    RunbookSnapshot snapshot = RunbookSnapshot.of(library, language);
-    LOG.info(
-        "{} runbooks are loaded{}",
-        snapshot.runbooks().size(),
-        snapshot.bundle().map(bundle -> ", of the bundle " + bundle.text()).orElse(""));
-    return snapshot;
+    stores.ifPresent(PayloadStores::close);
   }
 }

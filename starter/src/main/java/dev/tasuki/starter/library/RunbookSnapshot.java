@@ -1,14 +1,16 @@
 package dev.tasuki.starter.library;
 
 import com.google.common.base.Suppliers;
+import com.google.common.collect.Maps;
 import dev.tasuki.catalogue.permission.ClusterRoles;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.protocol.doctor.RunbooksCheckup;
+import dev.tasuki.protocol.library.ReloadAnswer;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.RunbookDefinition;
-import dev.tasuki.runbook.library.BundleOrigin;
 import dev.tasuki.runbook.library.Library;
+import dev.tasuki.runbook.library.RunbookFiles;
 import dev.tasuki.runbook.parameter.ParameterValues;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runbook.plan.HighestRisk;
@@ -32,9 +34,9 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * An immutable snapshot of the loaded runbooks, unaffected by later bundles.
+ * An immutable snapshot of the loaded runbooks, unaffected by later reloads.
  *
- * @param bundle their source; absent if they were loaded from folders
+ * @param files the team's own, from which they were loaded
  * @param leftOut the files skipped because of errors, with the reasons
  * @param unsound as {@link Library#unsound}
  * @param unlisted as {@link Library#unlisted}
@@ -42,7 +44,7 @@ import java.util.stream.Collectors;
  */
 public record RunbookSnapshot(
     SortedMap<String, StartableRunbook> runbooks,
-    Optional<BundleOrigin> bundle,
+    RunbookFiles files,
     List<Diagnosis> leftOut,
     SortedMap<String, Problem> unsound,
     Set<String> unlisted,
@@ -58,7 +60,7 @@ public record RunbookSnapshot(
    *
    * @param language of what many users read at one place: of the texts of runs that begin
    */
-  public static RunbookSnapshot of(Library library, Locale language) {
+  public static RunbookSnapshot of(Library library, RunbookFiles files, Locale language) {
     SortedMap<String, StartableRunbook> runbooks = new TreeMap<>();
     library
         .runbooks()
@@ -72,13 +74,13 @@ public record RunbookSnapshot(
                         Suppliers.memoize(() -> checked.definition(language.getLanguage())),
                         Suppliers.memoize(() -> checked.pin(language.getLanguage())),
                         () -> List.copyOf(variants),
-                        library.bundle()));
+                        files.origin()));
               }
               runbooks.put(id, variants.getFirst());
             });
     return new RunbookSnapshot(
         runbooks,
-        library.bundle(),
+        files,
         RunbooksCheckup.leftOut(library, Locale.ENGLISH),
         library.unsound(),
         library.unlisted(),
@@ -102,7 +104,18 @@ public record RunbookSnapshot(
             all.put(id, runbook);
           }
         });
-    return new RunbookSnapshot(all, bundle, leftOut, unsound, unlisted, unlistedFixes);
+    return new RunbookSnapshot(all, files, leftOut, unsound, unlisted, unlistedFixes);
+  }
+
+  ReloadAnswer changesSince(RunbookSnapshot earlier) {
+    return new ReloadAnswer(
+        ReloadAnswer.Changes.between(earlier.digests(), digests()),
+        ReloadAnswer.Changes.between(earlier.files.texts(), files.texts()),
+        files.origin());
+  }
+
+  private SortedMap<String, String> digests() {
+    return Maps.transformValues(runbooks, runbook -> runbook.pin().digest());
   }
 
   private static String file(StartableRunbook runbook) {
@@ -115,7 +128,7 @@ public record RunbookSnapshot(
       Supplier<RunbookDefinition> translated,
       Supplier<PinnedRunbook> pinned,
       Supplier<List<StartableRunbook>> all,
-      Optional<BundleOrigin> bundle)
+      Optional<String> origin)
       implements StartableRunbook {
     @Override
     public RunbookDefinition definition() {

@@ -3,7 +3,7 @@ package dev.tasuki.starter.library;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.doctor.Diagnosis;
-import dev.tasuki.runbook.library.BundleOrigin;
+import dev.tasuki.protocol.library.ReloadAnswer;
 import dev.tasuki.runbook.library.LeftOutRunbooks;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.values.message.ShortList;
@@ -28,18 +28,22 @@ public interface Runbooks {
 
   Optional<StartableRunbook> find(String id);
 
-  /** The reviewed bundle in force; absent while loading, or where runbooks come from folders. */
-  default Optional<BundleOrigin> bundleInForce() {
-    return Optional.empty();
+  /** The bundle or commit in force, and what is wrong with a newer one; none while loading. */
+  default SourceState state() {
+    return SourceState.NONE;
   }
 
-  /** Tells one listener of the bundle in force, and of each that replaces it. */
-  default void onBundle(Consumer<BundleOrigin> listener) {}
-
-  /** Why the bundle that lies there now is not the one in force; absent if it is. */
-  default Optional<String> bundleRefused() {
-    return Optional.empty();
+  /**
+   * Reads the team's files again for a user.
+   *
+   * @throws RunbookException if they cannot be read or have errors; those in force stay then
+   */
+  default ReloadAnswer reload(String person) {
+    throw new UnsupportedOperationException("these runbooks have no source");
   }
+
+  /** Tells one listener of the bundle or commit in force, and of all files that replace them. */
+  default void onChange(Consumer<RunbookChange> listener) {}
 
   /** Files with errors, which are not loaded, each with what is wrong; none while loading. */
   default List<Diagnosis> leftOut() {

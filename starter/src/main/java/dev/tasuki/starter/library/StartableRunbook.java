@@ -6,7 +6,6 @@ import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.definition.TriggerStart;
-import dev.tasuki.runbook.library.BundleOrigin;
 import dev.tasuki.runbook.parameter.ParameterValues;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runbook.pinned.SettingScope;
@@ -52,8 +51,8 @@ public interface StartableRunbook {
     return Optional.empty();
   }
 
-  /** The reviewed bundle it was loaded with, also where it is a shipped one behind the bundle. */
-  default Optional<BundleOrigin> bundle() {
+  /** The commit or bundle that it was loaded with, also where it is a shipped one behind them. */
+  default Optional<String> origin() {
     return Optional.empty();
   }
 

@@ -11,11 +11,11 @@ import dev.tasuki.runbook.definition.Cover;
 import dev.tasuki.runbook.definition.Phase;
 import dev.tasuki.runbook.definition.PhaseName;
 import dev.tasuki.runbook.definition.RunbookDefinition;
-import dev.tasuki.runbook.library.BundleOrigin;
 import dev.tasuki.runbook.pinned.ActionFacts;
 import dev.tasuki.runbook.pinned.ChildVariant;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.starter.library.StartableRunbook;
+import dev.tasuki.starter.library.StartableRunbook.Triggered;
 import dev.tasuki.starter.ring.RingSteps.Child;
 import dev.tasuki.starter.ring.RingSteps.Wave;
 import dev.tasuki.starter.text.Bounded;
@@ -212,8 +212,8 @@ public final class RingRunbook implements StartableRunbook {
   }
 
   @Override
-  public Optional<BundleOrigin> bundle() {
-    return each.bundle();
+  public Optional<String> origin() {
+    return each.origin();
   }
 
   @Override

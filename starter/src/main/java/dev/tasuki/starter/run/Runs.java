@@ -12,7 +12,6 @@ import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.policy.Allowances;
 import dev.tasuki.protocol.telemetry.LogFields;
 import dev.tasuki.runbook.definition.RunbookDefinition;
-import dev.tasuki.runbook.library.BundleOrigin;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.signature.Signer;
 import dev.tasuki.runs.signed.Occasion;
@@ -197,7 +196,7 @@ public final class Runs {
             start.reason(),
             start.alert(),
             clock.instant().truncatedTo(ChronoUnit.MILLIS),
-            start.runbook().bundle().map(BundleOrigin::text),
+            start.runbook().origin(),
             start.occasion());
     Signed<StartRecord> signed = signer.sign(record);
     TemporalRuns.Begun started =

@@ -70,8 +70,10 @@ public final class ScheduleKeeper {
     if (!all.isEmpty()) {
       ifAny.run();
     }
+    // Without a commit in force, the team's runbooks are unknown, and not gone.
+    boolean complete = runbooks.leftOut().isEmpty() && !runbooks.state().lacksFiles();
     List<Adjustment> needed =
-        temporal.plan(all, runbooks.leftOut().isEmpty(), now).stream()
+        temporal.plan(all, complete, now).stream()
             .filter(one -> one.operation() != Operation.KEEP)
             .toList();
     needed.forEach(this::apply);

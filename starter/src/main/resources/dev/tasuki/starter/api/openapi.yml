@@ -24,6 +24,17 @@ paths:
             application/json:
               schema: { type: array, items: { $ref: "#/components/schemas/RunbookSummary" } }
         default: { $ref: "#/components/responses/Problem" }
+  /api/v1/runbooks/reload:
+    post:
+      operationId: reloadRunbooks
+      summary: Reads the folders, the bundle or the branch now; with any error, nothing changes
+      responses:
+        "200":
+          description: What was added, changed and removed
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/ReloadAnswer" }
+        default: { $ref: "#/components/responses/Problem" }
   /api/v1/plans:
     post:
       operationId: planRun
@@ -1743,3 +1754,15 @@ components:
               number: { type: integer, format: int64 }
               channel: { type: string, enum: [stdout, stderr] }
               text: { type: string }
+    ReloadAnswer:
+      type: object
+      properties:
+        runbooks: { $ref: "#/components/schemas/ReloadChanges" }
+        files: { $ref: "#/components/schemas/ReloadChanges" }
+        origin: { type: string }
+    ReloadChanges:
+      type: object
+      properties:
+        added: { type: array, items: { type: string } }
+        changed: { type: array, items: { type: string } }
+        removed: { type: array, items: { type: string } }

@@ -44,6 +44,7 @@ import dev.tasuki.protocol.api.failure.FixAnswer;
 import dev.tasuki.protocol.api.login.LoginIssuer;
 import dev.tasuki.protocol.api.login.SessionAnswer;
 import dev.tasuki.protocol.api.login.SignInLink;
+import dev.tasuki.protocol.library.ReloadAnswer;
 import dev.tasuki.protocol.oncall.OnCallView;
 import dev.tasuki.protocol.oncall.ShiftRequest;
 import dev.tasuki.record.Target;
@@ -81,6 +82,8 @@ final class SchemaNames {
           entry(DrillAbortRequest.class, "DrillAbortRequest"),
           entry(DrillProgress.class, "DrillProgress"),
           entry(SwitchesAnswer.class, "SwitchesAnswer"),
+          entry(ReloadAnswer.class, "ReloadAnswer"),
+          entry(ReloadAnswer.Changes.class, "ReloadChanges"),
           entry(RunbookSummary.class, "RunbookSummary"),
           entry(RunSummary.class, "RunSummary"),
           entry(StartRequest.class, "StartRequest"),

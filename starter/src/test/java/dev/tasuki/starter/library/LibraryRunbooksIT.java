@@ -18,6 +18,7 @@ import dev.tasuki.runbook.library.BundleFile;
 import dev.tasuki.runbook.library.BundleOrigin;
 import dev.tasuki.runs.signature.SigningKeys;
 import dev.tasuki.starter.audit.StarterJournal;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.time.LoadAwareDeadline;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -131,7 +132,7 @@ class LibraryRunbooksIT {
   }
 
   private static String commit(LibraryRunbooks runbooks) {
-    return runbooks.bundleInForce().map(BundleOrigin::commit).orElse("");
+    return runbooks.state().bundle().map(BundleOrigin::commit).orElse("");
   }
 
   @Test
@@ -188,10 +189,11 @@ class LibraryRunbooksIT {
   void aBundleIsInForceOnceItIsLoaded() throws IOException {
     lay(bundle("first", REVIEWER, runbook("mine", "Mine")));
     try (LibraryRunbooks runbooks = LibraryRunbooks.load(bundled(), NEVER)) {
-      assertThat(runbooks.get("mine").bundle().orElseThrow().text())
+      assertThat(runbooks.get("mine").origin().orElseThrow())
           .matches("first@[0-9a-f]{12} by reviewer-1");
-      assertThat(runbooks.bundleInForce()).isEqualTo(runbooks.get("mine").bundle());
-      assertThat(runbooks.bundleRefused()).isEmpty();
+      assertThat(runbooks.state().bundle().map(BundleOrigin::text))
+          .isEqualTo(runbooks.get("mine").origin());
+      assertThat(runbooks.state().problem().map(Text::english)).isEmpty();
     }
   }
 
@@ -234,9 +236,9 @@ class LibraryRunbooksIT {
       lay(bundle("second", REVIEWER, runbook("yours", "Yours")));
       await(() -> commit(runbooks).equals("second"));
       assertThat(runbooks.find("mine")).isEmpty();
-      assertThat(runbooks.get("yours").bundle().orElseThrow().commit()).isEqualTo("second");
+      assertThat(runbooks.get("yours").origin().orElseThrow()).startsWith("second@");
       assertThat(old.definition().title()).isEqualTo("Mine");
-      assertThat(old.bundle().orElseThrow().commit()).isEqualTo("first");
+      assertThat(old.origin().orElseThrow()).startsWith("first@");
     }
   }
 
@@ -246,19 +248,35 @@ class LibraryRunbooksIT {
     try (LibraryRunbooks runbooks = LibraryRunbooks.load(bundled(), OFTEN)) {
       assertThat(runbooks.find("mine")).isPresent();
       lay(bundle("strange", STRANGER, runbook("mine", "Evil")));
-      await(() -> runbooks.bundleRefused().orElse("").contains("\"stranger-1\""));
+      await(
+          () ->
+              runbooks.state().problem().map(Text::english).orElse("").contains("\"stranger-1\""));
       lay(bundle("unsound", REVIEWER, "runbook: mine\ntitel: x\n"));
-      await(() -> runbooks.bundleRefused().orElse("").contains("did you mean \"title\"?"));
+      await(
+          () ->
+              runbooks
+                  .state()
+                  .problem()
+                  .map(Text::english)
+                  .orElse("")
+                  .contains("did you mean \"title\"?"));
       Files.delete(folder.resolve("bundle.json"));
-      await(() -> runbooks.bundleRefused().orElse("").contains("there is no bundle"));
+      await(
+          () ->
+              runbooks
+                  .state()
+                  .problem()
+                  .map(Text::english)
+                  .orElse("")
+                  .contains("there is no bundle"));
       assertThat(commit(runbooks)).isEqualTo("first");
       assertThat(runbooks.get("mine").definition().title()).isEqualTo("Mine");
       lay(bundle("second", REVIEWER, runbook("mine", "Mended")));
       await(() -> commit(runbooks).equals("second"));
-      assertThat(runbooks.bundleRefused()).isEmpty();
+      assertThat(runbooks.state().problem().map(Text::english)).isEmpty();
       assertThat(logged(Level.ERROR))
           .hasSize(3)
-          .allSatisfy(line -> assertThat(line).contains("is refused", "TSK324"));
+          .allSatisfy(line -> assertThat(line).contains("is refused", "stay in force"));
     }
   }
 
@@ -269,9 +287,9 @@ class LibraryRunbooksIT {
     try (LibraryRunbooks runbooks = LibraryRunbooks.load(bundled(), OFTEN)) {
       assertThat(runbooks.find("mine")).isPresent();
       lay(good.replace("Mine", "Evil"));
-      await(() -> runbooks.bundleRefused().isPresent());
+      await(() -> runbooks.state().problem().map(Text::english).isPresent());
       lay(good);
-      await(() -> runbooks.bundleRefused().isEmpty());
+      await(() -> runbooks.state().problem().map(Text::english).isEmpty());
       assertThat(commit(runbooks)).isEqualTo("first");
     }
   }
@@ -294,7 +312,7 @@ class LibraryRunbooksIT {
             configuration(
                 "runbooks: [.]\nshipped: []\nclusters: { a: { environment: development } }\n"),
             NEVER)) {
-      assertThat(runbooks.get("mine").bundle()).isEmpty();
+      assertThat(runbooks.get("mine").origin()).isEmpty();
       assertThat(warnings()).isEmpty();
     }
     try (LibraryRunbooks runbooks =

@@ -17,6 +17,7 @@ import dev.tasuki.runbook.expression.Bindings;
 import dev.tasuki.runbook.expression.Expressions;
 import dev.tasuki.runbook.iam.LeastRights;
 import dev.tasuki.runbook.library.Library;
+import dev.tasuki.runbook.library.RunbookFiles;
 import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.starter.library.RunbookSnapshot;
@@ -87,7 +88,8 @@ final class RingRunbookTest {
   static void read() throws IOException {
     english = configuration(FILE);
     japanese = configuration("language: ja\n" + FILE);
-    runbooks = RunbookSnapshot.of(Library.load(english), Locale.ENGLISH).runbooks();
+    runbooks =
+        RunbookSnapshot.of(Library.load(english), RunbookFiles.NONE, Locale.ENGLISH).runbooks();
   }
 
   private static TasukiConfiguration configuration(String text) throws IOException {

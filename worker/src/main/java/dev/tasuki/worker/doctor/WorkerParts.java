@@ -37,6 +37,7 @@ import dev.tasuki.configuration.targets.ClusterSettings;
 import dev.tasuki.configuration.targets.Pools;
 import dev.tasuki.configuration.workflow.DeclaredWorkflow;
 import dev.tasuki.journal.store.JournalCheckup;
+import dev.tasuki.journal.store.KeptRunbooks;
 import dev.tasuki.journal.store.PayloadStores;
 import dev.tasuki.journal.store.SharedJournal;
 import dev.tasuki.problem.RunbookException;
@@ -314,7 +315,7 @@ final class WorkerParts implements AutoCloseable {
 
   private Library library() {
     try {
-      return Library.load(configuration);
+      return KeptRunbooks.library(configuration, secrets);
     } catch (RunbookException e) {
       // The starter's part tells what is wrong with the bundle.
       return Library.shipped();

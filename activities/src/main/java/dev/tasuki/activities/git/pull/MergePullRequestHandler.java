@@ -7,6 +7,7 @@ import dev.tasuki.activities.git.ShortHash;
 import dev.tasuki.activities.git.TreeDifference;
 import dev.tasuki.activities.outbound.SystemFailure;
 import dev.tasuki.activity.Attempt;
+import dev.tasuki.activity.Hand.Outcome;
 import dev.tasuki.activity.Prepared;
 import dev.tasuki.activity.PreparingHandler;
 import dev.tasuki.catalogue.ActionContract;
@@ -37,6 +38,7 @@ public record MergePullRequestHandler(GitRepositories repositories)
     if (state.standing() == MergeState.Standing.MERGED || squashed) {
       return merged(repository, state, input, attempt);
     }
+    repository.checkMayChange(input.base());
     TreeDifference difference =
         state
             .difference()

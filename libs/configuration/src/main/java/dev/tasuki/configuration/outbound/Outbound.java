@@ -204,11 +204,27 @@ public final class Outbound implements ProxiedClient.Route {
    * or close it.
    */
   public HttpClient http(Duration connectTimeout) {
+    return http(connectTimeout, Optional.empty());
+  }
+
+  /** The same for a system that may name its own authorities; see {@link #trust(Optional)}. */
+  public HttpClient http(Duration connectTimeout, Optional<Path> ownAuthorities) {
     HttpClient.Builder builder = unrouted(connectTimeout);
-    if (settings.certificateAuthority().isPresent()) {
-      builder.sslContext(Authorities.context(trust()));
+    if (ownAuthorities.isPresent() || settings.certificateAuthority().isPresent()) {
+      builder.sslContext(Authorities.context(trust(ownAuthorities)));
     }
     return routed(builder);
+  }
+
+  /** For a system that names its own proxy, which has no login and no exceptions. */
+  public Outbound through(String proxyUrl) {
+    OutboundSettings.Proxying own =
+        HttpProxy.parse(proxyUrl)
+            .<OutboundSettings.Proxying>map(proxy -> new OutboundSettings.Through(proxy, true))
+            .orElseGet(() -> new OutboundSettings.Unusable("proxy"));
+    return new Outbound(
+        new OutboundSettings(own, Optional.empty(), List.of(), settings.certificateAuthority()),
+        secrets);
   }
 
   /** Begins such a client for a server with a trust of its own. Finish it with {@link #routed}. */

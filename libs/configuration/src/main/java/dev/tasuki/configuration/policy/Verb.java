@@ -13,7 +13,9 @@ public enum Verb {
   DECIDE("decide"),
   /** To move a held run on, to abort one, or to answer a form. */
   COMMAND("command"),
-  VIEW("view");
+  VIEW("view"),
+  /** To have the starter read its runbooks again. */
+  RELOAD("reload");
 
   private final String word;
 

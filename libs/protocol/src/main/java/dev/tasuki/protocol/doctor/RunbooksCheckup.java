@@ -40,7 +40,11 @@ public final class RunbooksCheckup implements Checkup {
 
   @Override
   public List<Diagnosis> look() {
-    Library library = Library.load(configuration);
+    return of(Library.load(configuration), language);
+  }
+
+  /** How many runbooks a library has, and what it leaves out. */
+  public static List<Diagnosis> of(Library library, Locale language) {
     List<Diagnosis> found = new ArrayList<>();
     found.add(
         Diagnosis.good(

@@ -56,6 +56,10 @@ public record Notice(
     /** Temporal has lost a run, or a part of one, that the journal has. */
     RESTORE,
     /** The heartbeat of an alert source has stopped. */
-    SILENCE
+    SILENCE,
+    /** The newest commit of the followed branch has errors, or cannot be read. */
+    BRANCH_REFUSED,
+    /** After that, the newest commit is in force again; {@code why} names it. */
+    BRANCH_IN_FORCE
   }
 }

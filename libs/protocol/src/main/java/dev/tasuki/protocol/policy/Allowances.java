@@ -177,6 +177,23 @@ public final class Allowances {
     }
   }
 
+  /**
+   * Refuses whoever may not have the runbooks read again. Until a rule names {@code reload}, those
+   * may who may execute some runbook.
+   *
+   * @throws RunbookException {@code NOT_ALLOWED}
+   */
+  public void checkReload(Person person) {
+    if (isClient(person)) {
+      throw new RunbookException(RunbookError.NOT_ALLOWED, Text.of("branch.reload.client"));
+    }
+    if (!mayAnything(person, hasRuleFor(Verb.RELOAD) ? Verb.RELOAD : Verb.EXECUTE)) {
+      String rule = "{ verbs: [reload], who: [\"%s\"] }".formatted(person.name());
+      throw new RunbookException(
+          RunbookError.NOT_ALLOWED, Text.of("branch.reload.not-allowed", person.name(), rule));
+    }
+  }
+
   private boolean hasRuleFor(Verb verb) {
     return rules.get().stream().anyMatch(rule -> rule.verbs().contains(verb.word()));
   }

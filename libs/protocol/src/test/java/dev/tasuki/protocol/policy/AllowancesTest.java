@@ -35,6 +35,16 @@ class AllowancesTest {
   }
 
   @Test
+  void whoeverMayExecuteMayReloadUntilARuleNamesIt() {
+    Allowance execute = rule(List.of("execute"), List.of("node-replace"), List.of(), "@sre");
+    of(execute).checkReload(AIKO);
+    assertThatThrownBy(() -> of().checkReload(AIKO)).hasMessageContaining("verbs: [reload]");
+    Allowance others = rule(List.of("reload"), List.of(), List.of(), "@operators");
+    assertThatThrownBy(() -> of(execute, others).checkReload(AIKO))
+        .hasMessageContaining("may not reload");
+  }
+
+  @Test
   void aRuleAllowsItsVerbsForItsRunbooksAndEnvironmentsAlone() {
     Allowances rules =
         of(rule(List.of("execute"), List.of("node-replace"), List.of("staging"), "@sre"));

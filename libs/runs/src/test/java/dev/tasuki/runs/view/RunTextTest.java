@@ -151,7 +151,7 @@ class RunTextTest {
     json.put("bundle", "3f2a9c1@0123456789ab by reviewer-1");
     assertThat(english(ZoneOffset.UTC).render(Json.convert(json, RunView.class), NOW).lines())
         .element(2)
-        .isEqualTo("bundle in force at its start: 3f2a9c1@0123456789ab by reviewer-1");
+        .isEqualTo("runbooks in force at its start: 3f2a9c1@0123456789ab by reviewer-1");
   }
 
   @Test

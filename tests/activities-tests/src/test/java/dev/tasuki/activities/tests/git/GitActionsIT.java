@@ -122,6 +122,15 @@ final class GitActionsIT {
   }
 
   @OnEachServer
+  void nothingIsMergedIntoTheBranchOfTheRunbooksWhateverWasApproved(GitFixture on) {
+    var merge = on.approvedMerge();
+    on.followBase();
+    merge.assertFails(RunbookError.TARGET_DENIED, "never merges into it");
+    assertThat(on.changesSent()).containsExactly("create branches", "open pull-requests");
+    assertThat(on.team.file("main", API)).isEqualTo(LATER);
+  }
+
+  @OnEachServer
   void aBaseBranchMayHaveASlash(GitFixture on) {
     on.base = "env/prod";
     on.team.commit(on.base, "Branch off", Map.of("README", "Production\n"));

@@ -38,6 +38,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -78,6 +79,7 @@ final class GitFixture implements AutoCloseable {
 
   private String token;
   private String project;
+  private String moreSystems = "";
   private HandlerList handlers;
   private Instant now = Instant.now();
 
@@ -104,6 +106,18 @@ final class GitFixture implements AutoCloseable {
 
   void useToken(String other) {
     token = other;
+    restartWorker();
+  }
+
+  /** From now on runbooks come from the base branch, under another name and spelling. */
+  void followBase() {
+    moreSystems =
+        """
+          alias: { kind: gitea, url: "https://git.example.com", repositories: { team: { project: %s.git } } }
+        runbooks: { repository: team, branch: %s }
+        evidence: { folder: store }
+        """
+            .formatted(project.toUpperCase(Locale.ROOT), base);
     restartWorker();
   }
 
@@ -220,7 +234,8 @@ final class GitFixture implements AutoCloseable {
       """
             .formatted(team.kind(), url, project);
     Systems systems =
-        new Systems(read(configuration).systems(), Secrets.of(Map.of("TOKEN", token))::find);
+        new Systems(
+            read(configuration + moreSystems).systems(), Secrets.of(Map.of("TOKEN", token))::find);
     GitRepositories repositories = new GitRepositories(systems);
     return new HandlerList(
         List.of(

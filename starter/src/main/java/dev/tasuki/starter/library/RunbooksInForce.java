@@ -1,0 +1,130 @@
+package dev.tasuki.starter.library;
+
+import dev.tasuki.configuration.LiveSettings;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.library.ReloadAnswer;
+import dev.tasuki.runbook.library.Acceptance;
+import dev.tasuki.runbook.library.FileWatch;
+import dev.tasuki.runbook.library.Library;
+import dev.tasuki.runbook.library.RunbookFiles;
+import dev.tasuki.values.problem.Problem;
+import dev.tasuki.values.problem.ProblemRenderer;
+import dev.tasuki.values.problem.Severity;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The team's files that are in force, checked against the present settings. Other files replace
+ * them as a whole, or not at all. Thread-safe.
+ */
+final class RunbooksInForce {
+  private static final Logger LOG = LoggerFactory.getLogger(LibraryRunbooks.class);
+
+  private final TasukiConfiguration configuration;
+  private volatile RunbookSnapshot snapshot;
+  private List<Object> checkedAgainst;
+
+  /** A runbook with errors is left out here: it must not keep the others from running. */
+  RunbooksInForce(RunbookFiles files, TasukiConfiguration configuration) {
+    this.configuration = configuration;
+    this.checkedAgainst = basis(configuration);
+    this.snapshot = snapshot(Library.load(files, configuration), files);
+  }
+
+  RunbookSnapshot snapshot() {
+    return snapshot;
+  }
+
+  /**
+   * What decides which runbooks there are, their values and groups, whether their gates and forms
+   * can be answered, and whether their scripts may run.
+   */
+  static List<Object> basis(TasukiConfiguration configuration) {
+    LiveSettings.Sections written = configuration.live().written();
+    return List.of(
+        written.people().members().keySet(),
+        written.people().groups(),
+        written.people().roles(),
+        written.policy().gates(),
+        written.runners(),
+        written.starts().shipped(),
+        written.starts().runbookSettings(),
+        written.starts().fixes());
+  }
+
+  /** Applies a changed tasuki.yml to the files in force, and reads none of them again. */
+  synchronized void followSettings() {
+    if (!basis(configuration).equals(checkedAgainst)) {
+      checkedAgainst = basis(configuration);
+      snapshot = snapshot(Library.load(snapshot.files(), configuration), snapshot.files());
+    }
+  }
+
+  /** For the sandbox: takes what is sound, and keeps the runbooks that an edit has broken. */
+  synchronized void followEdits(FileWatch folders) throws IOException {
+    if (folders.changed().isPresent() || !basis(configuration).equals(checkedAgainst)) {
+      checkedAgainst = basis(configuration);
+      RunbookFiles files = RunbookFiles.read(configuration);
+      snapshot = snapshot(Library.load(files, configuration), files).keepingBroken(snapshot);
+    }
+  }
+
+  /** Takes files that a starter has accepted already. */
+  synchronized ReloadAnswer load(RunbookFiles files) {
+    checkedAgainst = basis(configuration);
+    return replace(Library.load(files, configuration), files);
+  }
+
+  /**
+   * Takes these files if they have no error.
+   *
+   * @throws RunbookException {@code RUNBOOKS_REFUSED}
+   */
+  synchronized ReloadAnswer offer(RunbookFiles files) {
+    List<Object> basis = basis(configuration);
+    Acceptance acceptance = Acceptance.of(files, configuration);
+    if (!acceptance.accepted()) {
+      throw new RunbookException(
+          RunbookError.RUNBOOKS_REFUSED, SourceState.Refusal.of(files, acceptance.errors()).why());
+    }
+    checkedAgainst = basis;
+    return replace(acceptance.library(), files);
+  }
+
+  private ReloadAnswer replace(Library library, RunbookFiles files) {
+    RunbookSnapshot before = snapshot;
+    snapshot = snapshot(library, files);
+    return snapshot.changesSince(before);
+  }
+
+  private RunbookSnapshot snapshot(Library library, RunbookFiles files) {
+    if (!library.problems().isEmpty()) {
+      LOG.warn(
+          "runbooks have problems; those with errors are not loaded:\n{}",
+          ProblemRenderer.text(withoutRepeats(library.problems()), library.sources()));
+    }
+    LOG.info(
+        "{} runbooks are loaded{}",
+        library.runbooks().size(),
+        files.origin().map(origin -> ", from " + origin).orElse(""));
+    return RunbookSnapshot.of(library, files, configuration.language());
+  }
+
+  /** A team with one approver would get the same warning for every gate. */
+  private static List<Problem> withoutRepeats(List<Problem> problems) {
+    Set<String> warned = new HashSet<>();
+    return problems.stream()
+        .filter(
+            one ->
+                one.code() != RunbookError.GATE_UNPASSABLE
+                    || one.severity() == Severity.ERROR
+                    || warned.add(one.message()))
+        .toList();
+  }
+}
