@@ -5,9 +5,11 @@ import static dev.tasuki.cli.importer.draft.DraftStep.map;
 import dev.tasuki.catalogue.script.VariableNames;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -36,6 +38,7 @@ public final class DraftScript {
   private final Map<String, Object> env = new LinkedHashMap<>();
   private final Map<String, Object> secrets = new LinkedHashMap<>();
   private final Map<String, Object> outputs = new LinkedHashMap<>();
+  private final Set<String> decisions = new LinkedHashSet<>();
   private String text = "";
   private int credentials;
 
@@ -116,11 +119,7 @@ public final class DraftScript {
    * @param interpreter empty for the {@code #!} line, or else {@code sh}
    */
   public DraftStep shell(String interpreter, String template) {
-    DraftStep step = step(interpreter, render(template));
-    boolean passedOn =
-        !DraftText.isConstant(template)
-            && OTHER_SHELL.matcher(new ShellQuoting(text).code()).find();
-    return passedOn ? step.decide(draft.text("draft.todo.otherShell")) : step;
+    return step(interpreter, render(template));
   }
 
   /**
@@ -145,6 +144,10 @@ public final class DraftScript {
         DraftText.masked(
             template,
             _ -> secret(id + "-credential" + (++credentials == 1 ? "" : "-" + credentials)));
+    if (!DraftText.isConstant(template)
+        && OTHER_SHELL.matcher(new ShellQuoting(text).code()).find()) {
+      decisions.add(draft.text("draft.todo.otherShell"));
+    }
     return ShellTemplate.render(
         text,
         expression ->
@@ -171,9 +174,16 @@ public final class DraftScript {
     if (!DraftText.isConstant(source)) {
       throw new NotUnderstoodException("draft.why.template", interpreter);
     }
+    return step(interpreter, mask(source));
+  }
+
+  /** The text of a script in another language, as {@link #program} writes it. */
+  public String mask(String source) {
     String masked = DraftText.masked(source, found -> isVariable(found, source) ? found : "***");
-    DraftStep step = step(interpreter, masked);
-    return masked.equals(source) ? step : step.decide(draft.text("draft.todo.maskedScript"));
+    if (!masked.equals(source)) {
+      decisions.add(draft.text("draft.todo.maskedScript"));
+    }
+    return masked;
   }
 
   /** {@code NextToken=token} passes a variable of the program, which it also names elsewhere. */
@@ -183,7 +193,8 @@ public final class DraftScript {
         && Pattern.compile("(?<![\\w\"'])" + name + "\\b").matcher(source).results().count() > 1;
   }
 
-  private DraftStep step(String interpreter, String script) {
+  /** The step for a text whose outside parts came from {@link #render} or {@link #mask}. */
+  public DraftStep step(String interpreter, String script) {
     Map<String, Object> with = map("runner", draft.runner(), "interpreter", interpreter);
     with.putAll(
         map(
@@ -199,6 +210,7 @@ public final class DraftScript {
             step.decide(draft.text("draft.todo.secret", name, secret, constantCase(secret)));
           }
         });
+    decisions.forEach(step::decide);
     return step;
   }
 

@@ -182,9 +182,11 @@ public final class WrittenDraft {
   }
 
   public long actions() {
-    return all.stream().filter(step -> step.keys.containsKey("action")).count()
-        - tasks()
-        - scripts();
+    return all.stream()
+            .filter(step -> step.keys.containsKey("action"))
+            .filter(step -> !step.keys.get("action").toString().startsWith("script."))
+            .count()
+        - tasks();
   }
 
   public long scripts() {

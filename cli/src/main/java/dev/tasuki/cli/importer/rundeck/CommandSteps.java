@@ -35,7 +35,11 @@ final class CommandSteps {
    *
    * @param status the expression of its exit code, if a failure does not fail its step
    */
-  record Drafted(List<DraftStep> steps, Optional<String> status) {}
+  record Drafted(List<DraftStep> steps, Optional<String> status, boolean byHand) {
+    Drafted(List<DraftStep> steps, Optional<String> status) {
+      this(steps, status, false);
+    }
+  }
 
   CommandSteps(Job job, JobLimits limits, JobReferences references, Set<String> named) {
     this.job = job;
@@ -58,13 +62,17 @@ final class CommandSteps {
    * @param wanted the variables that later commands name
    */
   Drafted of(JobCommand command, StepScope scope, boolean tolerated, Set<String> wanted) {
-    DraftOrigin origin = origin(command);
+    DraftOrigin origin =
+        new DraftOrigin(draft.nextOrigin(), command.place(), command.title(), "", "");
     try {
       if (command.isReference()) {
         return new Drafted(references.steps(command, origin, scope), Optional.empty());
       }
       if (!command.isLine() && !command.isScript()) {
-        throw new NotUnderstoodException("rundeck.why.plugin", command.fields().text("type"));
+        String type = command.fields().peek("type");
+        throw type.isEmpty()
+            ? new NotUnderstoodException("rundeck.why.empty")
+            : new NotUnderstoodException("rundeck.why.plugin", type);
       }
       Map<String, List<JobFields>> captured = captured(command, wanted);
       boolean plain = captured.isEmpty() && !command.fields().has("errorhandler");
@@ -80,18 +88,11 @@ final class CommandSteps {
               origin.number(),
               origin.place(),
               origin.title(),
-              origin.written(),
-              where + origin.written());
-      return new Drafted(draft.byHand(task, draft.reason(why), true, Map.of()), Optional.empty());
+              command.written(),
+              where + command.written());
+      return new Drafted(
+          draft.byHand(task, draft.reason(why), true, Map.of()), Optional.empty(), true);
     }
-  }
-
-  /** The settings of a plug-in are left out, because any of them may be a credential. */
-  private DraftOrigin origin(JobCommand command) {
-    JobFields fields = command.fields();
-    String written = command.isLine() ? command.line() : fields.peek("script");
-    written = written.isBlank() ? command.title() : written;
-    return new DraftOrigin(draft.nextOrigin(), command.place(), command.title(), written, written);
   }
 
   private Optional<List<DraftStep>> typed(JobCommand command, StepScope scope) {
@@ -111,7 +112,7 @@ final class CommandSteps {
       Map<String, List<JobFields>> captured) {
     draft.requireAccepted(origin);
     DraftScript script = new DraftScript(draft, command.id());
-    boolean opaque = command.isScript() && !command.fields().has("script");
+    boolean opaque = command.isScript() && !command.body().has("script");
     Stream.concat(
             command.variables().stream(),
             (opaque ? job.variables().options.keySet() : unnamed).stream())
@@ -128,7 +129,7 @@ final class CommandSteps {
               output, key, filters.stream().flatMap(one -> DataCapture.of(one).stream()).toList());
           produced.put(variable, DraftText.whole(script.output(output, "string")).orElseThrow());
         });
-    JobScript text = new JobScript(job, command.fields(), script, wrapper, command.place());
+    JobScript text = new JobScript(job, command.body(), script, wrapper, command.place());
     DraftStep step = command.isLine() ? text.line(command.line()) : text.script();
     if (scope.onHost() && !command.isLocal()) {
       step.input("runner", scope.runner()).input("host", DraftText.of(StepScope.HOST));

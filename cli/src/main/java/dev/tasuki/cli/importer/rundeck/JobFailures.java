@@ -4,6 +4,7 @@ import dev.tasuki.cli.importer.draft.Draft;
 import dev.tasuki.cli.importer.draft.DraftStep;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -35,13 +36,21 @@ final class JobFailures {
     boolean handled = command.fields().has("errorhandler");
     CommandSteps.Drafted main = drafting.of(command, scope, handled || keepGoing, wanted);
     List<DraftStep> steps = new ArrayList<>(main.steps());
-    if (main.status().isEmpty()) {
+    Optional<String> exitCode = main.status();
+    if (handled && !keepGoing && command.isReference() && !main.byHand()) {
+      steps
+          .getFirst()
+          .set("on-failure", "continue")
+          .decide(draft.text("rundeck.todo.childHandler"));
+      exitCode = Optional.of("(state." + steps.getFirst().id() + " == 'done' ? 0 : 1)");
+    }
+    if (exitCode.isEmpty()) {
       if (keepGoing) {
         job.notes().decide(draft.text("rundeck.todo.keepgoing"));
       }
       return steps;
     }
-    String status = main.status().get();
+    String status = exitCode.get();
     if (!handled) {
       succeeded.add(status + " == 0");
       return steps;
@@ -50,7 +59,7 @@ final class JobFailures {
     String place = draft.text("rundeck.place.handler", command.place());
     CommandSteps.Drafted handler =
         drafting.of(
-            new JobCommand(fields, place, command.id() + "Handler"),
+            JobCommand.of(fields, place, command.id() + "Handler"),
             scope.afterFailure(status),
             keepGoing,
             Set.of());

@@ -21,6 +21,9 @@ final class JobLimits {
     this.job = job;
     timeout = duration(job.fields(), "timeout");
     job.fields().skipIf("retry", "0");
+    if (job.fields().fields("retry").peek("retry").strip().equals("0")) {
+      job.fields().skip("retry");
+    }
     if (timeout.compareTo(RUN_DEFAULT) > 0) {
       job.draft().head().maxDuration(DurationText.write(timeout));
     }

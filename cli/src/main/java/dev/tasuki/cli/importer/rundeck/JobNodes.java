@@ -39,11 +39,6 @@ final class JobNodes {
     filter = filter(job.fields().fields("nodefilters"));
     job.fields().skipIf("nodeFilterEditable", isLocal() ? ".*" : "false");
     dispatch.skipIf("excludePrecedence", "true");
-    if (isLocal()) {
-      job.fields().skip("nodesSelectedByDefault");
-      dispatch.skip("threadcount", "keepgoing", "rankOrder", "rankAttribute");
-      dispatch.skip("successOnEmptyNodeFilter", "excludePrecedence");
-    }
   }
 
   /** The filter in one line, also from the older form with {@code include} and {@code exclude}. */
@@ -79,8 +74,13 @@ final class JobNodes {
     return ("nodes-" + start + "-" + digest.substring(digest.length() - 6)).replace("--", "-");
   }
 
-  /** The steps that find the hosts; none if no loop was made. */
+  /** The steps that find the hosts. Without a loop there are none, and dispatch has no meaning. */
   List<DraftStep> before() {
+    if (hosts.isEmpty()) {
+      job.fields().skip("nodesSelectedByDefault");
+      dispatch.skip("threadcount", "keepgoing", "rankOrder", "rankAttribute");
+      dispatch.skip("successOnEmptyNodeFilter", "excludePrecedence");
+    }
     return before;
   }
 

@@ -26,7 +26,7 @@ record JobOption(String parameter, String value, String delimiter, boolean mayBe
         .toList();
   }
 
-  /** Empty for a password that Rundeck only logs in with, and hides from scripts. */
+  /** Empty for a password that Rundeck logs in with. Only a script that names it gets it. */
   static Optional<JobOption> declare(String name, JobFields option, Draft draft, JobNotes notes) {
     option.skip("sortIndex", "valuesListDelimiter", "sortValues");
     option.skipIf("hidden", "false");

@@ -66,7 +66,7 @@ final class JobScript {
       job.notes().block(job.draft().text("rundeck.gap.fileTokens", place));
     }
     return source.matches("(?is)https?://.*") || command.has("scripturl")
-        ? wrapped(call(interpreter, wrapper.download(quoted, extension)))
+        ? wrapped(call(interpreter, wrapper.download(script.render(quoted), extension)))
             .decide(job.draft().text("rundeck.todo.url"))
         : wrapped(call(interpreter, quoted)).decide(job.draft().text("rundeck.todo.file"));
   }
@@ -77,7 +77,10 @@ final class JobScript {
     boolean byItself = interpreter.isEmpty() || ONLY_SUDO.matcher(interpreter).matches();
     String language = byItself ? shebang : interpreter;
     boolean shell = language.isEmpty() || SHELL.matcher(language).find();
-    String text = shell ? ScriptTokens.inShell(source) : source;
+    String text =
+        shell
+            ? ScriptTokens.inShell(source, this::requirePlain)
+            : ScriptTokens.around(source, script::mask);
     text = language.contains("python") ? ScriptTokens.inPython(text) : text;
     List<String> left =
         ContextReference.IN_SCRIPT
@@ -103,11 +106,18 @@ final class JobScript {
           text.substring(0, body) + set + text.substring(body));
     }
     if (direct && arguments.isEmpty()) {
-      return script.program(interpreter, text);
+      return script.step(interpreter, text);
     }
     String saved = (language.isEmpty() ? "#!/usr/bin/env bash\n" : "") + text;
     return wrapped(
         call(interpreter, wrapper.save(shell ? script.render(saved) : saved, extension)));
+  }
+
+  /** The shell read the quotes in a pasted value, but it does not read those in a variable. */
+  private void requirePlain(String variable) {
+    if (job.variables().holdsCode(variable)) {
+      job.notes().block(job.draft().text("rundeck.gap.code", place, variable));
+    }
   }
 
   /** The command line that runs a file. */
@@ -130,7 +140,7 @@ final class JobScript {
     List<String> pasted = ContextReference.pasted(command.peek("script"));
     boolean secret = script.hasCredentials() || pasted.stream().anyMatch(script::isSecret);
     boolean sudo = SUDO.matcher(interpreter).find();
-    String rest = ONLY_SUDO.matcher(interpreter).replaceFirst("").strip();
+    String rest = ONLY_SUDO.matcher(interpreter).replaceFirst("").replaceFirst("<$", "").strip();
     if (sudo && secret) {
       job.notes().block(job.draft().text("rundeck.gap.sudo", place));
     } else if ((secret || !pasted.isEmpty())
@@ -149,6 +159,6 @@ final class JobScript {
   }
 
   private DraftStep wrapped(String line) {
-    return script.shell(BASH, wrapper.around(line));
+    return script.step(BASH, wrapper.around(script.render(line)));
   }
 }

@@ -36,7 +36,11 @@ final class JobSequence {
       } else {
         String words = DraftText.line(DraftText.masked(fields.peek("description")), 200);
         String id = DraftText.camel(words.replaceFirst("^((\\S+ ){3}\\S+) .*", "$1"));
-        commands.add(new JobCommand(fields, place, id.length() < 3 ? "step" + number : id));
+        commands.add(
+            JobCommand.of(
+                fields,
+                place,
+                id.length() < 3 || !words.matches("\\p{ASCII}*") ? "step" + number : id));
       }
     }
     drafting = new CommandSteps(job, limits, references, named(0));

@@ -6,18 +6,24 @@ import dev.tasuki.cli.importer.draft.Draft;
 import dev.tasuki.cli.importer.draft.DraftScript;
 import dev.tasuki.cli.importer.draft.DraftText;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The values of a job's context variables, by their names in the environment. */
 final class JobVariables {
+  private static final Pattern CODE = Pattern.compile("[\"'`$;|&<>\\\\]|^~");
+
   private final Draft draft;
   private final JobNotes notes;
   private final Map<String, String> ofJob = new HashMap<>();
+  private final Set<String> withCode = new HashSet<>();
 
   final Map<String, JobOption> options = new LinkedHashMap<>();
 
@@ -46,7 +52,13 @@ final class JobVariables {
     String variable = ContextReference.variable("option." + name);
     if (!name.isBlank() && !options.containsKey(variable)) {
       option.skip("name");
-      JobOption.declare(name, option, draft, notes).ifPresent(one -> options.put(variable, one));
+      JobOption.declare(name, option, draft, notes)
+          .ifPresentOrElse(
+              one -> options.put(variable, one),
+              () -> ofJob.put(variable, DraftScript.secret(name)));
+      if (CODE.matcher(option.peek("value") + option.peekAll("values")).find()) {
+        withCode.add(variable);
+      }
     }
   }
 
@@ -100,6 +112,12 @@ final class JobVariables {
 
   private static boolean isSecret(String value) {
     return DraftText.whole(value).filter(one -> one.startsWith("secret:")).isPresent();
+  }
+
+  /** Whether the default or a listed value of an option has quotes or other syntax of the shell. */
+  boolean holdsCode(String variable) {
+    JobOption option = options.get(variable);
+    return option != null && !option.isSecret() && withCode.contains(variable);
   }
 
   boolean mayBeEmpty(String variable) {

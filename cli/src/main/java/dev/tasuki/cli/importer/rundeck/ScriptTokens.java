@@ -2,7 +2,9 @@ package dev.tasuki.cli.importer.rundeck;
 
 import dev.tasuki.cli.importer.draft.DraftText;
 import dev.tasuki.cli.importer.draft.ShellQuoting;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -43,18 +45,30 @@ final class ScriptTokens {
         && (found.end() == text.length() || Character.isWhitespace(text.charAt(found.end())));
   }
 
-  /** A value outside of quotes is split into words, as the pasted text was. */
-  static String inShell(String script) {
+  /**
+   * A value outside of quotes is split into words, as the pasted text was.
+   *
+   * @param unquoted is told the variable of each such value
+   */
+  static String inShell(String script, Consumer<String> unquoted) {
     ShellQuoting quoting = new ShellQuoting(script);
     return ContextReference.IN_SCRIPT
         .matcher(script)
         .replaceAll(
             found -> {
               String variable = ContextReference.variable(found.group(1));
-              return quoting.at(found.start()) == ShellQuoting.Context.CODE
-                  ? "\\${" + variable + "}"
-                  : DraftText.of(variable);
+              if (quoting.at(found.start()) != ShellQuoting.Context.CODE) {
+                return DraftText.of(variable);
+              }
+              unquoted.accept(variable);
+              return "\\${" + variable + "}";
             });
+  }
+
+  /** Masks the credentials of a script, without taking a token for one. */
+  static String around(String script, UnaryOperator<String> mask) {
+    String marked = ContextReference.IN_SCRIPT.matcher(script).replaceAll(DraftText.of("$1"));
+    return mask.apply(marked).replace(DraftText.OPEN, '@').replace(DraftText.CLOSE, '@');
   }
 
   /** Only tokens in plain strings on one line are replaced. */
