@@ -184,7 +184,7 @@ public final class WrittenDraft {
   public long actions() {
     return all.stream()
             .filter(step -> step.keys.containsKey("action"))
-            .filter(step -> !step.keys.get("action").toString().startsWith("script."))
+            .filter(step -> !String.valueOf(step.keys.get("action")).startsWith("script."))
             .count()
         - tasks();
   }

@@ -3,6 +3,7 @@ package dev.tasuki.cli.importer.rundeck;
 import dev.tasuki.cli.importer.DraftIds;
 import dev.tasuki.runbook.library.ShippedFiles;
 import dev.tasuki.values.json.Json;
+import java.text.Normalizer;
 
 /** Derives the id of a draft from its job alone, so that a job in another file can name it. */
 final class JobIds {
@@ -16,12 +17,13 @@ final class JobIds {
   }
 
   /**
-   * A name that is too long or has other letters than ASCII gets a digest. A job never takes the id
-   * of a shipped runbook, which it would replace.
+   * A name that is too long or is not in Latin letters gets a digest. A job never takes the id of a
+   * shipped runbook, which it would replace.
    */
   static String of(String fullName) {
-    String id = DraftIds.ofFile(fullName + ".job");
-    if (id.length() < DraftIds.LONGEST - 1 && fullName.matches("\\p{Alpha}\\p{ASCII}*")) {
+    String plain = Normalizer.normalize(fullName, Normalizer.Form.NFD).replaceAll("\\p{M}", "");
+    String id = DraftIds.ofFile(plain + ".job");
+    if (id.length() < DraftIds.LONGEST - 1 && plain.matches("\\p{Alpha}\\p{ASCII}*")) {
       return ShippedFiles.folders().containsKey(id) ? id + "-job" : id;
     }
     return withDigest(id, fullName);

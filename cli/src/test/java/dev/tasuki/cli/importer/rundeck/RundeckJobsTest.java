@@ -91,7 +91,7 @@ class RundeckJobsTest {
 
   @Test
   void aJobTakesNeitherAShippedIdNorThatOfAnotherJob() {
-    String jobs = "- {name: Node replace, sequence: {}}\n- {name: node_replace, sequence: {}}";
+    String jobs = "- {name: Node replace, sequence: {}}\n- {name: nodé_replace, sequence: {}}";
 
     assertThat(drafts("a.yaml", jobs).stream().map(Importer.Imported::id))
         .doesNotHaveDuplicates()
