@@ -97,12 +97,12 @@ public final class DiffCommand extends LibraryCommand {
     if (folder.isPresent() && !Files.isDirectory(folder.get())) {
       throw wrongUsage("meaning.no-folder", before);
     }
-    Optional<Path> own =
-        folder
-            .map(it -> it.resolve("tasuki.yml"))
-            .filter(file -> config == null && Files.exists(file));
-    ChangeReport report =
-        new RevisionComparison(this, own.or(this::configurationFile), folder).with(revision);
+    Optional<Path> settings =
+        Optional.ofNullable(config)
+            .or(() -> folder.flatMap(RevisionComparison::settingsAround))
+            .or(this::configurationFile)
+            .or(() -> RevisionComparison.settingsAround(Path.of("")));
+    ChangeReport report = new RevisionComparison(this, settings, folder).with(revision);
     // Terminal.print would rewrite the name of the command in what the report quotes.
     terminal()
         .out()

@@ -30,6 +30,11 @@ final class DiffLines {
         .toList();
   }
 
+  /** A step's gate, lock and guards stand directly in it, and not below {@code cover}. */
+  static String of(Differences.Difference difference) {
+    return difference.text().replaceFirst("^(. )cover\\.", "$1");
+  }
+
   static List<String> ofTrees(Object before, Object after) {
     return Differences.betweenTrees(before, after).stream()
         .map(Differences.Difference::text)

@@ -37,7 +37,7 @@ final class Findings {
     List<String> keys = explained.getOrDefault(owner, List.of());
     return differences.stream()
         .filter(one -> keys.stream().noneMatch(key -> isAt(one.path(), key)))
-        .map(Differences.Difference::text)
+        .map(DiffLines::of)
         .toList();
   }
 

@@ -3,6 +3,7 @@ package dev.tasuki.cli.meaning;
 import dev.tasuki.cli.TerminalCommand;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
+import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.ProblemRenderer;
@@ -35,11 +36,31 @@ public record RevisionComparison(
       Optional<String> commit = base.checkOut(revision);
       Version after = workingTree(new TreeFiles(command, root, root), loaded);
       List<MeaningChange> changes = new ArrayList<>();
-      Version before = base(new TreeFiles(command, root, base.tree()), loaded, changes);
+      TreeFiles earlier = new TreeFiles(command, root, base.tree());
+      Version before = base(earlier, loaded, changes);
+      Optional<Path> bundle = after.configuration().flatMap(TasukiConfiguration::bundle);
+      if (bundle.isPresent() && earlier.differsAt(bundle.get())) {
+        changes.add(
+            MeaningChange.general(
+                ChangeKind.NOT_COMPARED, Text.of("meaning.bundle.changed"), List.of()));
+      }
       changes.addAll(new LibraryChanges(before, after, command.language()).changes());
       changes.addAll(SettingChanges.between(before, after));
       return new ChangeReport(revision, commit, changes, command.language());
     }
+  }
+
+  /** The nearest tasuki.yml in or above a folder, within its repository. */
+  public static Optional<Path> settingsAround(Path folder) {
+    for (Path at = folder.toAbsolutePath().normalize(); at != null; at = at.getParent()) {
+      if (Files.exists(at.resolve("tasuki.yml"))) {
+        return Optional.of(at.resolve("tasuki.yml"));
+      }
+      if (Files.exists(at.resolve(".git"))) {
+        break;
+      }
+    }
+    return Optional.empty();
   }
 
   /** A folder of the repository. A followed branch's tasuki.yml may lie outside its checkout. */

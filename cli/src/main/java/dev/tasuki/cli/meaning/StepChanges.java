@@ -13,9 +13,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /** Compares two versions of a body, step by step. */
 final class StepChanges {
+  /** What the entry of a new step says anyway, and the defaults. */
+  private static final Pattern NEEDLESS =
+      Pattern.compile(
+          "\\+ ((kind|action|undo.undo): .*|onFailure: \"hold\"|gate.onDenied: \"undo\")");
+
   private final Body before;
   private final Body after;
   private final Findings findings;
@@ -140,11 +146,10 @@ final class StepChanges {
     Optional<ScriptCode> script = Body.script(now);
     List<String> lines = new ArrayList<>();
     for (Differences.Difference one : Differences.ofNew(Trees.own(now.step()))) {
-      boolean shownOtherwise =
-          List.of("kind", "action").contains(one.path())
-              || (script.isPresent() && one.path().equals("with.script"));
-      if (!shownOtherwise && !one.text().equals("+ onFailure: \"hold\"")) {
-        lines.add(one.text());
+      String line = DiffLines.of(one);
+      if (!NEEDLESS.matcher(line).matches()
+          && !(script.isPresent() && one.path().equals("with.script"))) {
+        lines.add(line);
       }
     }
     script.ifPresent(code -> lines.addAll(DiffLines.ofTexts("", code.script())));

@@ -42,7 +42,10 @@ record TreeFiles(TerminalCommand command, Path root, Path tree) {
   RunbookFiles read(Optional<Path> folder, Optional<TasukiConfiguration> configuration)
       throws IOException {
     List<Path> configured = configuration.map(this::folders).orElse(List.of());
-    boolean searched = folder.isPresent() || configured.isEmpty();
+    boolean searched =
+        folder.isPresent()
+            || configured.isEmpty()
+            || configuration.flatMap(TasukiConfiguration::branch).isPresent();
     List<Path> folders = new ArrayList<>();
     for (Path wanted :
         folder.map(List::of).orElse(configured.isEmpty() ? List.of(tree) : configured)) {
@@ -65,6 +68,14 @@ record TreeFiles(TerminalCommand command, Path root, Path tree) {
       }
     }
     return RunbookFiles.of(List.copyOf(sources.values()), problems);
+  }
+
+  /** Whether a file of the working tree is another one in this tree, or is missing there. */
+  boolean differsAt(Path file) throws IOException {
+    Optional<Path> here = counterpart(file);
+    return here.isPresent()
+        && Files.exists(file)
+        && (!Files.exists(here.get()) || Files.mismatch(file, here.get()) >= 0);
   }
 
   /** Jars are usually built or downloaded, so the base has only those of the working tree. */

@@ -227,6 +227,24 @@ final class RevisionComparisonTest {
     assertThat(changes()).singleElement().asString().startsWith("bound tidy/");
   }
 
+  @Test
+  void aFolderIsComparedWithTheSettingsAboveIt() throws IOException {
+    edit("../tasuki.yml", "number: 2", "number: 1");
+
+    assertThat(CommandRun.of(Map.of(), "diff", "--base", "main", folder + "/runbooks").out)
+        .contains("Gates need fewer approvals");
+  }
+
+  @Test
+  void aRepositoryWithoutSettingsIsComparedToo() throws IOException {
+    git("rm", "-q", "tasuki.yml");
+    Files.writeString(folder.resolve("pipeline.yml"), "jobs: {}\n");
+    commit();
+    edit("tidy.yaml", "min: 3", "min: 0");
+
+    assertThat(changes()).singleElement().asString().startsWith("bound tidy/");
+  }
+
   private List<String> changes() throws IOException {
     CommandRun diff = diff("main", "--output", "json");
     assertThat(diff.code).as(diff.out + diff.err).isEqualTo(1);

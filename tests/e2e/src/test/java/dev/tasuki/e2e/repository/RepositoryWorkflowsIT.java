@@ -71,6 +71,8 @@ final class RepositoryWorkflowsIT {
 
   @Test
   void theGitLabJobsPassAndLeaveTheirArtifacts() throws IOException {
+    // An archive that only starts the checkout's command saves unpacking the release again.
+    Path light = Cli.program(folder);
     JsonNode pipeline = workflow(".gitlab-ci.yml");
     String jobs =
         Stream.of("/default/before_script", "/check/script", "/changes/script")
@@ -82,8 +84,11 @@ final class RepositoryWorkflowsIT {
         shell(
                 """
             git clone -q . ../gitlab && cd ../gitlab
+            mkdir -p ../light/bin && cp '%s' ../light/bin && tar -C .. -czf ../light.tgz light
+            sed -i "s|^url=.*|url=file://$PWD/../light.tgz|; s|^sha256=.*|sha256=$(sha256sum <../light.tgz | cut -c 1-64)|" ci/install-tasuki.sh
             export CI_PROJECT_DIR=$PWD CI_MERGE_REQUEST_DIFF_BASE_SHA=$(git rev-parse HEAD^)
             """
+                        .formatted(light)
                     + jobs)
             .ofSuccess();
 
