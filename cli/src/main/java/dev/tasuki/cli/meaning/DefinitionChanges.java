@@ -9,6 +9,7 @@ import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.DurationText;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Compares what a runbook says outside its steps.
@@ -68,7 +69,9 @@ record DefinitionChanges(String path, Findings findings) {
           path,
           Text.of("meaning.trigger.executes"),
           DiffLines.changed(
-              "", old.stream().map(Json::write).toList(), now.stream().map(Json::write).toList()));
+              "",
+              old.stream().map(DefinitionChanges::shown).toList(),
+              now.stream().map(DefinitionChanges::shown).toList()));
     }
     return executes;
   }
@@ -80,6 +83,12 @@ record DefinitionChanges(String path, Findings findings) {
     if (!lines.isEmpty()) {
       findings.add(ChangeKind.CHANGED, path, Text.of("meaning.changed"), lines);
     }
+  }
+
+  private static String shown(Trigger trigger) {
+    Map<String, Object> keys = Json.tree(trigger);
+    keys.remove("start");
+    return trigger.start().word() + " on " + Json.write(keys);
   }
 
   private static List<String> premises(RunbookDefinition definition) {

@@ -6,14 +6,13 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /** Collects the changes of one runbook, and remembers which differences they account for. */
 final class Findings {
   private final String runbook;
   private final Set<MeaningChange> changes = new LinkedHashSet<>();
-  private final Map<Object, List<String>> explained = new IdentityHashMap<>();
+  private final IdentityHashMap<Object, List<String>> explained = new IdentityHashMap<>();
 
   Findings(String runbook) {
     this.runbook = runbook;

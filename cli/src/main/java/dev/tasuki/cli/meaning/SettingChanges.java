@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -39,9 +40,19 @@ final class SettingChanges {
   }
 
   private static Map<String, Object> section(Version version, String key) {
-    return Optional.ofNullable(version.settings().get(key))
-        .map(value -> Map.of(key, value))
-        .orElse(Map.of());
+    Map<String, Object> values = new TreeMap<>();
+    Optional.ofNullable(version.settings().get(key))
+        .ifPresent(value -> flatten(key, value, values));
+    return values;
+  }
+
+  /** Each value gets a line of its own, so that a new entry is not cut short. */
+  private static void flatten(String path, Object value, Map<String, Object> values) {
+    if (value instanceof Map<?, ?> map && !map.isEmpty()) {
+      map.forEach((key, inner) -> flatten(path + "." + key, inner, values));
+    } else {
+      values.put(path, value);
+    }
   }
 
   /** The policy says who passes the gates of all runbooks. */
