@@ -4,7 +4,7 @@ import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.Output;
 import dev.tasuki.cli.OutputCommand;
-import dev.tasuki.cli.repository.Annotations;
+import dev.tasuki.cli.repository.AnnotationOptions;
 import dev.tasuki.cli.repository.ServerFiles;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
@@ -19,7 +19,6 @@ import dev.tasuki.runbook.library.RunbookFolders;
 import dev.tasuki.runbook.library.ServiceTiers;
 import dev.tasuki.runbook.library.SingleFiles;
 import dev.tasuki.runbook.parse.FileKind;
-import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.ProblemRenderer;
@@ -40,6 +39,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -59,16 +59,7 @@ public final class CheckCommand extends OutputCommand {
       description = "Checks this tasuki.yml and, without a PATH, the runbooks that it loads.")
   @Nullable Path config;
 
-  @Option(
-      names = "--annotate",
-      description = "Also prints each problem as an annotation of GitHub Actions.")
-  boolean annotate;
-
-  @Option(
-      names = "--report",
-      paramLabel = "FILE",
-      description = "Writes the problems into this file, as a Code Quality report of GitLab.")
-  @Nullable Path report;
+  @Mixin AnnotationOptions annotations = new AnnotationOptions();
 
   private final SortedMap<String, SourceText> sources = new TreeMap<>();
   private final List<Problem> problems = new ArrayList<>();
@@ -96,7 +87,7 @@ public final class CheckCommand extends OutputCommand {
     }
     long errors = problems.stream().filter(p -> p.severity() == Severity.ERROR).count();
     terminal().print(output == Output.json ? ProblemRenderer.json(problems) + "\n" : told(errors));
-    tellForge();
+    annotations.write(problems, this);
     return errors == 0 ? ExitCode.DONE : ExitCode.NO;
   }
 
@@ -108,27 +99,6 @@ public final class CheckCommand extends OutputCommand {
         .filter(starts -> starts.hasTarget() || checksWholeConfiguration())
         .map(starts -> starts.problems(terminal().clock().instant()))
         .orElse(List.of());
-  }
-
-  private void tellForge() {
-    String checkout =
-        terminal()
-            .variable("GITHUB_WORKSPACE")
-            .or(() -> terminal().variable("CI_PROJECT_DIR"))
-            .orElse(Path.of("").toAbsolutePath().toString());
-    Annotations annotations = new Annotations(problems, checkout, language());
-    if (annotate) {
-      terminal().print(annotations.github());
-    }
-    if (report != null) {
-      try {
-        Files.createDirectories(report.toAbsolutePath().resolveSibling(""));
-        Files.writeString(report, annotations.gitlab());
-      } catch (IOException e) {
-        throw new CliException(
-            ExitCode.NO, text("repository.report.failed", report, CauseText.ofFile(e)), e);
-      }
-    }
   }
 
   /** The tasuki.yml of {@code --config}, or else the first one among the paths. */

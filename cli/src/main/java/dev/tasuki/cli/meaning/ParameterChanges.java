@@ -73,7 +73,7 @@ record ParameterChanges(String path, Findings findings) {
     }
     Optional<BigDecimal> from = amount(old.get());
     Optional<BigDecimal> to = now.flatMap(ParameterChanges::amount);
-    return from.isEmpty() || to.isEmpty() || to.get().compareTo(from.get()) * direction > 0;
+    return from.isEmpty() || to.isEmpty() || to.get().subtract(from.get()).signum() == direction;
   }
 
   private static Optional<BigDecimal> amount(Object bound) {

@@ -83,7 +83,7 @@ final class StepPairs {
     List<PlacedStep> kept = after.steps().stream().filter(earlier::containsKey).toList();
     List<PlacedStep> asBefore =
         kept.stream()
-            .sorted(Comparator.comparing(now -> earlier(now).orElseThrow().order()))
+            .sorted(Comparator.comparingInt(now -> earlier(now).orElseThrow().order()))
             .toList();
     Set<PlacedStep> moved = new HashSet<>();
     DiffUtils.diff(asBefore, kept)

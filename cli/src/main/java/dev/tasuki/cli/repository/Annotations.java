@@ -15,14 +15,14 @@ import java.util.stream.Collectors;
  *
  * @param checkout the repository's root, from which both count paths
  */
-public record Annotations(List<Problem> problems, String checkout, Locale language) {
+record Annotations(List<Problem> problems, String checkout, Locale language) {
   /** The workflow commands of GitHub Actions, one a line. */
-  public String github() {
+  String github() {
     return problems.stream().map(this::command).collect(Collectors.joining());
   }
 
   /** A Code Quality report of GitLab. */
-  public String gitlab() {
+  String gitlab() {
     return Json.write(problems.stream().map(this::finding).toList()) + "\n";
   }
 
