@@ -11,6 +11,7 @@ import org.commonmark.node.Paragraph;
 
 /** Decides whether headings side by side are alternatives, or steps in order. */
 final class HeadingChoices {
+  private static final int MOST_OPTIONS = 40;
   private static final Pattern LETTERED =
       Pattern.compile("[(（]?[A-Za-zＡ-Ｚ][)）.．:：](?:\\s|(?=[^\\p{ASCII}]))");
   private static final Pattern SOLUTIONS =
@@ -88,6 +89,9 @@ final class HeadingChoices {
   }
 
   private List<Heading> options() {
+    if (siblings.size() > MOST_OPTIONS) {
+      return List.of();
+    }
     List<Heading> candidates =
         siblings.stream().filter(one -> isCandidate(MarkdownTree.title(one))).toList();
     List<String> titles = candidates.stream().map(MarkdownTree::title).toList();

@@ -133,6 +133,12 @@ class ImporterTest {
   }
 
   @Test
+  void aCommandOfThousandsOfWordsIsLeftToAResponder() {
+    assertThat(draft("a.md", "```sh\nprune" + " file".repeat(6000) + " --now\n```\n"))
+        .contains("is too long", "--now");
+  }
+
+  @Test
   void aFunctionIsInvokedOnceAndCodeThatCannotBeCarriedOverStaysManual() {
     String draft =
         draft(

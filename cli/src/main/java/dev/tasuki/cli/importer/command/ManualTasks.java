@@ -7,6 +7,7 @@ import dev.tasuki.cli.importer.draft.DraftScript;
 import dev.tasuki.cli.importer.draft.DraftStep;
 import dev.tasuki.cli.importer.draft.DraftText;
 import dev.tasuki.cli.importer.draft.NotUnderstoodException;
+import dev.tasuki.cli.importer.draft.ProseWords;
 import dev.tasuki.cli.importer.shell.CommandLines;
 import dev.tasuki.cli.importer.shell.CommandWrappers;
 import dev.tasuki.cli.importer.shell.SecretReads;
@@ -35,6 +36,9 @@ final class ManualTasks {
 
   /** Whether that was under the current heading, so that commands are surely typed there. */
   private boolean inSession;
+
+  /** The user and host that the prompts of the current block show. */
+  Optional<String> prompt = Optional.empty();
 
   /** The session, if scripts can join it. */
   Optional<SshSession> ssh = Optional.empty();
@@ -84,9 +88,15 @@ final class ManualTasks {
     }
   }
 
-  /** What the author has to decide about a script that follows a login under another heading. */
-  Optional<String> doubt() {
-    return login.filter(_ -> !inSession).map(command -> draft.text("draft.todo.session", command));
+  /** What the author has to decide about a script that may be meant for another machine. */
+  Optional<String> doubt(String title) {
+    if (inSession) {
+      return Optional.empty();
+    }
+    return login
+        .or(() -> prompt)
+        .or(() -> Optional.of(DraftText.masked(title)).filter(ProseWords.ELSEWHERE::in))
+        .map(hint -> draft.text("draft.todo.session", DraftText.line(hint, 100)));
   }
 
   boolean isInSession() {

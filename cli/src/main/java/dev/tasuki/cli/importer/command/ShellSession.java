@@ -67,6 +67,8 @@ public final class ShellSession {
                 .toList()
             : lines;
     List<ShellStatement> statements = DependentStatements.joined(ShellStatement.split(typed));
+    part.manual.prompt =
+        lines.stream().flatMap(line -> ShellStatement.placeInPrompt(line).stream()).findFirst();
     boolean eachAlone = oneOf && statements.stream().noneMatch(ShellSession::describes);
     for (ShellStatement statement : statements) {
       if (draft.overfull()) {

@@ -210,7 +210,7 @@ final class ShellSteps {
     aboveScript.addAll(comments);
     comments.clear();
     whyNoAction.ifPresent(reason -> aboveScript.add(draft.text("draft.note.script", reason)));
-    manual.doubt().ifPresent(script.get()::decide);
+    manual.doubt(origin.title()).ifPresent(script.get()::decide);
     if (!text.equals(written)) {
       script.get().decide(draft.text("draft.todo.asked"));
     }

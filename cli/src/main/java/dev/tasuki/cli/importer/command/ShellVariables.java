@@ -57,6 +57,7 @@ final class ShellVariables {
           "ファイル=file",
           "ディレクトリ=directory",
           "パス=path",
+          "タグ=tag",
           "キー=key",
           "関数=function",
           "識別子=identifier",
@@ -132,7 +133,7 @@ final class ShellVariables {
     Map<String, String> all = new LinkedHashMap<>();
     exported.stream()
         .filter(name -> values.containsKey(name) && !OF_THE_TARGET.matcher(name).matches())
-        .forEach(name -> all.put(name, values.get(name)));
+        .forEach(name -> all.put(name, draft.passedValues().orEmpty(values.get(name))));
     return all;
   }
 

@@ -14,7 +14,8 @@ import java.util.regex.Pattern;
  * are read, and a value from a step that may be skipped falls back on the one before it.
  */
 public final class PassedValues {
-  private static final Pattern REFERENCE = Pattern.compile("\\bsteps\\.(\\w+)(?:\\.\\w+)+");
+  private static final Pattern REFERENCE =
+      Pattern.compile("\\bsteps\\.(\\w+)(?:\\.\\w+)+(\\?(?=" + DraftText.CLOSE + "))?");
 
   /** A shell variable that a script writes to an output if it is read. */
   private record Output(String name, String variable, String type) {}
@@ -45,6 +46,15 @@ public final class PassedValues {
     DraftText.whole(value)
         .filter(one -> one.startsWith("steps."))
         .ifPresent(one -> fallbacks.putIfAbsent(one, before));
+  }
+
+  /** The same value for a step that need not fail if the step that gives it was skipped. */
+  public String orEmpty(String value) {
+    return DraftText.whole(value)
+        .filter(
+            one -> fallbacks.containsKey(one) && draft.parameters().typeOf(value).equals("string"))
+        .map(one -> DraftText.of(one + "?"))
+        .orElse(value);
   }
 
   /** Completes the steps, which are those of the whole draft. */
@@ -96,7 +106,8 @@ public final class PassedValues {
         .matcher(text)
         .replaceAll(
             found -> {
-              String value = found.group();
+              boolean mayBeEmpty = found.group(2) != null;
+              String value = found.group().replace("?", "");
               Output output = outputs.get(value);
               if (output != null && steps.containsKey(found.group(1))) {
                 read.computeIfAbsent(found.group(1), _ -> new LinkedHashMap<>())
@@ -106,6 +117,9 @@ public final class PassedValues {
               if (before == null
                   || under.containsAll(conditions.getOrDefault(found.group(1), List.of()))) {
                 return value;
+              }
+              if (before.isEmpty() && mayBeEmpty) {
+                return value + ".orValue(\"\")";
               }
               if (before.isEmpty()) {
                 reader.decide(draft.text("draft.todo.skipped", found.group(1)));

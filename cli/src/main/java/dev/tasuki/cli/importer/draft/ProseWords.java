@@ -62,6 +62,9 @@ public enum ProseWords {
   /** Of a subheading: the section around it is about one failure. */
   PART_OF_FAILURE(
       "symptom|cause|impact|meaning|diagnos|resolution|solution|mitigat|remediat|症状|事象|原因|影響|対処|対応|復旧"),
+  /** Of a title: its commands are typed on another machine. */
+  ELSEWHERE(
+      "\\b(?:ssh|log\\s?in)(?:\\s(?:in|on))?\\s?to\\b|\\bon\\s(?:the|each|every|an?|all)\\s(?:\\w+\\s)?(?:node|host|server|machine|instance|bastion)s?\\b|(?:ノード|サーバー?|ホスト|インスタンス|踏み台)(?:上で|で|にログイン)"),
   SYMPTOMS("symptom|cause|meaning|症状|事象|原因"),
   /** Of a heading: its items are things to look at. */
   CHECKLIST("^\\P{L}*(?:確認(?:項目|事項|内容)|expected\\sresults?)\\P{L}*$"),

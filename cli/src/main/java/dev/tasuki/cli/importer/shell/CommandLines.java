@@ -7,6 +7,8 @@ import java.util.stream.Collectors;
 
 /** Tells a command from the output, data and prose that stand beside it in code blocks. */
 public final class CommandLines {
+  private static final int MOST_WORDS = 400;
+  private static final int LONGEST_SCRIPT = 50_000;
   private static final String PROGRAMS =
       ResourceText.of(CommandLines.class, "programs.txt")
           .lines()
@@ -57,10 +59,10 @@ public final class CommandLines {
   private CommandLines() {}
 
   static Verdict of(String line) {
-    String bare = bare(line);
-    if (SQL.matcher(line).lookingAt()) {
+    if (isTooLong(line) || SQL.matcher(line).lookingAt()) {
       return Verdict.OTHER_INPUT;
     }
+    String bare = bare(line);
     if (isProse(line)) {
       return Verdict.TEXT;
     }
@@ -76,6 +78,15 @@ public final class CommandLines {
       return Verdict.COMMAND;
     }
     return PLAIN_WORDS.matcher(bare.replace("\"", "")).matches() ? Verdict.POSSIBLE : Verdict.TEXT;
+  }
+
+  /** Whether it has more words in one command than can be read, or is too long for a script. */
+  static boolean isTooLong(String text) {
+    return text.length() > LONGEST_SCRIPT
+        || new ShellQuoting(text)
+            .code()
+            .lines()
+            .anyMatch(line -> line.split("\\h+", -1).length > MOST_WORDS);
   }
 
   /** Whether the line is surely a shell command, with or without a prompt. */

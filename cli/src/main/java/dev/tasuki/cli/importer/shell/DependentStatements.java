@@ -11,7 +11,7 @@ public final class DependentStatements {
   /** A trap, a job in the background, or an exit that skips the rest without a failure. */
   private static final Pattern SPANS_BLOCK =
       Pattern.compile(
-          "(?m)^\\h*trap\\h|\\$!|^\\h*wait$|\\S.*\\b(?:exit|return)(?:\\h+0)?\\h*(?:;|$)|^\\h+exit(?:\\h+0)?$");
+          "(?m)^\\h*trap\\h|\\$!|^\\h*wait$|(?<=\\S\\h{1,9}|;)(?:exit|return)(?:\\h+0)?\\h*(?:;|$)|^\\h+exit(?:\\h+0)?$");
 
   private DependentStatements() {}
 

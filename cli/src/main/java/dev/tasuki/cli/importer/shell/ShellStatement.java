@@ -20,7 +20,7 @@ public record ShellStatement(Kind kind, int line, String text, boolean corrected
     COMMAND,
     /** A loop, a condition, a function or a here-document. */
     COMPOUND,
-    /** Input for another program, such as SQL, or a command that is never closed. */
+    /** Input for another program, such as SQL, or a command that is too long or never closed. */
     UNCLEAR,
     COMMENT,
     /** What a command printed. */
@@ -56,6 +56,18 @@ public record ShellStatement(Kind kind, int line, String text, boolean corrected
 
   public static boolean hasPrompt(String line) {
     return PROMPT.matcher(line).lookingAt() && !line.stripLeading().startsWith(">");
+  }
+
+  /** The {@code user@host} that the prompt of a line shows. */
+  public static Optional<String> placeInPrompt(String line) {
+    Matcher prompt = PROMPT.matcher(line);
+    return prompt.lookingAt()
+        ? Pattern.compile("[\\w.-]+@[\\w.-]+")
+            .matcher(prompt.group())
+            .results()
+            .map(MatchResult::group)
+            .findFirst()
+        : Optional.empty();
   }
 
   /** Whether a block begins with a command after a #, and has none that is written otherwise. */
@@ -171,6 +183,7 @@ public record ShellStatement(Kind kind, int line, String text, boolean corrected
     }
     String written = text.toString();
     String corrected = ShellCharacters.corrected(written);
+    open |= CommandLines.isTooLong(written);
     found.add(
         compound || open
             ? new ShellStatement(open ? Kind.UNCLEAR : Kind.COMPOUND, first, written, false)
