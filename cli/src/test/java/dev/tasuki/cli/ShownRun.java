@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** A run as the starter shows it. */
-final class ShownRun {
+public final class ShownRun {
   static final String ID = "node-replace:prod-a:7f3ak29q5d";
   static final Links LINKS =
       new Links("http://localhost:8233/run", "http://localhost:8080/api/v1/runs/" + ID);
@@ -44,12 +44,12 @@ final class ShownRun {
   }
 
   /** It waits at the gate {@code replace}. */
-  static RunPage asking() {
+  public static RunPage asking() {
     return page(RunState.WAITING, List.of(question()), List.of());
   }
 
   /** Its step {@code drain} is held, after a change. */
-  static RunPage held() {
+  public static RunPage held() {
     return page(RunState.HELD, List.of(), List.of(change()));
   }
 

@@ -45,7 +45,7 @@ final class Attendant {
 
   Stop attend(String id) throws InterruptedException {
     RunFamily family = new RunFamily(services.api(), id);
-    ProgressLines progress = new ProgressLines(report.screen(), services.api());
+    StepNews progress = new StepNews(report.screen(), services.api());
     LoadAwareDeadline silence = LoadAwareDeadline.after(PATIENCE);
     while (true) {
       services.keepRunning();
@@ -76,7 +76,7 @@ final class Attendant {
     if (options.abort.isPresent() && !aborted.contains(open.getFirst().id())) {
       boolean undo = options.abort.get() == ReplyOptions.Abort.undo;
       report.answered(
-          Reply.abort(undo, options.reason.orElse("--abort"))
+          UserReply.abort(undo, options.reason.orElse("--abort"))
               .sendTo(services.api(), open.getFirst()));
       aborted.add(open.getFirst().id());
       return Optional.empty();
@@ -115,7 +115,7 @@ final class Attendant {
    */
   private boolean answeredByUser(OpenItem item) {
     report.ask(item);
-    Optional<Reply> reply = new Prompts(report.screen()).ask(item);
+    Optional<UserReply> reply = new Prompts(report.screen()).ask(item);
     try {
       reply.ifPresent(given -> report.answered(given.sendTo(services.api(), item)));
     } catch (CliException e) {

@@ -1,5 +1,7 @@
 package dev.tasuki.cli.local;
 
+import dev.tasuki.catalogue.ContractFacts;
+import dev.tasuki.catalogue.Permission;
 import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.Terminal;
@@ -33,7 +35,7 @@ import java.util.TreeMap;
 record FirstStart(
     RunFileCommand command, RunReport report, RunFolder folder, LocalServices services) {
 
-  SavedRun of(Invocation invocation, StateFolder state) throws IOException, InterruptedException {
+  SavedRun of(Invocation invocation, RunFolders state) throws IOException, InterruptedException {
     Terminal terminal = command.terminal();
     Optional<String> settings = command.found().map(Path::toString);
     TasukiConfiguration team =
@@ -77,7 +79,7 @@ record FirstStart(
         file.source());
     services.awaitReady();
     PlanAnswer plan = services.api().post("plans", run.start(), PlanAnswer.class).value();
-    report.plan(run, plan, beside);
+    report.plan(run, plan, beside, slackActions(runbook));
     if (invocation.executes() && terminal.interactive() && changesWithoutGate(plan)) {
       command.confirm(command.yes, "local.confirm");
     }
@@ -105,6 +107,15 @@ record FirstStart(
       throw new CliException(
           ExitCode.NO, command.text("local.errors", command.file) + "\n" + shown.stripTrailing());
     }
+  }
+
+  private static List<String> slackActions(CheckedRunbook runbook) {
+    return runbook.calls().stream()
+        .filter(
+            call -> call.permissions().stream().anyMatch(Permission.SlackScope.class::isInstance))
+        .map(ContractFacts::action)
+        .distinct()
+        .toList();
   }
 
   /** A child runbook may begin with such a change too. */

@@ -69,10 +69,10 @@ final class LocalServices implements AutoCloseable {
   /** Starts all three without waiting, and returns their configuration. */
   TasukiConfiguration launch(SavedRun run, boolean aborting)
       throws IOException, InterruptedException {
+    TasukiConfiguration configuration = settings.write(run, aborting);
     Path database = folder.resolve(DATABASE);
     TemporalProgram program =
         TemporalProgram.choose(TemporalProgram.candidates(installation.home(), command), database);
-    TasukiConfiguration configuration = settings.write(run, aborting);
     program.recordFor(database);
     EmbeddedTemporal temporal = EmbeddedTemporal.of(configuration).orElseThrow();
     supervisor.start(TEMPORAL, () -> logged(TEMPORAL, temporal.server(program)));

@@ -32,7 +32,7 @@ final class Prompts {
   }
 
   /** Empty if the user leaves the run waiting. */
-  Optional<Reply> ask(OpenItem item) {
+  Optional<UserReply> ask(OpenItem item) {
     try {
       return Optional.of(
           switch (item) {
@@ -45,16 +45,16 @@ final class Prompts {
     }
   }
 
-  private Reply decision(OpenApproval request) throws LeftException {
+  private UserReply decision(OpenApproval request) throws LeftException {
     if (!choice("local.ask.approve", List.of("yes", "no")).equals("yes")) {
-      return Reply.of(OpenItem.DENY, required(text("local.ask.reason")));
+      return UserReply.of(OpenItem.DENY, required(text("local.ask.reason")));
     }
     String typed =
         request.confirm().isEmpty() ? "" : required(text("cli.confirm.type", request.confirm()));
-    return new Reply(Reply.APPROVE, false, new TreeMap<>(), "", "", typed);
+    return new UserReply(UserReply.APPROVE, false, new TreeMap<>(), "", "", typed);
   }
 
-  private Reply answer(OpenForm form) throws LeftException {
+  private UserReply answer(OpenForm form) throws LeftException {
     SortedMap<String, Object> values = new TreeMap<>();
     for (AskedField field : form.fields()) {
       String question = field.name() + ": ";
@@ -66,10 +66,10 @@ final class Prompts {
     if (form.fields().isEmpty() || !form.checklist().isEmpty()) {
       var _ = choice("local.ask.done", List.of(OpenItem.DONE));
     }
-    return new Reply(OpenItem.DONE, false, values, "", "", "");
+    return new UserReply(OpenItem.DONE, false, values, "", "", "");
   }
 
-  private Reply wayOn(RunView run, HeldStep step) throws LeftException {
+  private UserReply wayOn(RunView run, HeldStep step) throws LeftException {
     String word = choice("local.ask.way", step.wayWords());
     SortedMap<String, Object> values = new TreeMap<>();
     if (word.equals(WayOn.RETRY.word())) {
@@ -77,20 +77,20 @@ final class Prompts {
       for (String input : needsInputs ? step.changeable() : List.<String>of()) {
         values.put(input, required(input + ": "));
       }
-      return new Reply(word, false, values, "", "", "");
+      return new UserReply(word, false, values, "", "", "");
     }
     if (word.equals(WayOn.ABORT.word())) {
       boolean undo =
           !run.changes().isEmpty()
               && choice("local.ask.undo", List.of("undo", "leave")).equals("undo");
-      return Reply.abort(undo, required(text("local.ask.reason")));
+      return UserReply.abort(undo, required(text("local.ask.reason")));
     }
     boolean done = word.equals(OpenItem.DONE);
     for (String output : done ? step.needed() : List.<String>of()) {
       values.put(output, required(output + ": "));
     }
     String proof = done && step.proof() ? required(text("local.ask.proof")) : "";
-    return new Reply(word, false, values, required(text("local.ask.reason")), proof, "");
+    return new UserReply(word, false, values, required(text("local.ask.reason")), proof, "");
   }
 
   /** There is no default, so that a stray Enter decides nothing. */

@@ -97,14 +97,14 @@ final class ReplyOptions {
   }
 
   /** The answer to the item that has that digest. */
-  Reply to(OpenItem item, TerminalCommand command) {
+  UserReply to(OpenItem item, TerminalCommand command) {
     String word =
-        answer.map(typed -> typed.substring(typed.indexOf('=') + 1)).orElse(Reply.APPROVE);
+        answer.map(typed -> typed.substring(typed.indexOf('=') + 1)).orElse(UserReply.APPROVE);
     boolean approves = approve.isPresent() && item instanceof OpenItem.Gate;
     if (!approves && !item.words().contains(word)) {
       throw command.wrongUsage("local.reply.word", word, String.join(", ", item.words()));
     }
-    return new Reply(word, false, new TreeMap<>(values), reason.orElse(""), proof, confirm);
+    return new UserReply(word, false, new TreeMap<>(values), reason.orElse(""), proof, confirm);
   }
 
   private Optional<String> typedDigest() {

@@ -95,8 +95,8 @@ public final class RunFileCommand extends ConfiguredCommand {
             named.map(Path::toString));
     Terminal screen = output == Output.json ? terminal().printingToErr() : terminal();
     RunReport report = new RunReport(screen, terminal(), output);
-    StateFolder folder =
-        new StateFolder(
+    RunFolders folder =
+        new RunFolders(
             named.orElseGet(() -> UserFolder.STATE.in(terminal().environment()).resolve("runs")),
             this);
     try {
@@ -113,7 +113,7 @@ public final class RunFileCommand extends ConfiguredCommand {
     }
   }
 
-  private ExitCode run(Invocation invocation, StateFolder state, RunReport report)
+  private ExitCode run(Invocation invocation, RunFolders state, RunReport report)
       throws IOException, InterruptedException {
     // A run that changes nothing is worth continuing only to answer it.
     boolean continues = invocation.executes() || reply.isGiven();

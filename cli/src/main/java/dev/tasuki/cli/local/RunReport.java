@@ -53,12 +53,15 @@ record RunReport(Terminal screen, Terminal result, Output output) {
     void close();
   }
 
-  void plan(SavedRun run, PlanAnswer plan, List<SavedRun> beside) {
+  void plan(SavedRun run, PlanAnswer plan, List<SavedRun> beside, List<String> slackActions) {
     screen.show(new PlanText(screen.language(), screen.color()).withoutApprovers(plan) + "\n");
     target(run);
     line(
         run.invocation().executes() ? "local.alone" : "local.changes-nothing",
         run.invocation().mode().word());
+    if (!slackActions.isEmpty()) {
+      line("local.no-slack", String.join(", ", slackActions));
+    }
     for (SavedRun other : beside) {
       line("local.beside", other.runbook());
       command(other);

@@ -141,7 +141,7 @@ public record RunbookFile(
       YamlFile file = YamlFile.read(source);
       String id = file.head().orElse("");
       boolean needed = file.is(FileKind.RUNBOOK) ? runbooks.contains(id) : !file.is(FileKind.TEXTS);
-      if (needed && taken.add(file.kind() + " " + id)) {
+      if (needed && !id.isEmpty() && taken.add(file.kind() + " " + id)) {
         String folder = folders.size() + "/";
         folders.put(source, folder);
         copy.put(folder + yamlName(source), source.content());

@@ -147,6 +147,17 @@ final class Machine {
             name, asUser(command), variables, root.resolve("home").resolve(name + ".log")));
   }
 
+  /** Types a command in a terminal. */
+  TerminalSession terminal(String line) throws IOException {
+    ProcessBuilder builder =
+        new ProcessBuilder(asUser(List.of("script", "-qefc", "exec " + here(line), "/dev/null")))
+            .directory(root.resolve("home").toFile());
+    builder.environment().putAll(environment);
+    builder.environment().putAll(Map.of("SHELL", "/bin/sh", "NO_COLOR", "1", "COLUMNS", "200"));
+    builder.environment().remove("XDG_CACHE_HOME");
+    return new TerminalSession(builder, root.resolve(UUID.randomUUID() + ".log"));
+  }
+
   /** Starts a command that goes on. */
   ChildProcess start(String line) {
     return ChildProcess.start(

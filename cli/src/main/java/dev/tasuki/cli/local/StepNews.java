@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Prints a line whenever a step has news, and each line of its scripts once. */
-final class ProgressLines {
+final class StepNews {
   private static final Set<StepState> QUIET =
       Set.of(StepState.PENDING, StepState.SKIPPED, StepState.NOT_RUN);
 
@@ -31,7 +31,7 @@ final class ProgressLines {
 
   private record Shown(StepState state, String line, Instant at) {}
 
-  ProgressLines(Terminal terminal, Api api) {
+  StepNews(Terminal terminal, Api api) {
     this.terminal = terminal;
     this.api = api;
     this.steps = new StepTreeText(terminal.runStyle(false));

@@ -18,14 +18,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The folder that has one {@link RunFolder} for each run. Its lock orders commands that begin. */
-final class StateFolder {
+final class RunFolders {
   private static final DateTimeFormatter STAMP = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss-");
   private static final Pattern RUN_FOLDER = Pattern.compile("run-\\d{8}-\\d{6}-\\d+");
 
   private final Path path;
   private final TerminalCommand command;
 
-  StateFolder(Path path, TerminalCommand command) {
+  RunFolders(Path path, TerminalCommand command) {
     this.path = path.toAbsolutePath().normalize();
     this.command = command;
   }

@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
  * @param undo whether an abort rolls the changes back
  * @param values the fields of a form, or the inputs or outputs of a held step
  */
-record Reply(
+record UserReply(
     String word,
     boolean undo,
     SortedMap<String, Object> values,
@@ -35,12 +35,12 @@ record Reply(
     String confirmation) {
   static final String APPROVE = "approve";
 
-  static Reply of(String word, String reason) {
-    return new Reply(word, false, new TreeMap<>(), reason, "", "");
+  static UserReply of(String word, String reason) {
+    return new UserReply(word, false, new TreeMap<>(), reason, "", "");
   }
 
-  static Reply abort(boolean undo, String reason) {
-    return new Reply(WayOn.ABORT.word(), undo, new TreeMap<>(), reason, "", "");
+  static UserReply abort(boolean undo, String reason) {
+    return new UserReply(WayOn.ABORT.word(), undo, new TreeMap<>(), reason, "", "");
   }
 
   Answer sendTo(Api api, OpenItem item) {

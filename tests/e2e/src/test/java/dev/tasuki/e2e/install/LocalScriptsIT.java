@@ -1,0 +1,186 @@
+package dev.tasuki.e2e.install;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.cli.Tasuki;
+import dev.tasuki.e2e.documents.OtherPrograms;
+import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.sandbox.process.ProgramOutput;
+import dev.tasuki.sandbox.tools.ToolsCache;
+import dev.tasuki.testing.MarkdownPage;
+import dev.tasuki.values.json.Json;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code tasuki run} as CI jobs use it: without a terminal, and with scripts on the machine. */
+final class LocalScriptsIT {
+  private static final Duration PATIENCE = Duration.ofMinutes(3);
+
+  /** The first script waits until the test lets it end. */
+  private static final String RUNBOOK =
+      """
+      runbook: append
+      title: Append two lines
+      category: storage
+      owner: "@sre"
+      target: none
+      lock: lines
+      parameters:
+        word: { type: name }
+      steps:
+        - id: both
+          gate: { ask: Append?, approvers: ["@dba", "@csirt"] }
+          steps:
+            - id: first
+              action: script.run
+              with:
+                runner: local
+                env: { WORD: "${params.word}" }
+                secrets: { TOKEN: "secret:runner/api-token" }
+                script: |
+                  echo "$WORD" >>lines
+                  read -r _ <proceed
+                  echo "token $TOKEN, and ${TASUKI_SECRET_API_TOKEN:-no other}"
+              undo:
+                - action: script.run
+                  with: { runner: local, script: echo undone >>lines }
+            - id: second
+              action: script.run
+              with: { runner: local, script: echo second >>lines; exit 7 }
+              undo: { none: The line stays. }
+      """;
+
+  @TempDir Path folder;
+  private String state = "state";
+
+  @BeforeEach
+  void writeTheRunbook() throws IOException {
+    Files.writeString(folder.resolve("append.yaml"), RUNBOOK);
+    var _ = ProgramOutput.of(List.of("mkfifo", folder.resolve("proceed").toString())).ofSuccess();
+    Files.createSymbolicLink(
+        Files.createDirectories(folder.resolve("cache/tasuki/tools/temporal-1.7.0"))
+            .resolve("temporal"),
+        OtherPrograms.fetch(ToolsCache::fetch).temporal());
+  }
+
+  @Test
+  void eachJobGoesOnWhereTheLastOneStoppedAndNoScriptRunsTwice() throws IOException {
+    approveAndKillDuringTheScript();
+    assertThat(job("-p", "word=other").text()).contains("is unfinished", "-p word=hello");
+
+    letTheScriptEnd();
+
+    // As the artifact of a CI job: in another place, and without permissions.
+    var _ = shell("mv state restored; chmod -R a+rX restored");
+    state = "restored";
+    ProgramOutput held = job();
+    assertThat(held.code()).as(held.text()).isEqualTo(4);
+    assertThat(held.text()).contains(", and no other").doesNotContain("s3cr3t-value");
+    assertThat(lines()).containsExactly("hello", "second");
+
+    ProgramOutput ended =
+        job(
+            "--answer",
+            found("--answer (\\w+)=skip", held) + "=skip",
+            "--reason",
+            "not needed",
+            "--output",
+            "json");
+    assertThat(ended.code()).as(ended.text()).isZero();
+    JsonNode result = Json.read(ended.text().lines().toList().getLast(), JsonNode.class);
+    assertThat(result.at("/run/state").asText()).isEqualTo("done");
+    assertThat(result.at("/run/requester/name").asText()).startsWith("local:");
+    assertThat(lines()).containsExactly("hello", "second");
+    assertThat(Path.of(result.path("folder").asText(), "data/journal/segments"))
+        .isNotEmptyDirectory();
+  }
+
+  @Test
+  void anAbortLetsNoFurtherChangeBegin() throws IOException {
+    approveAndKillDuringTheScript();
+    letTheScriptEnd();
+
+    ProgramOutput aborted = job("--abort", "undo");
+
+    assertThat(aborted.code()).as(aborted.text()).isOne();
+    assertThat(lines()).as(aborted.text()).containsExactly("hello", "undone");
+  }
+
+  private void approveAndKillDuringTheScript() throws IOException {
+    ProgramOutput asked = job();
+    assertThat(asked.code()).as(asked.text()).isEqualTo(4);
+    assertThat(folder.resolve("lines")).doesNotExist();
+    Path log = folder.resolve("approved.log");
+    Process approved =
+        command("--approve", found("--approve (\\w+)", asked))
+            .redirectErrorStream(true)
+            .redirectOutput(log.toFile())
+            .start();
+    try {
+      var _ =
+          Await.until(PATIENCE, () -> Files.exists(folder.resolve("lines")) || !approved.isAlive());
+      assertThat(approved.isAlive()).as(Files.readString(log)).isTrue();
+    } finally {
+      approved.destroyForcibly().onExit().join();
+    }
+  }
+
+  private void letTheScriptEnd() {
+    var _ = shell("echo >proceed");
+    assertThat(Await.until(PATIENCE, () -> shell("find state -name 'exit.*'").contains("exit.0")))
+        .isTrue();
+  }
+
+  private ProgramOutput job(String... more) {
+    return ProgramOutput.of(command(more));
+  }
+
+  private ProcessBuilder command(String... more) {
+    List<String> line =
+        new ArrayList<>(
+            List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "--sun-misc-unsafe-memory-access=allow",
+                "-Dtasuki.home=" + MarkdownPage.CHECKOUT,
+                "-cp",
+                System.getProperty("java.class.path"),
+                Tasuki.class.getName()));
+    line.addAll(List.of("run", "append.yaml", "--mode", "execute", "--state", state));
+    line.addAll(List.of(more).contains("-p") ? List.of() : List.of("-p", "word=hello"));
+    line.addAll(List.of(more));
+    ProcessBuilder builder = new ProcessBuilder(line).directory(folder.toFile());
+    builder.environment().put("CI", "true");
+    builder.environment().put("LC_ALL", "C.UTF-8");
+    builder.environment().put("XDG_CACHE_HOME", folder.resolve("cache").toString());
+    builder.environment().put("TASUKI_SECRET_API_TOKEN", "s3cr3t-value");
+    // The settings of the team's server must not reach a local run.
+    builder.environment().put("TASUKI_TEMPORAL_ADDRESS", "127.0.0.1:1");
+    return builder;
+  }
+
+  private String shell(String line) {
+    return ProgramOutput.of(new ProcessBuilder("sh", "-ec", line).directory(folder.toFile()))
+        .ofSuccess();
+  }
+
+  private List<String> lines() throws IOException {
+    return Files.readAllLines(folder.resolve("lines"));
+  }
+
+  private static String found(String pattern, ProgramOutput printed) {
+    Matcher matcher = Pattern.compile(pattern).matcher(printed.text());
+    assertThat(matcher.find()).as(printed.text()).isTrue();
+    return matcher.group(1);
+  }
+}
