@@ -1,5 +1,6 @@
 package dev.tasuki.cli.importer;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.cli.importer.draft.CheckerObjections;
@@ -25,7 +26,7 @@ class DraftScriptTest {
   }
 
   private static String script(Map<?, ?> inputs) {
-    return ((DraftStep.Verbatim) inputs.get("script")).text();
+    return ((DraftStep.Verbatim) requireNonNull(inputs.get("script"))).text();
   }
 
   /** In a script, ~ ends a line, and @ stands for the value. */
@@ -51,7 +52,7 @@ class DraftScriptTest {
       throws IOException {
     Map<?, ?> inputs = inputs(template);
     ProcessBuilder bash = new ProcessBuilder("bash", "-c", script(inputs));
-    ((Map<?, ?>) inputs.get("env"))
+    ((Map<?, ?>) requireNonNull(inputs.get("env")))
         .keySet()
         .forEach(name -> bash.environment().put(name.toString(), VALUE));
     byte[] output = bash.redirectErrorStream(true).start().getInputStream().readAllBytes();

@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -136,6 +138,17 @@ class ImporterTest {
   void aCommandOfThousandsOfWordsIsLeftToAResponder() {
     assertThat(draft("a.md", "```sh\nprune" + " file".repeat(6000) + " --now\n```\n"))
         .contains("is too long", "--now");
+  }
+
+  @Test
+  void commandsWithMoreVariablesThanAStepTakesBecomeSeveralScripts() {
+    String commands =
+        IntStream.range(0, 110)
+            .mapToObj(i -> "touch $FILE" + i + "\n")
+            .collect(Collectors.joining());
+    assertThat(draft("a.md", "```sh\n" + commands + "```\n"))
+        .contains("id: script2")
+        .doesNotContain("people.task");
   }
 
   @Test

@@ -25,6 +25,9 @@ import java.util.regex.Pattern;
  * that the commands before it have left, and offers its own to the steps after it.
  */
 final class ShellScript {
+  /** A step takes 100, and the next command may read many. */
+  private static final int MOST_VARIABLES = 60;
+
   private static final Pattern CHANGES_DIRECTORY =
       Pattern.compile(CommandWrappers.START + "(?:cd|pushd|popd)\\b");
   private static final Pattern CUTS_PIPE =
@@ -66,8 +69,14 @@ final class ShellScript {
     variables.exported().forEach(given::put);
   }
 
-  /** Whether the command works on the same cluster or account as those before it. */
+  /**
+   * Whether there is room for the command, and it works on the same cluster or account as those
+   * before it.
+   */
   boolean accepts(ScriptTarget next) {
+    if (given.size() >= MOST_VARIABLES) {
+      return false;
+    }
     return !next.usesTool() || !target.usesTool() || next.target().equals(target.target());
   }
 

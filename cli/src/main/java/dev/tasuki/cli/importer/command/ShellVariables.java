@@ -133,7 +133,8 @@ final class ShellVariables {
     Map<String, String> all = new LinkedHashMap<>();
     exported.stream()
         .filter(name -> values.containsKey(name) && !OF_THE_TARGET.matcher(name).matches())
-        .forEach(name -> all.put(name, draft.passedValues().orEmpty(values.get(name))));
+        .forEach(
+            name -> all.put(name, draft.passedValues().orEmpty(values.getOrDefault(name, ""))));
     return all;
   }
 

@@ -1,5 +1,7 @@
 package dev.tasuki.cli.importer.draft;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -60,7 +62,7 @@ public final class PassedValues {
   /** Completes the steps, which are those of the whole draft. */
   void link(List<DraftStep> all) {
     walk(all, List.of());
-    read.forEach((id, names) -> write(steps.get(id), List.copyOf(names.values())));
+    read.forEach((id, names) -> write(requireNonNull(steps.get(id)), List.copyOf(names.values())));
   }
 
   private void walk(Object tree, List<Object> under) {
@@ -135,7 +137,7 @@ public final class PassedValues {
   /** A script that may end early, or goes on after a failure, writes its outputs in a trap. */
   private static void write(DraftStep step, List<Output> wanted) {
     Map<String, Object> with = step.with();
-    String script = ((DraftStep.Verbatim) with.remove("script")).text();
+    String script = ((DraftStep.Verbatim) requireNonNull(with.remove("script"))).text();
     Map<String, Object> declared = new LinkedHashMap<>();
     List<String> lines = new ArrayList<>();
     for (Output one : wanted) {

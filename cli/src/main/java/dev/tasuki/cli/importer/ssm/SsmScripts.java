@@ -15,26 +15,6 @@ import java.util.Set;
 
 /** Converts the Automation steps that run code to Python scripts. */
 final class SsmScripts {
-  /** A repeated request would run the function twice, so the client never repeats one. */
-  private static final String INVOKE =
-      """
-      import boto3
-      from botocore.config import Config
-
-      client = boto3.client("lambda", config=Config(read_timeout=900, retries={"total_max_attempts": 1}))
-      result = client.invoke(**%s)
-      result["Payload"] = result["Payload"].read().decode()
-      print(result["Payload"])
-      if "FunctionError" in result:
-          raise SystemExit(result["FunctionError"])
-      """;
-
-  private static final String CALL_HANDLER =
-      """
-      result = {"Payload": %s(%s, %s)}
-      print(json.dumps(result, default=str))
-      """;
-
   private final Draft draft;
   private final SsmValues values;
   private final SsmFields step;
@@ -74,7 +54,7 @@ final class SsmScripts {
         context.put(name, values.text("{{" + name + "}}"));
       }
     }
-    String call = CALL_HANDLER.formatted(handler, events, python.of(context));
+    String call = calling(handler, events, python.of(context));
     return program(
         source.strip() + "\n\n\nimport json\nimport os\n\n" + call, step.list("outputs"));
   }
@@ -94,7 +74,31 @@ final class SsmScripts {
     if (outputs.isEmpty()) {
       outputs.add(Map.of("Name", "Payload", "Selector", "$.Payload", "Type", "String"));
     }
-    return program("import json\nimport os\n\n" + INVOKE.formatted(python.of(request)), outputs);
+    return program("import json\nimport os\n\n" + invoking(python.of(request)), outputs);
+  }
+
+  /** A repeated request would run the function twice, so the client never repeats one. */
+  private static String invoking(String request) {
+    return """
+      import boto3
+      from botocore.config import Config
+
+      client = boto3.client("lambda", config=Config(read_timeout=900, retries={"total_max_attempts": 1}))
+      result = client.invoke(**%s)
+      result["Payload"] = result["Payload"].read().decode()
+      print(result["Payload"])
+      if "FunctionError" in result:
+          raise SystemExit(result["FunctionError"])
+      """
+        .formatted(request);
+  }
+
+  private static String calling(String handler, String events, String context) {
+    return """
+      result = {"Payload": %s(%s, %s)}
+      print(json.dumps(result, default=str))
+      """
+        .formatted(handler, events, context);
   }
 
   private DraftStep program(String code, List<Object> outputs) {
