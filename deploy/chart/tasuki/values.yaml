@@ -10,7 +10,7 @@ image:
   pullPolicy: IfNotPresent
   pullSecrets: []               # names of Secrets
 
-# tasuki.yml, as docs/reference/configuration.md describes it. The chart itself adds "runbooks", "evidence.folder", and where processes listen.
+# tasuki.yml, as docs/reference/configuration.md describes it. The chart itself adds "runbooks" unless you follow a branch, "evidence.folder", and where processes listen.
 # The web console is off until it has "console" (docs/operate/console.md).
 config: {}
 

@@ -174,7 +174,7 @@ public final class InitCommand extends ConfiguredCommand {
         alert-is-requester: true
         gates: [{ approvers: ["@owner"] }]
         may:
-          - { verbs: [command], who: ["@team"] }
+          - { verbs: [command, reload], who: ["@team"] }
 
       evidence: { folder: data/evidence }
       journal:

@@ -159,7 +159,7 @@ public final class LibraryRunbooks implements Runbooks, AutoCloseable {
                 if (loaded()) {
                   round.accept(follower.join());
                 }
-              } catch (RuntimeException e) {
+              } catch (RuntimeException | StackOverflowError e) {
                 LOG.error("the runbooks cannot be loaded again; the old ones stay", e);
               }
             },

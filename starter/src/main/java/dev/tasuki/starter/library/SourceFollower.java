@@ -66,7 +66,7 @@ final class SourceFollower {
             e.error().id(),
             e.getMessage());
       }
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | StackOverflowError e) {
       refuse(Optional.empty(), CauseText.message(e));
       LOG.error("other runbooks cannot be loaded, by a mistake of Tasuki; the old ones stay", e);
     }

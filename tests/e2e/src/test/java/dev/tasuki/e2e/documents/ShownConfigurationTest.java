@@ -109,9 +109,7 @@ final class ShownConfigurationTest {
         .map(Map.Entry::getKey)
         .forEach(shown::remove);
 
-    assertThat(shown)
-        .as("sections that values.schema.json refuses; the chart writes this one itself")
-        .containsExactly("runbooks");
+    assertThat(shown).as("sections that values.schema.json refuses").isEmpty();
   }
 
   /** A Japanese page has the same blocks as its English one. */

@@ -50,6 +50,26 @@ class ChartIT {
   }
 
   @Test
+  void theStarterReachesTheGitServerOfTheFollowedBranch() throws Exception {
+    Path small = HelmChart.example("small");
+    Path file =
+        Files.writeString(
+            folder.resolve("values.yaml"),
+            """
+            config:
+              runbooks: { repository: team, branch: main }
+              systems:
+                git: { kind: gitea, url: "https://git.test:3000", repositories: { team: { project: a/b } } }
+            """);
+    Path both = Files.writeString(folder.resolve("both.yaml"), "runbooks: { configMap: ours }");
+    HelmChart chart = new HelmChart(folder);
+
+    assertThat(chart.template("tasuki", List.of(small, file)).ofSuccess())
+        .contains("ports: [{ port: 3000 }]", "repository: team");
+    assertThat(chart.template("tasuki", List.of(small, file, both)).text()).contains("both set");
+  }
+
+  @Test
   void withABucketNoPodSharesAVolumeAndAllHaveTheCertificateForTemporal() throws Exception {
     Path file =
         Files.writeString(
