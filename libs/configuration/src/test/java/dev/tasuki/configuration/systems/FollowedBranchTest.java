@@ -75,11 +75,10 @@ class FollowedBranchTest {
   void itIsRecognisedUnderAnotherNameAndHost(String keys, String branch, boolean same)
       throws IOException {
     String alias =
-        ", alias: { kind: gitlab, url: \"https://git.internal\", token: \"env:T\", repositories: { other: { %s, paths: [.] } } }";
+        ", alias: { kind: gitlab, url: \"https://git.internal\", token: \"env:T\", repositories: { other: { %s, paths: [.] } } }"
+            .formatted(keys);
     TasukiConfiguration read =
-        load("repository: team, branch: main", ONLY_FOLLOWED + alias.formatted(keys))
-            .configuration()
-            .orElseThrow();
+        load("repository: team, branch: main", ONLY_FOLLOWED + alias).configuration().orElseThrow();
     DeclaredRepository other =
         DeclaredRepository.of(read.systems().byName().firstEntry().getValue()).getFirst();
     assertThat(read.branch().orElseThrow().is(other, branch)).isEqualTo(same);
