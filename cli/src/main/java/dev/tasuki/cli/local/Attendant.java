@@ -46,12 +46,13 @@ final class Attendant {
   Stop attend(String id) throws InterruptedException {
     RunFamily family = new RunFamily(services.api(), id);
     StepNews progress = new StepNews(report.screen(), services.api());
-    LoadAwareDeadline silence = LoadAwareDeadline.after(PATIENCE);
+    // It begins at the first failure, because the machine may have slept since the last answer.
+    Optional<LoadAwareDeadline> silence = Optional.empty();
     while (true) {
       services.keepRunning();
       try {
         List<RunPage> pages = family.pages();
-        silence.restart();
+        silence = Optional.empty();
         pages.forEach(progress::show);
         Optional<Stop> stop = next(pages.stream().map(RunPage::view).toList());
         if (stop.isPresent()) {
@@ -59,8 +60,12 @@ final class Attendant {
         }
       } catch (CliException e) {
         // A part that has crashed comes back, and so does Temporal after the machine has slept.
-        if (e.code() != ExitCode.CANNOT_REACH || silence.hasPassed()) {
+        if (e.code() != ExitCode.CANNOT_REACH) {
           throw e;
+        }
+        silence = silence.or(() -> Optional.of(LoadAwareDeadline.after(PATIENCE)));
+        if (silence.get().hasPassed()) {
+          throw services.silent(e);
         }
       }
       Thread.sleep(ROUND);

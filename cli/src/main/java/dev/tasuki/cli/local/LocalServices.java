@@ -127,6 +127,11 @@ final class LocalServices implements AutoCloseable {
     }
   }
 
+  CliException silent(CliException cause) {
+    return new CliException(
+        ExitCode.CANNOT_REACH, command.text("local.part.silent", folder.resolve("logs")), cause);
+  }
+
   @Override
   public void close() {
     launched.ifPresent(all -> all.api().close());

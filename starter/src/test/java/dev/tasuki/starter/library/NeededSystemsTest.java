@@ -67,6 +67,13 @@ final class NeededSystemsTest {
         .hasMessageContainingAll("nothing was started", "runners.hosts.ungated");
   }
 
+  @Test
+  void theLocalRunnerIsRefusedAlthoughAWorkerMayDeclareOthers() {
+    String step = "action: script.read, with: { runner: local, script: df }";
+    assertThatThrownBy(() -> start(step, Mode.EXECUTE))
+        .hasMessageContainingAll("nothing was started", "only in \"tasuki run\"");
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {

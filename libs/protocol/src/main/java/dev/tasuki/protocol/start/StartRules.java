@@ -3,6 +3,7 @@ package dev.tasuki.protocol.start;
 import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.policy.Verb;
+import dev.tasuki.configuration.runner.LocalRunner;
 import dev.tasuki.configuration.runner.Runner;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -43,8 +44,11 @@ public record StartRules(TasukiConfiguration configuration) {
    */
   private void checkRunner(RunnerCall call) {
     SortedMap<String, Runner> runners = configuration.runners();
-    if (call.isOptional()
-        || (!runners.containsKey(call.runner()) && configuration.temporal().database().isEmpty())) {
+    boolean mayBeOnWorker =
+        !runners.containsKey(call.runner())
+            && !call.runner().equals(LocalRunner.NAME)
+            && configuration.temporal().database().isEmpty();
+    if (call.isOptional() || mayBeOnWorker) {
       return;
     }
     List<RunnerRefusals.AtInput> refusals = RunnerRefusals.of(call, runners);
