@@ -39,7 +39,7 @@ public record Acceptance(Library library, List<Problem> errors) {
         library.problemsOfSettings().isEmpty() ? List.<SourceText>of() : files.sources()) {
       YamlFile.read(source)
           .defines()
-          .map(library.problemsOfSettings()::get)
+          .map(id -> library.problemsOfSettings().get(id))
           .ifPresent(errors::addAll);
     }
     return new Acceptance(

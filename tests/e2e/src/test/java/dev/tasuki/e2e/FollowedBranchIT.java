@@ -29,6 +29,8 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,58 +57,58 @@ final class FollowedBranchIT {
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private Path folder;
 
-  private Sandbox sandbox;
-  private GiteaServer gitea;
+  @AutoClose private Sandbox sandbox;
+  @AutoClose private GiteaServer gitea;
   private int merged;
 
-  @Test
-  void aMergeGoesLiveABrokenOneChangesNothingAndAParkedRunGoesOn() throws IOException {
+  @BeforeEach
+  void start() throws IOException {
     Path program = OtherPrograms.fetch(TestTools::fetchGitea);
     // Gitea does not run as root, and JUnit lets nobody else into its folder.
     assertThat(folder.toFile().setExecutable(true, false)).isTrue();
-    try (GiteaServer server = new GiteaServer(program, folder.resolve("gitea"));
-        Sandbox box =
-            Sandbox.prepare(SandboxOptions.quiet(SharedSandbox.home(), folder.resolve("box")))) {
-      gitea = server;
-      sandbox = box;
-      follow();
-      Cli taro = new Cli(sandbox, DemoPerson.TARO);
-      Recovery runs = Recovery.watching(sandbox);
+    gitea = new GiteaServer(program, folder.resolve("gitea"));
+    sandbox = Sandbox.prepare(SandboxOptions.quiet(SharedSandbox.home(), folder.resolve("box")));
+    follow();
+  }
 
-      String first = merge("runbooks/greet.yaml", RUNBOOK.replace("VERSION", "one"));
-      eventually(this::health, "\"commit\":\"" + first);
-      String parked = ManualStart.execute(sandbox, "greet", Map.of(), "a test");
-      assertThat(runs.awaitApprovalRequest(parked).start().bundle().orElseThrow()).contains(first);
-      StartRequest planned = plan();
+  @Test
+  void aMergeGoesLiveABrokenOneChangesNothingAndAParkedRunGoesOn() throws IOException {
+    Cli taro = new Cli(sandbox, DemoPerson.TARO);
+    Recovery runs = Recovery.watching(sandbox);
 
-      String broken = merge("runbooks/greet.yaml", RUNBOOK.replace("action:", "acton:"));
-      eventually(this::health, broken + " of acme/runbooks:main has", "runbooks/greet.yaml:7");
-      eventually(this::slack, broken);
-      assertThat(management("/metrics")).containsPattern("tasuki_branch_refused\\S* 1");
-      sandbox.killStarter();
-      sandbox.startStarter();
-      eventually(this::health, "\"commit\":\"" + first, broken);
-      assertThat(plan()).isEqualTo(planned);
-      assertThat(doctor()).contains(broken, "runbooks/greet.yaml:7");
+    String first = merge("runbooks/greet.yaml", RUNBOOK.replace("VERSION", "one"));
+    eventually(this::health, "\"commit\":\"" + first);
+    String parked = ManualStart.execute(sandbox, "greet", Map.of(), "a test");
+    assertThat(runs.awaitApprovalRequest(parked).start().bundle().orElseThrow()).contains(first);
+    StartRequest planned = plan();
 
-      String second = merge("runbooks/greet.yaml", RUNBOOK.replace("VERSION", "two") + NIGHTLY);
-      eventually(this::slack, "in force again", second);
-      eventually(() -> sandbox.api().get("/api/v1/schedules", person()).body(), "greet");
-      assertThat(post("runs", planned)).contains("TSK305");
-      assertThat(sandbox.slack().fake().messages())
-          .filteredOn(message -> message.toString().contains(broken))
-          .hasSize(1);
+    String broken = merge("runbooks/greet.yaml", RUNBOOK.replace("action:", "acton:"));
+    eventually(this::health, broken + " of acme/runbooks:main has", "runbooks/greet.yaml:7");
+    eventually(this::slack, broken);
+    assertThat(management("/metrics")).containsPattern("tasuki_branch_refused\\S* 1");
+    sandbox.killStarter();
+    sandbox.startStarter();
+    eventually(this::health, "\"commit\":\"" + first, broken);
+    assertThat(plan()).isEqualTo(planned);
+    assertThat(doctor()).contains(broken, "runbooks/greet.yaml:7");
 
-      runs.approve(parked);
-      assertThat(runs.awaitEnd(parked).state()).isEqualTo(RunState.DONE);
-      assertThat(slack()).contains("Hello from one").doesNotContain("Hello from two");
-      assertThat(taro.say("show", parked)).contains(first + " of acme/runbooks:main");
-      assertThat(taro.say("reload")).contains("Nothing has changed", second);
-      eventually(() -> local("audit", "--kind", "runbooks", "--output", "json"), first, second);
-      assertThat(journal())
-          .anyMatch(line -> line.contains("\"kind\":\"start\"") && line.contains(first));
-      assertThat(local("runbooks")).contains("Greet the team");
-    }
+    String second = merge("runbooks/greet.yaml", RUNBOOK.replace("VERSION", "two") + NIGHTLY);
+    eventually(this::slack, "in force again", second);
+    eventually(() -> sandbox.api().get("/api/v1/schedules", person()).body(), "greet");
+    assertThat(post("runs", planned)).contains("TSK305");
+    assertThat(sandbox.slack().fake().messages())
+        .filteredOn(message -> message.toString().contains(broken))
+        .hasSize(1);
+
+    runs.approve(parked);
+    assertThat(runs.awaitEnd(parked).state()).isEqualTo(RunState.DONE);
+    assertThat(slack()).contains("Hello from one").doesNotContain("Hello from two");
+    assertThat(taro.say("show", parked)).contains(first + " of acme/runbooks:main");
+    assertThat(taro.say("reload")).contains("Nothing has changed", second);
+    eventually(() -> local("audit", "--kind", "runbooks", "--output", "json"), first, second);
+    assertThat(journal())
+        .anyMatch(line -> line.contains("\"kind\":\"start\"") && line.contains(first));
+    assertThat(local("runbooks")).contains("Greet the team");
   }
 
   /** The starter's token belongs to a user who may only read the private repository. */
