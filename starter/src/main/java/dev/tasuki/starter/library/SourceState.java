@@ -23,7 +23,7 @@ public record SourceState(
   public static final SourceState NONE =
       new SourceState(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 
-  private static final int ERRORS_TOLD = 5;
+  private static final int ERRORS_TOLD = 10;
 
   /** Files that were not accepted. */
   public record Refusal(Optional<BranchCommit> commit, Text why) {
