@@ -56,7 +56,7 @@ final class CodeBlocks {
     if (text.matches("(?s)\\s*#!(?![^\\n]*sh\\b).*")) {
       return Kind.OTHER_PROGRAM;
     }
-    if (lines.stream().anyMatch(ShellStatement::hasPrompt) || looksTyped(first)) {
+    if (lines.stream().anyMatch(ShellStatement::hasPrompt) || CommandLines.isCommand(first)) {
       return announcedAsOutput
               && !text.matches("(?s)\\s*[$#\\[].*")
               && !SHELL.matcher(language).matches()
@@ -89,7 +89,7 @@ final class CodeBlocks {
                     line.matches("[a-z$].*")
                         && (ShellStatement.hasPrompt(line)
                             || isCommand(line)
-                            || (looksTyped(line)
+                            || (CommandLines.isCommand(line)
                                 && line.matches("(?:cat|sudo|curl|helm|git|docker|ssh)\\h.*"))))
             .toList();
     if (typed.isEmpty()) {
@@ -99,10 +99,6 @@ final class CodeBlocks {
         typed.stream().anyMatch(line -> line.contains("<<") || ShellStatement.hasPrompt(line))
             || lines.stream().noneMatch(line -> DATA_LINE.matcher(line).lookingAt());
     return shellReadsAll ? Kind.COMMANDS : Kind.MIXED;
-  }
-
-  private static boolean looksTyped(String line) {
-    return CommandLines.isCommand(line);
   }
 
   /** Whether this is a whole command of kubectl or aws, and no mere mention of one. */
@@ -120,7 +116,7 @@ final class CodeBlocks {
     int at = sentence.indexOf(code);
     return at >= 0
         && code.matches("(?s)(?!\\w+=)\\S+\\s+\\S.*|\\./.*\\.sh")
-        && looksTyped(code)
+        && CommandLines.isCommand(code)
         && (ProseWords.RUN_NEXT.in(sentence.substring(0, at))
             || ProseWords.RUN_PREVIOUS.in(sentence.substring(at + code.length())));
   }

@@ -5,6 +5,7 @@ import dev.tasuki.cli.importer.draft.NotUnderstoodException;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.commonmark.ext.gfm.tables.TableCell;
@@ -136,6 +137,19 @@ final class MarkdownTree {
           inside + " (" + link.getDestination() + ")";
       default -> inside.toString();
     };
+  }
+
+  /** The code in an HTML block; empty if it has no {@code pre} element. */
+  static Optional<String> preformatted(String html) {
+    if (!html.contains("<pre") || html.startsWith("<!--")) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        html.replaceAll("</?(pre|code|details|summary)\\b[^<>]*>", "")
+            .replace("&lt;", "<")
+            .replace("&gt;", ">")
+            .replace("&quot;", "\"")
+            .replace("&amp;", "&"));
   }
 
   /** What stands between backticks in it. */
