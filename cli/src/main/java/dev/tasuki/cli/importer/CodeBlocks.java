@@ -14,9 +14,10 @@ final class CodeBlocks {
   private static final Pattern OTHER_PROGRAM =
       Pattern.compile(
           "(my|p|pg|postgre)?sql|powershell|ps1?|pwsh|bat(ch)?|cmd|fish|py(thon)?|ruby");
+  private static final Pattern QUERY = Pattern.compile("(prom|log|metrics|graph|k)ql|lucene");
   private static final Pattern DATA =
       Pattern.compile(
-          "ya?ml|json[c5]?|xml|ini|toml|diff|log|output|mermaid|hcl|promql|tf|terraform|env|dotenv|properties|conf|nginx|apache|dockerfile|makefile|go|java|[jt]sx?|(java|type)script|html|css|csv|markdown|md|http");
+          "ya?ml|json[c5]?|xml|ini|toml|diff|log|output|mermaid|hcl|tf|terraform|env|dotenv|properties|conf|nginx|apache|dockerfile|makefile|go|java|[jt]sx?|(java|type)script|html|css|csv|markdown|md|http");
   private static final Pattern PLAIN =
       Pattern.compile("|te?xt|plain(text)?|none|code|cli|kubectl|aws");
   private static final Pattern COMMAND =
@@ -31,7 +32,7 @@ final class CodeBlocks {
     OTHER_PROGRAM,
     /** Commands, and beside them the data that a person is to enter. */
     MIXED,
-    /** A few words that may be a command of an unknown program. */
+    /** SQL that is not marked as such, or a few words that may be a command. */
     UNKNOWN,
     TEXT
   }
@@ -47,6 +48,9 @@ final class CodeBlocks {
     List<String> lines = text.lines().toList();
     if (OTHER_PROGRAM.matcher(language).matches()) {
       return Kind.OTHER_PROGRAM;
+    }
+    if (QUERY.matcher(language).matches() && lines.stream().noneMatch(CodeBlocks::isCommand)) {
+      return Kind.TEXT;
     }
     if (DATA.matcher(language).matches()) {
       return ofData(lines);
@@ -74,6 +78,9 @@ final class CodeBlocks {
         || ShellStatement.hasRootPrompts(lines)
         || (PLAIN.matcher(language).matches() && lines.stream().anyMatch(CodeBlocks::isCommand))) {
       return Kind.COMMANDS;
+    }
+    if (language.isEmpty() && CommandLines.isSql(first)) {
+      return Kind.UNKNOWN;
     }
     return language.isEmpty() && lines.size() <= 3 && text.matches("(?s)\\s*[a-z][\\w-]*\\x20.*")
         ? Kind.UNKNOWN

@@ -22,7 +22,8 @@ final class HeadingChoices {
   /** Japanese has no plural, so numbered headings under these may be the steps of one solution. */
   private static final Pattern SOLUTIONS_OR_STEPS =
       Pattern.compile(
-          "(?i)解決策|回避策|対処法|対処方法|トラブルシュ|よくある|troubleshooting|\\b(?:common|known|possible)\\s(?:problems|issues|causes)");
+          "(?i)解決策|回避策|対処法|対処方法|トラブルシュ|よくある|troubleshooting|\\b(?:common|known|possible)\\s(?:problems|issues|causes)"
+              + "|\\b(?:modes|methods|ways|variants)$|(?:モード|方式|パターン|種類)$");
 
   private static final Pattern INTRODUCES =
       Pattern.compile(

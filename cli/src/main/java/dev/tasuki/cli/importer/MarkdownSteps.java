@@ -97,8 +97,7 @@ final class MarkdownSteps {
       case ListBlock list when ProseWords.ONE_OF.in(prose.lead) && hasCommand(list) ->
           options(list);
       case ListItem item -> item(item);
-      case TableRow row ->
-          sentence(MarkdownTree.text(row), InlineCommands.candidatesIn(row), line, true);
+      case TableRow row -> row(row);
       default -> MarkdownTree.children(node).forEach(this::block);
     }
   }
@@ -125,7 +124,8 @@ final class MarkdownSteps {
             && (!ProseWords.OPTIONAL_SECTION.in(title)
                 || !ProseWords.NUMBERED.in(text)
                 || ProseWords.ONLY_IF.in(text));
-    steps.sections.heading(next.getLevel(), text, ofNext, optional);
+    boolean appendix = !isAtStart() && ProseWords.APPENDIX.in(text);
+    steps.sections.heading(next.getLevel(), text, ofNext, optional || appendix);
   }
 
   private boolean isAtStart() {
@@ -222,6 +222,25 @@ final class MarkdownSteps {
       commands(inline.lines(), line)
           .filter(_ -> inline.hasWords())
           .ifPresent(first -> first.decide(draft.text("draft.todo.sentence")));
+    }
+  }
+
+  /** Unless a table lists steps, its reader looks up one row and does not run them all. */
+  private void row(TableRow row) {
+    String text = MarkdownTree.text(row);
+    String head = MarkdownTree.text(row.getParent().getParent().getFirstChild());
+    List<String> code = InlineCommands.candidatesIn(row);
+    boolean lookedUp =
+        !ProseWords.STEP_COLUMN.in(head)
+            && !ProseWords.NUMBERED.in(text)
+            && !InlineCommands.of(text, code).lines().isEmpty();
+    if (lookedUp) {
+      items.end();
+      steps.sections.row(text);
+    }
+    sentence(text, code, MarkdownTree.line(row), true);
+    if (lookedUp) {
+      steps.sections.closeLast();
     }
   }
 

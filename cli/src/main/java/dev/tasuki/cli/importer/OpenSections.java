@@ -57,6 +57,11 @@ final class OpenSections {
     open(OPTION_LEVEL, text, first ? Relation.FIRST_OPTION : Relation.NEXT_OPTION);
   }
 
+  /** Opens a row of a table. A responder is asked about it if it changes something. */
+  void row(String text) {
+    open(OPTION_LEVEL, text, Relation.CONDITIONAL);
+  }
+
   /** Ends the sections of this level and deeper. */
   void close(int level) {
     while (open.getLast().level() >= level) {
@@ -71,7 +76,8 @@ final class OpenSections {
     Section section = open.removeLast();
     arrange(section);
     if (!section.steps().isEmpty()) {
-      open.getLast().parts().add(new Part(section.heading(), section.relation(), section.steps()));
+      Part part = new Part(section.heading(), section.relation(), section.steps());
+      open.getLast().parts().add(section.level() == OPTION_LEVEL ? part.askedIfItChanges() : part);
     }
   }
 

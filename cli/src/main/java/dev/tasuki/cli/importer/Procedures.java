@@ -53,7 +53,8 @@ final class Procedures {
             .filter(one -> !ProseWords.namesPhase(one.title()) && !isStep(one))
             .toList();
     long evident = candidates.stream().filter(one -> isEvident(one, candidates)).count();
-    boolean several = evident >= 2 && 2 * evident > candidates.size();
+    boolean listsCauses = section.level() > 1 && ProseWords.BACKGROUND_SECTION.in(section.title());
+    boolean several = !listsCauses && evident >= 2 && 2 * evident > candidates.size();
     for (Section one : section.inside()) {
       if (several && candidates.contains(one)) {
         preamble = found.isEmpty() ? rest.size() : preamble;

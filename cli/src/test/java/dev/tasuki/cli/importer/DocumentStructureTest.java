@@ -62,12 +62,45 @@ class DocumentStructureTest {
           T~=~## 1. 停止~### コマンド~!~@a~!~### 結果~## 2. 起動~### コマンド~!~@b~!~### 結果 | a b
           T~=~## 1. 停止~### 作業~!~@a~!~### 失敗時の対応~## 2. 起動~### 作業~!~@b~!~### 失敗時の対応 | a b
           T~=~## Troubleshooting~### No rows~!~@a~!~### Fix~!~@b~!        | a b
+          T~=~## Shutdown modes~### Gentle~!~@a~!~### Hard~!~@b~!         | [1] >a [2] >b
+          T~=~## 停止モード~### 通常~!~@a~!~### 完全~!~@b~!                 | [1] >a [2] >b
+          T~=~## Stop~!~@a~!~## Quick reference~!~@a~!                    | a [needed] >a
+          T~=~## Stop~!~@a~!~## Troubleshooting~!~@b~!                    | a [needed] >b
+          T~=~## Causes~### Disk is full~!~@a~!~### DNS fails~!~@b~!      | [1] >a [2] >b
           T~=~## Order of things~!~# Ordinary~@a~# Plan ahead~@b~!        | a b
           """)
   void alternativesAndConditionsAreNeverASequence(String document, String expected) {
     String markdown =
         document.replace('~', '\n').replace("!", "```").replace("@", "kubectl cordon ");
     assertThat(outline(markdown + "\n")).isEqualTo(expected);
+  }
+
+  @Test
+  void theRowsOfATableRunInOrderOnlyIfTheyAreSteps() {
+    String rows =
+        " | Command |\n|-|-|\n| Slow | `kubectl cordon a` |\n| Hot | `kubectl cordon b` |\n";
+    assertThat(outline("| Symptom" + rows)).isEqualTo("[needed] >a [needed] >b");
+    assertThat(outline("| Step" + rows)).isEqualTo("a b");
+  }
+
+  @Test
+  void aProgramDoesNotChangeTheDirectoryOfLaterSteps() {
+    String program = "```sh\n#!/bin/sh\ncd /backups\ntar -cf a.tar .\n```\n";
+    assertThat(draft("a.md", program + "```sh\nrm -r cache\n```\n"))
+        .contains("rm -r cache")
+        .doesNotContain("workingDirectory");
+  }
+
+  @Test
+  void aQueryIsNoScript() {
+    String text = "```promql\n$ queue_length > 1\n```\n```\nSELECT id\nFROM jobs;\n```\n";
+    assertThat(draft("a.md", text)).doesNotContain("script.run").containsOnlyOnce("people.task");
+  }
+
+  @Test
+  void optionsWithTheSameLabelShowTheirCommands() {
+    assertThat(draft("a.md", "# T\n## Install\n```sh\npip install a\n# or\nbrew install a\n```\n"))
+        .contains("1: Install (pip install a)", "2: Install (brew install a)");
   }
 
   @ParameterizedTest

@@ -23,8 +23,10 @@ import java.util.regex.Pattern;
 
 /** Decides which commands cannot be scripts, and makes manual tasks of them. */
 final class ManualTasks {
-  private static final Pattern ELLIPSIS =
-      Pattern.compile("(?m)(?<!\\S)(?:\\[?\\.\\.\\.]?|…)(?!\\S)");
+  /** Something left out, or a synopsis such as {@code [start|stop]}, which a shell would pipe. */
+  private static final Pattern INCOMPLETE =
+      Pattern.compile(
+          "(?<![^\\s=])(?:\\[?\\.\\.\\.]?|…|[\\[{][\\w-]++(?:\\|[\\w-]++)++[\\]}])(?!\\S)");
 
   private final Draft draft;
   private final String document;
@@ -75,9 +77,9 @@ final class ManualTasks {
     if (SecretReads.prints(text)) {
       return Optional.of(draft.text("draft.why.printsSecret"));
     }
-    boolean shortened =
-        !text.startsWith("echo") && ELLIPSIS.matcher(CommandWrappers.code(text)).find();
-    if (shortened || CommandLines.isProse(text)) {
+    boolean incomplete =
+        !text.startsWith("echo") && INCOMPLETE.matcher(CommandWrappers.code(text)).find();
+    if (incomplete || CommandLines.isProse(text)) {
       return Optional.of(draft.text("draft.why.unclear"));
     }
     try {

@@ -3,6 +3,7 @@ package dev.tasuki.cli.importer.command;
 import dev.tasuki.catalogue.kubernetes.ReviewedKind;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -15,6 +16,14 @@ final class PlaceholderNames {
           "(?i)-*(?:(?:your|the|resource)[-_\\s]?)?"
               + "(?:names?|ids?|identifier|arn|value|key|url|path|file|number|n|x+|名前|名称|名|値|識別子)");
 
+  /** Of a placeholder: it gives an example or says where to find the value, and names nothing. */
+  private static final Pattern ADVICE =
+      Pattern.compile(
+          "(?i)(?<![a-z])(?:e\\.g|example|replace|paste|insert|fill|change_?me|todo|here|above|previous|output)(?![a-z])"
+              + "|例|上記|ここに|出力|結果|控えた|取得した|確認した");
+
+  private static final Pattern ASSIGNS = Pattern.compile("(\\w+)=");
+
   private PlaceholderNames() {}
 
   /**
@@ -24,7 +33,14 @@ final class PlaceholderNames {
    * @param begun the beginning of the word that it is in
    */
   static String of(String placeholder, List<String> words, String begun) {
-    if (!VAGUE.matcher(placeholder).matches() || words.isEmpty()) {
+    boolean vague = VAGUE.matcher(placeholder).matches();
+    Matcher variable = ASSIGNS.matcher(begun);
+    if (variable.matches()
+        && words.stream().allMatch(word -> word.equals("export") || word.matches("\\w+=.*"))
+        && (vague || ADVICE.matcher(placeholder).find())) {
+      return variable.group(1);
+    }
+    if (!vague || words.isEmpty()) {
       return placeholder;
     }
     boolean kubectl = words.getFirst().matches("kubectl|oc");

@@ -6,9 +6,13 @@ import dev.tasuki.cli.importer.draft.ShellQuoting.Context;
 import dev.tasuki.cli.importer.shell.PlaceholderSyntax;
 import java.util.List;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Replaces the placeholders of a script with parameters. */
 final class ScriptPlaceholders {
+  /** A script's own help text shows its arguments, and needs no values for them. */
+  private static final Pattern USAGE = Pattern.compile("(?i)\\busage:|使い方|使用方?法|\\$0\\h");
+
   private ScriptPlaceholders() {}
 
   /** A script with the expression of a parameter, or a secret, in place of each placeholder. */
@@ -26,11 +30,12 @@ final class ScriptPlaceholders {
                       || name.endsWith("/")
                       || before.endsWith("(?P")
                       || before.endsWith("(?");
+              boolean usage = USAGE.matcher(before.substring(before.lastIndexOf('\n') + 1)).find();
               boolean redirects = found.group().matches("<<[^>]*>|<<\\w+\\h+>>");
               if (context == Context.COMMENT
                   || redirects
                   || (context != Context.CODE
-                      && (markup || found.group(PlaceholderSyntax.ONLY_IN_CODE) != null))) {
+                      && (markup || usage || PlaceholderSyntax.isOnlyInCode(found)))) {
                 return Matcher.quoteReplacement(found.group());
               }
               boolean data =

@@ -120,7 +120,8 @@ final class ShellScript {
       }
     }
     ShellNames.exportedBy(text).forEach(variables::export);
-    if (CHANGES_DIRECTORY.matcher(ShellNames.outer(text)).find()) {
+    // A block with a #! line is a program, whose directory does not outlast it.
+    if (!text.startsWith("#!") && CHANGES_DIRECTORY.matcher(ShellNames.outer(text)).find()) {
       variables.offerDirectory(script);
     }
   }

@@ -19,7 +19,8 @@ final class ShellWords {
 
   private static final Pattern NO_OUTPUT = Pattern.compile("2>&1|[12&]?>\\s*/dev/null");
   private static final Pattern FOR_THE_SHELL =
-      Pattern.compile("[<>&;()`]|\\|\\||\\{[^{}=:\\s]*(?:,|\\.\\.)[^{}=:\\s]*}");
+      Pattern.compile(
+          "[<>&;()`]|\\|\\||\\{[^{}=:\\s]*(?:,|\\.\\.)[^{}=:\\s]*}|\\{[a-z][a-z_-]{2,60}}");
 
   /** The words of each command between the pipes. */
   final List<List<String>> commands = new ArrayList<>();

@@ -4,6 +4,7 @@ import static dev.tasuki.cli.importer.draft.DraftStep.map;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Turns the labelled parts of a document into control flow. A responder chooses between
@@ -45,11 +46,14 @@ public final class Alternatives {
       steps = List.copyOf(steps);
     }
 
-    /** A condition before steps that only read needs no form. */
     public static Part of(String label, List<DraftStep> steps) {
-      Relation said = Relation.of(label);
-      boolean harmless = said == Relation.CONDITIONAL && !anyGate(steps);
-      return new Part(label, harmless ? Relation.ALWAYS : said, steps);
+      return new Part(label, Relation.of(label), steps).askedIfItChanges();
+    }
+
+    /** A condition before steps that only read needs no form. */
+    public Part askedIfItChanges() {
+      boolean harmless = relation == Relation.CONDITIONAL && !anyGate(steps);
+      return harmless ? new Part(label, Relation.ALWAYS, steps) : this;
     }
 
     /** One of a list that is introduced as "one of the following". */
@@ -137,6 +141,15 @@ public final class Alternatives {
         : part.label();
   }
 
+  /** Tells apart options that have the same label. */
+  private static Optional<String> firstCommand(Option option) {
+    return DraftStep.in(option.steps())
+        .map(step -> step.command)
+        .filter(command -> !command.isEmpty())
+        .findFirst()
+        .map(command -> DraftText.line(DraftText.masked(DraftText.readable(command)), 60));
+  }
+
   private List<DraftStep> ifNeeded(Option only) {
     DraftStep ask =
         draft
@@ -159,6 +172,9 @@ public final class Alternatives {
     for (Option option : options) {
       answers.add(String.valueOf(answers.size() + 1));
       text.append('\n').append(answers.getLast()).append(": ").append(option.label());
+      if (options.stream().filter(other -> other.label().equals(option.label())).count() > 1) {
+        firstCommand(option).ifPresent(command -> text.append(" (").append(command).append(')'));
+      }
     }
     answers.add(NONE);
     DraftStep ask =

@@ -119,7 +119,10 @@ public final class Draft {
     DraftStep main = changes.isEmpty() ? steps.getFirst() : changes.getLast();
     String title = title(origin);
     changes.forEach(change -> protect(change, steps));
-    steps.forEach(step -> step.origin = origin.number());
+    for (DraftStep step : steps) {
+      step.origin = origin.number();
+      step.command = origin.written();
+    }
     if (!changes.isEmpty()) {
       String gate = text("draft.gate", title, called(main));
       if (changes.size() > 1) {
@@ -203,6 +206,7 @@ public final class Draft {
       }
       DraftStep task = DraftStep.action(id("byHand"), DraftStep.TASK, with);
       task.origin = origin.number();
+      task.command = origin.written();
       task.set("title", parts.size() == 1 ? title : text("draft.part", title, i + 1, parts.size()));
       tasks.add(
           gated

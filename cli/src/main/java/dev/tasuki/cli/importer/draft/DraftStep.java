@@ -23,6 +23,9 @@ public final class DraftStep {
   /** The number of the command that it came from; 0 if it came from none. */
   int origin;
 
+  /** That command as the document has it. */
+  String command = "";
+
   /** An expression that is written without {@code ${}}. */
   public record Condition(String text) {}
 

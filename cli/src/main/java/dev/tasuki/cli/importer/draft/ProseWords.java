@@ -8,6 +8,12 @@ public enum ProseWords {
   OPTIONAL_SECTION(
       "^\\P{L}*(if|when|in\\scase|option|optional|alternative(ly)?|case)\\b|\\(optional\\)|\\broll(ing)?[-\\s]?back\\b"
           + "|\\b(revert|undo|back-?out)\\b|場合|切り?戻し|ロールバック|任意|元に戻"),
+  /** Of a heading after other steps: its commands repeat them, or are for another occasion. */
+  APPENDIX(
+      "^\\P{L}*(?:troubleshooting|quick\\sreference|cheat\\s?sheet|tl;?dr|appendix|useful\\scommands"
+          + "|uninstall|tear\\s?down|トラブルシュ|クイックリファレンス|早見表|付録|アンインストール|(?:有用|便利)なコマンド)"),
+  /** Of the head of a table: its rows are steps in order. */
+  STEP_COLUMN("(?:^|\\|)\\s*(?:#|no\\.?|steps?|order|手順|項番|番号|順序?|ステップ|作業(?:内容|項目)?)\\s*(?:\\||$)"),
   /** Of a heading: it says what to do, also without a command. */
   WORK_SECTION(
       "\\b(mitigation|remediation|resolution|diagnosis|procedure|steps|fix)\\b|対応|対処|手順|復旧|作業"),

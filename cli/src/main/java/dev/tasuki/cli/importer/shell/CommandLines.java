@@ -37,7 +37,7 @@ public final class CommandLines {
           "\\h(?:the|that|this|is|are|was|were|has|been|your?|should|will|sure|please)\\h|\\p{IsHiragana}");
   private static final Pattern PRINTED =
       Pattern.compile(
-          "\\h{3}|\\t|\\S\\h{2}\\S.*\\h{2}\\S|^\\S+\\h{2,}[^-\\s]|\\w\\.$|^\\S+\\h+[=:]\\h|^total\\h\\d|^[-dl][-rwx]{9}"
+          "\\h{3}|\\t|\\S\\h{2}\\S.*\\h{2}\\S|^\\S+\\h{2,}[^-\\s]|\\w\\.$|^\\S+\\h+[=:]\\h|^total\\h\\d|^\\S+/$|^[-dl][-rwx]{9}"
               + "|\\h(?:[a-z]{3,}ed|found|running|successfully|rolled\\hback)(?:\\h\\(.*)?$|^(?:ok|yes|no|true|false|null|active)\\b");
   private static final Pattern SQL =
       Pattern.compile(
@@ -93,6 +93,11 @@ public final class CommandLines {
   public static boolean isCommand(String line) {
     return ShellStatement.hasPrompt(line)
         || of(ShellCharacters.corrected(line).strip()) == Verdict.COMMAND;
+  }
+
+  /** Whether the line begins a statement of SQL, or has the prompt of a database's console. */
+  public static boolean isSql(String line) {
+    return SQL.matcher(line.strip()).lookingAt();
   }
 
   /** Whether a command has the words of a sentence, outside of its quotes and placeholders. */

@@ -10,15 +10,18 @@ public final class PlaceholderSyntax {
           "(?<!<)<<?([\\p{L}_][^<>|&;$'\"=`\\n]{0,60})(?<!\\s)>>?"
               + "|\\{\\{\\s*(?!end\\b|else\\b)(?:\\$labels\\.)?([\\p{L}_][\\p{L}\\w-]{0,60})\\s*}}"
               + "|(?<!\\S)[\\[{](?![A-Z]-[A-Z]])([A-Z][A-Z0-9_-]{2,60}|(?<=\\[)[a-z]{3}[a-z_-]{1,57})[\\]}](?!\\S)"
-              + "|【([^【】\\n]{1,60})】");
+              + "|【([^【】\\n]{1,60})】"
+              + "|\\$\\{([a-z]++(?:-[a-z]++)++)}");
 
-  /** Outside of quotes, a shell would take any such text for two redirections. */
+  /**
+   * Outside of quotes, a shell would take any such text for two redirections, or leave {@code
+   * {word}} as it is.
+   */
   public static final Pattern IN_SCRIPT =
       Pattern.compile(
-          PATTERN.pattern() + "|(?<![<\\d])<([^\\s<>(&][^<>\\n]{0,100})(?<![\\s=-]|\\s\\d)>");
-
-  /** The group of {@link #IN_SCRIPT} that is a placeholder only outside of quotes. */
-  public static final int ONLY_IN_CODE = 5;
+          PATTERN.pattern()
+              + "|(?<![<\\d])<([^\\s<>(&][^<>\\n]{0,100})(?<![\\s=-]|\\s\\d)>"
+              + "|(?<![$@%^{\\\\]|-I|-I\\h|jq\\h)\\{([a-z][a-z_-]{2,60})}");
 
   private PlaceholderSyntax() {}
 
@@ -28,6 +31,11 @@ public final class PlaceholderSyntax {
       group++;
     }
     return found.group(group);
+  }
+
+  /** Whether a match of {@link #IN_SCRIPT} is a placeholder only outside of quotes. */
+  public static boolean isOnlyInCode(MatchResult found) {
+    return !PATTERN.matcher(found.group()).matches();
   }
 
   /** The text with as many {@code _} in place of each placeholder. */

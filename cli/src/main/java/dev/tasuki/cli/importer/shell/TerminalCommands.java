@@ -30,10 +30,14 @@ public final class TerminalCommands {
   private static final String TTY = "(?:-it|-ti|--tty(?:=true)?|-i -t|-t -i)";
   private static final String SSH_OPTIONS = "(?: -[BbcDEeFIiJLlmOopQRSWw] \\S++| -\\S++)*+";
 
+  /** A tunnel, a query of the client, or the test of a Git host. */
+  private static final String OPENS_NO_SHELL = "(?!.* (?:-[46ACfnqTv]*[NGOV]|git@))";
+
   /** These apply only to a command whose input is not a pipe, a file or a here-document. */
   private static final List<Rule> WITHOUT_INPUT =
       List.of(
-          new Rule(Need.SESSION, "ssh" + SSH_OPTIONS + " \\S++" + SSH_OPTIONS + "$"),
+          new Rule(
+              Need.SESSION, "ssh" + OPENS_NO_SHELL + SSH_OPTIONS + " \\S++" + SSH_OPTIONS + "$"),
           new Rule(
               Need.SESSION,
               "(?:su(?!.* -c)|(?:ba|z)?sh$|chroot \\S+(?: \\S*sh)?$|aws-vault exec \\S+$)"),
@@ -80,6 +84,8 @@ public final class TerminalCommands {
           new Rule(
               Need.INPUT,
               "(?:awsARGS (?:configure(?: sso)?(?: --\\S+ \\S+)*$|sso login)|\\S+(?: auth)? login(?!.*(?:token|password|identity|key| -p)))"),
+          new Rule(Need.ENDLESS, "ssh(?!.* -[46ACNnqTv]*f)ARGS -[46ACnqTv]*N\\w*"),
+          new Rule(Need.ENDLESS, "socat(?=.*(?i:-listen):)"),
           new Rule(
               Need.ENDLESS,
               "(?:watch|htop|iotop|k9s|stern(?!.* --no-follow)|top(?!.* -\\w*[bl])|(?:ping|tcpdump)(?!.* -\\w*c))"),
@@ -104,7 +110,9 @@ public final class TerminalCommands {
   private TerminalCommands() {}
 
   public static Optional<Found> in(String text) {
-    for (var one : COMMAND.matcher(CommandWrappers.code(text)).results().toList()) {
+    // A line that goes on after a backslash is still the same command.
+    String code = CommandWrappers.code(text).replace("\\\n", "  ");
+    for (var one : COMMAND.matcher(code).results().toList()) {
       String whole = one.group(2).strip();
       String command = PREFIX.matcher(whole).replaceFirst("");
       String written = text.substring(one.start(2), one.end(2)).strip();
