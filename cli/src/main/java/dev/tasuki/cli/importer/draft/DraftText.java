@@ -143,8 +143,9 @@ public final class DraftText {
     return Masks.over(named, found -> isPlaceholder(found) ? found : mark.apply(found));
   }
 
+  /** What looks like a credential may also be the end of an expression, such as a secret's name. */
   private static boolean isPlaceholder(String value) {
-    return !isConstant(value) || value.matches("(?s)[$<`].*");
+    return !isConstant(value) || value.indexOf(CLOSE) >= 0 || value.matches("(?s)[$<`].*");
   }
 
   /** The Latin letters and digits of a text as a name in camelCase; empty if it has none. */

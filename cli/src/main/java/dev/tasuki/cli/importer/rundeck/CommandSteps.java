@@ -9,7 +9,6 @@ import dev.tasuki.cli.importer.draft.DraftText;
 import dev.tasuki.cli.importer.draft.NotUnderstoodException;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -24,10 +23,6 @@ final class CommandSteps {
   private final Draft draft;
   private final JobLimits limits;
   private final JobReferences references;
-
-  /** The options that no command names. A program that a script starts may still read them. */
-  private final Set<String> unnamed;
-
   private boolean hasScripts;
 
   /**
@@ -41,13 +36,11 @@ final class CommandSteps {
     }
   }
 
-  CommandSteps(Job job, JobLimits limits, JobReferences references, Set<String> named) {
+  CommandSteps(Job job, JobLimits limits, JobReferences references) {
     this.job = job;
     this.limits = limits;
     this.references = references;
     draft = job.draft();
-    unnamed = new LinkedHashSet<>(job.variables().options.keySet());
-    unnamed.removeAll(named);
   }
 
   /** Whether there are scripts, which have no gate of their own. */
@@ -69,12 +62,12 @@ final class CommandSteps {
         return new Drafted(references.steps(command, origin, scope), Optional.empty());
       }
       if (!command.isLine() && !command.isScript()) {
-        String type = command.fields().peek("type");
-        throw type.isEmpty()
-            ? new NotUnderstoodException("rundeck.why.empty")
-            : new NotUnderstoodException("rundeck.why.plugin", type);
+        DraftStep step = new ControlSteps(job, command, scope).step();
+        return new Drafted(List.of(step), Optional.empty());
       }
-      Map<String, List<JobFields>> captured = captured(command, wanted);
+      // The HTTP plug-in reformats a response, so its log filters expect other lines than curl's.
+      Map<String, List<JobFields>> captured =
+          command.isHttp() ? Map.of() : captured(command, wanted);
       boolean plain = captured.isEmpty() && !command.fields().has("errorhandler");
       Optional<List<DraftStep>> typed =
           plain && command.isLine() && !scope.onHost() ? typed(command, scope) : Optional.empty();
@@ -112,10 +105,9 @@ final class CommandSteps {
       Map<String, List<JobFields>> captured) {
     draft.requireAccepted(origin);
     DraftScript script = new DraftScript(draft, command.id());
-    boolean opaque = command.isScript() && !command.body().has("script");
-    Stream.concat(
-            command.variables().stream(),
-            (opaque ? job.variables().options.keySet() : unnamed).stream())
+    // Any program that a command starts may read any option.
+    Set<String> options = command.isHttp() ? Set.of() : job.variables().options.keySet();
+    Stream.concat(command.variables().stream(), options.stream())
         .forEach(variable -> script.env(variable, job.variables().value(variable, scope)));
     ScriptWrapper wrapper = new ScriptWrapper(tolerated, limits.retry());
     Optional<String> status =

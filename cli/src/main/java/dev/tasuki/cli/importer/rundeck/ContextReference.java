@@ -22,10 +22,15 @@ final class ContextReference {
 
   private ContextReference() {}
 
-  /** {@code RD_OPTION_LOG_DIR} for {@code option.log-dir}. */
+  /**
+   * {@code RD_OPTION_LOG_DIR} for {@code option.log-dir}. The value of a certain step or of other
+   * nodes, such as {@code data.x*}, is put under {@code context}, so that it is not taken for data
+   * of this node.
+   */
   static String variable(String name) {
     String plain = name.replaceFirst("^unquoted", "").replace("*", "_all");
-    return "RD_" + plain.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9_]", "_");
+    String prefix = name.matches("[0-9]+:.*|.*[@*].*") ? "RD_CONTEXT_" : "RD_";
+    return prefix + plain.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9_]", "_");
   }
 
   static List<String> inEnvironment(String text) {

@@ -10,26 +10,48 @@ import java.util.stream.Stream;
  *
  * @param body has its command or script: the entry itself, unless that is a plug-in that runs one
  * @param isLocal whether it is such a plug-in, which always runs on Rundeck's own server
+ * @param dispatched whether its job has other nodes than that server
  * @param place where it stands, for users
  * @param id that its step would like to have
  */
-record JobCommand(JobFields fields, JobFields body, boolean isLocal, String place, String id) {
+record JobCommand(
+    JobFields fields,
+    JobFields body,
+    boolean isLocal,
+    boolean dispatched,
+    String place,
+    String id) {
   private static final List<String> SOURCES = List.of("script", "scriptfile", "scripturl");
 
-  static JobCommand of(JobFields fields, String place, String id) {
-    String type = fields.text("type");
-    JobFields settings = fields.fields("configuration");
-    Map<String, String> body = Map.of();
-    if (type.equals("localexec")) {
-      body = Map.of("exec", settings.text("command"));
-    } else if (type.matches("nixy-local-(workflow|node)-step")) {
-      // In a setting, Rundeck pastes ${option.x} as it pastes @option.x@ in an inline script.
-      String script =
-          ContextReference.IN_COMMAND.matcher(settings.text("script")).replaceAll("@$1@");
-      body = Map.of("script", script, "args", settings.text("arguments"));
-    }
+  static JobCommand of(JobFields fields, String place, String id, boolean dispatched) {
+    Map<String, String> body =
+        PluginScripts.of(fields.text("type"), fields.fields("configuration"), id, dispatched);
     return new JobCommand(
-        fields, body.isEmpty() ? fields : new JobFields(body), !body.isEmpty(), place, id);
+        fields,
+        body.isEmpty() ? fields : new JobFields(body),
+        !body.isEmpty(),
+        dispatched,
+        place,
+        id);
+  }
+
+  /** The name of its plug-in; empty if it has none. */
+  String type() {
+    return fields.peek("type");
+  }
+
+  boolean isHalt() {
+    return type().equals("flow-control") && fields.fields("configuration").peekFlag("halt");
+  }
+
+  boolean isHttp() {
+    return type().matches(PluginScripts.HTTP);
+  }
+
+  /** The value of {@code export-var}. With one node, the values of all nodes are that node's. */
+  String exported() {
+    String value = type().equals("export-var") ? fields.fields("configuration").peek("value") : "";
+    return dispatched ? value : value.replaceAll("(\\$\\{data\\.[\\w.-]+)\\*[^}]*}", "$1}");
   }
 
   boolean isLine() {
@@ -59,10 +81,10 @@ record JobCommand(JobFields fields, JobFields body, boolean isLocal, String plac
     String first =
         Stream.of(
                 fields.text("description"),
-                body.peek("exec"),
+                isHttp() ? request() : body.peek("exec"),
                 body.peek("scriptfile"),
                 body.peek("scripturl"),
-                body.peek("type"),
+                type(),
                 isReference() ? fields.fields("jobref").peek("name") : "",
                 place)
             .filter(text -> !text.isBlank())
@@ -71,12 +93,19 @@ record JobCommand(JobFields fields, JobFields body, boolean isLocal, String plac
     return DraftText.line(DraftText.masked(readable(first)), 100);
   }
 
+  /** The path and the query are left out, because they may be a credential. */
+  private String request() {
+    JobFields settings = fields.fields("configuration");
+    String server = settings.peek("remoteUrl").replaceFirst("(?s)(?<![:/])[/?].*", "");
+    return "HTTP " + settings.peek("method") + " " + server;
+  }
+
   /**
    * What a responder has to do in its place. Of a plug-in's settings, only those that name files
    * are shown, because any other may be a credential.
    */
   String written() {
-    if (isLine() || body.has("script")) {
+    if ((isLine() && !isHttp()) || body.has("script")) {
       return isLine() ? line() : body.text("script");
     }
     JobFields settings = fields.fields("configuration");
@@ -99,6 +128,6 @@ record JobCommand(JobFields fields, JobFields body, boolean isLocal, String plac
             .map(body::peek)
             .toList();
     String arguments = isReference() ? fields.fields("jobref").peek("args") : "";
-    return ContextReference.all(String.join("\n", texts) + "\n" + arguments);
+    return ContextReference.all(String.join("\n", texts) + "\n" + arguments + "\n" + exported());
   }
 }

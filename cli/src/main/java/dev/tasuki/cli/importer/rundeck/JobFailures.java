@@ -57,15 +57,15 @@ final class JobFailures {
     }
     JobFields fields = command.fields().fields("errorhandler");
     String place = draft.text("rundeck.place.handler", command.place());
+    JobCommand handling =
+        JobCommand.of(fields, place, command.id() + "Handler", command.dispatched());
+    if (handling.isNodeStep() && command.dispatched() && !scope.onHost()) {
+      job.notes().block(draft.text("rundeck.gap.handlerNodes", place));
+    }
     CommandSteps.Drafted handler =
-        drafting.of(
-            JobCommand.of(fields, place, command.id() + "Handler"),
-            scope.afterFailure(status),
-            keepGoing,
-            Set.of());
+        drafting.of(handling, scope.afterFailure(status), keepGoing, Set.of());
     handler.steps().forEach(step -> step.set("when", new DraftStep.Condition(status + " != 0")));
     steps.addAll(handler.steps());
-    fields.flag("nodeStep");
     if (!fields.flag("keepgoingOnSuccess") && !keepGoing) {
       steps.add(holdUnless(status + " == 0", draft.text("rundeck.failed.step", command.place())));
     }
@@ -87,21 +87,18 @@ final class JobFailures {
                 .formatted(loop, condition.replace("status ==", "status.orValue(0) ==")));
   }
 
-  /** Fails a job that kept going, as Rundeck does once all of its steps have run. */
+  /**
+   * Holds a job that kept going, where Rundeck fails it. The outcome {@code failed} would roll back
+   * its actions, which Rundeck never does.
+   */
   List<DraftStep> verdict() {
-    if (succeeded.isEmpty()) {
-      return List.of();
-    }
-    String failed = "false in [" + String.join(", ", succeeded) + "]";
-    return List.of(
-        new DraftStep()
-            .set("when", new DraftStep.Condition(failed))
-            .set(
-                "finish",
-                DraftStep.map("outcome", "failed", "message", draft.text("rundeck.failed.job"))));
+    String all = "!(false in [" + String.join(", ", succeeded) + "])";
+    return succeeded.isEmpty()
+        ? List.of()
+        : List.of(holdUnless(all, draft.text("rundeck.failed.job")));
   }
 
-  private static DraftStep holdUnless(String condition, String message) {
+  static DraftStep holdUnless(String condition, String message) {
     return new DraftStep()
         .set("assert", new DraftStep.Condition(condition))
         .set("message", message)

@@ -52,7 +52,7 @@ final class JobLimits {
   }
 
   /** Reads a number of seconds, or a text such as {@code 6h 30m}. Zero if it is neither. */
-  private static Duration duration(JobFields fields, String key) {
+  static Duration duration(JobFields fields, String key) {
     String text = fields.peek(key).strip();
     if (text.length() > 40 || !AMOUNT.matcher(text).replaceAll("").isEmpty()) {
       return Duration.ZERO;

@@ -16,6 +16,9 @@ final class JobScript {
   private static final Pattern WINDOWS =
       Pattern.compile("(?i)\\b(powershell|cmd|cscript)\\b|\\.(exe|bat)\\b");
 
+  private static final Pattern WINDOWS_FILE =
+      Pattern.compile("(?i)\\.(ps1|bat|cmd|vbs|exe)(?!\\S)");
+
   /** An interpreter that takes the script's path as its last argument, and keeps the variables. */
   private static final Pattern DIRECT =
       Pattern.compile(
@@ -52,7 +55,9 @@ final class JobScript {
   DraftStep script() {
     String interpreter = command.text("scriptInterpreter").strip();
     String extension = command.text("fileExtension").strip().replaceFirst("^\\.?(?=.)", ".");
-    if (WINDOWS.matcher(interpreter + " " + extension).find()) {
+    String file = extension + " " + command.peek("scriptfile") + " " + command.peek("scripturl");
+    boolean byExtension = interpreter.isEmpty() && !command.peek("script").strip().startsWith("#!");
+    if (WINDOWS.matcher(interpreter).find() || (byExtension && WINDOWS_FILE.matcher(file).find())) {
       throw new NotUnderstoodException("rundeck.why.windows");
     }
     extension = extension.replaceAll("[^\\w.-]", "");
@@ -61,7 +66,7 @@ final class JobScript {
       return inline(interpreter, extension);
     }
     String source = command.text(command.has("scripturl") ? "scripturl" : "scriptfile").strip();
-    String quoted = words("'" + source.replace("'", "'\\''") + "'").replaceAll("^''|''$", "");
+    String quoted = words(ScriptTokens.quoted(source)).replaceAll("^''|''$", "");
     if (command.peekFlag("expandTokenInScriptFile")) {
       job.notes().block(job.draft().text("rundeck.gap.fileTokens", place));
     }

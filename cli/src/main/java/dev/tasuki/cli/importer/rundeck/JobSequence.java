@@ -33,6 +33,12 @@ final class JobSequence {
       if (fields.isOff("enabled")) {
         job.notes().decide(draft.text("rundeck.todo.disabledStep", place));
         fields.skip(fields.keys().toArray(String[]::new));
+      } else if (halts()) {
+        job.notes().decide(draft.text("rundeck.todo.afterHalt", place));
+        fields.skip(fields.keys().toArray(String[]::new));
+      } else if (fields.peek("type").equals("log-data-step")) {
+        job.notes().decide(draft.text("rundeck.todo.logStep", place));
+        fields.skip("type", "nodeStep", "description", "configuration");
       } else {
         String words = DraftText.line(DraftText.masked(fields.peek("description")), 200);
         String id = DraftText.camel(words.replaceFirst("^((\\S+ ){3}\\S+) .*", "$1"));
@@ -40,11 +46,16 @@ final class JobSequence {
             JobCommand.of(
                 fields,
                 place,
-                id.length() < 3 || !words.matches("\\p{ASCII}*") ? "step" + number : id));
+                id.length() < 3 || !words.matches("\\p{ASCII}*") ? "step" + number : id,
+                !nodes.isLocal()));
       }
     }
-    drafting = new CommandSteps(job, limits, references, named(0));
+    drafting = new CommandSteps(job, limits, references);
     failures = new JobFailures(job, drafting, sequence.flag("keepgoing"));
+  }
+
+  private boolean halts() {
+    return !commands.isEmpty() && commands.getLast().isHalt();
   }
 
   /** The variables that the commands from this one on name, with their error handlers. */
@@ -67,8 +78,8 @@ final class JobSequence {
       job.notes().block(draft.text("rundeck.gap.strategy", sequence.text("strategy")));
     }
     List<DraftStep> body = new ArrayList<>();
-    StepScope server = new StepScope(draft.runner(), false);
-    StepScope hosts = new StepScope(nodes.runner(), true);
+    StepScope server = new StepScope(draft.runner());
+    StepScope hosts = server.onHosts(nodes.runner());
     int at = 0;
     while (at < commands.size() && !draft.overfull()) {
       int end = at + 1;
@@ -79,17 +90,14 @@ final class JobSequence {
           end++;
         }
         body.add(
-            loop(
-                at,
-                end,
-                strategy.equals("parallel") ? new StepScope(nodes.runner(), true) : hosts));
+            loop(at, end, strategy.equals("parallel") ? server.onHosts(nodes.runner()) : hosts));
       }
       at = end;
     }
     if (strategy.equals("parallel") && commands.size() > 1) {
       body = parallel(body);
     }
-    body.addAll(failures.verdict());
+    body.addAll(halts() ? List.of() : failures.verdict());
     return body.isEmpty()
         ? body
         : Stream.concat(nodes.before().stream(), gated(body, title).stream()).toList();

@@ -22,27 +22,29 @@ final class JobXml {
   /** The lists that XML writes as a repeated element. */
   private static final Set<String> REPEATED = Set.of("job", "command", "option", "entry");
 
-  /** For each element, pairs of a path in XML and the path of the same value in YAML. */
-  private static final Map<String, String> MOVES =
-      Map.of(
-          "job",
-          "context/project project context/options/option options"
-              + " context/options/preserveOrder preserveOrder dispatch nodefilters/dispatch"
-              + " nodefilters/excludeprecedence nodefilters/dispatch/excludePrecedence",
-          "option",
-          "enforcedvalues enforced",
-          "retry",
-          TEXT + " retry",
-          "schedule",
-          "month/day dayofmonth/day month/month month year/year year",
-          "sequence",
-          "command commands",
-          "jobref",
-          "arg/line args dispatch nodefilters/dispatch",
-          "command",
-          "scriptargs args scriptinterpreter/argsquoted interpreterArgsQuoted"
-              + (" scriptinterpreter/" + TEXT + " scriptInterpreter")
-              + " scriptinterpreter scriptInterpreter");
+  /** A value that an element has at one path in XML, and at another in YAML. */
+  private record Move(String element, String from, String to) {}
+
+  private static final List<Move> MOVES =
+      List.of(
+          new Move("job", "context/project", "project"),
+          new Move("job", "context/options/option", "options"),
+          new Move("job", "context/options/preserveOrder", "preserveOrder"),
+          new Move("job", "dispatch", "nodefilters/dispatch"),
+          new Move(
+              "job", "nodefilters/excludeprecedence", "nodefilters/dispatch/excludePrecedence"),
+          new Move("option", "enforcedvalues", "enforced"),
+          new Move("retry", TEXT, "retry"),
+          new Move("schedule", "month/day", "dayofmonth/day"),
+          new Move("schedule", "month/month", "month"),
+          new Move("schedule", "year/year", "year"),
+          new Move("sequence", "command", "commands"),
+          new Move("jobref", "arg/line", "args"),
+          new Move("jobref", "dispatch", "nodefilters/dispatch"),
+          new Move("command", "scriptargs", "args"),
+          new Move("command", "scriptinterpreter/argsquoted", "interpreterArgsQuoted"),
+          new Move("command", "scriptinterpreter/" + TEXT, "scriptInterpreter"),
+          new Move("command", "scriptinterpreter", "scriptInterpreter"));
 
   private JobXml() {}
 
@@ -114,10 +116,9 @@ final class JobXml {
   }
 
   private static Map<String, Object> reshaped(String name, Map<String, Object> map) {
-    String[] moves = MOVES.getOrDefault(name, "").split(" ", -1);
-    for (int i = 0; i + 1 < moves.length; i += 2) {
-      move(map, moves[i], moves[i + 1]);
-    }
+    MOVES.stream()
+        .filter(one -> one.element().equals(name))
+        .forEach(one -> move(map, one.from(), one.to()));
     if (name.equals("option") && map.get("values") instanceof String values && !values.isEmpty()) {
       String delimiter = map.getOrDefault("valuesListDelimiter", ",").toString();
       map.put("values", JobOption.split(values, delimiter));

@@ -40,6 +40,11 @@ final class ScriptTokens {
             });
   }
 
+  /** A text as one word of a command. Its context variables are still replaced. */
+  static String quoted(String text) {
+    return "'" + text.replace("'", "'\\''") + "'";
+  }
+
   private static boolean isWord(String text, MatchResult found) {
     return (found.start() == 0 || Character.isWhitespace(text.charAt(found.start() - 1)))
         && (found.end() == text.length() || Character.isWhitespace(text.charAt(found.end())));

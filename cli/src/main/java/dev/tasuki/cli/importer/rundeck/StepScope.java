@@ -15,12 +15,22 @@ final class StepScope {
       Pattern.compile("(?<!\\.)steps\\.\\w+\\.outputs\\.\\w+");
 
   private final String runner;
-  private final boolean onHost;
+  private final Optional<StepScope> server;
   private final Map<String, String> expressions = new HashMap<>();
 
-  StepScope(String runner, boolean onHost) {
+  /** The scope of the steps that Rundeck runs on its own server. */
+  StepScope(String runner) {
+    this(runner, Optional.empty());
+  }
+
+  private StepScope(String runner, Optional<StepScope> server) {
     this.runner = runner;
-    this.onHost = onHost;
+    this.server = server;
+  }
+
+  /** A scope for the hosts of a runner, whose steps also see the values of this one. */
+  StepScope onHosts(String hostsRunner) {
+    return new StepScope(hostsRunner, Optional.of(this));
   }
 
   String runner() {
@@ -29,7 +39,11 @@ final class StepScope {
 
   /** Whether the steps are in a loop over hosts. */
   boolean onHost() {
-    return onHost;
+    return server.isPresent();
+  }
+
+  boolean isHandler() {
+    return expressions.containsKey("RD_RESULT_RESULTCODE");
   }
 
   /** As in Rundeck, a later step replaces the value only if it has produced one. */
@@ -48,7 +62,7 @@ final class StepScope {
 
   /** The scope of an error handler, which also sees the exit code of the failed step. */
   StepScope afterFailure(String exitCode) {
-    StepScope handler = new StepScope(runner, onHost);
+    StepScope handler = new StepScope(runner, server);
     handler.expressions.putAll(expressions);
     handler.expressions.put("RD_RESULT_RESULTCODE", exitCode);
     return handler;
@@ -56,11 +70,13 @@ final class StepScope {
 
   Optional<String> value(String variable) {
     if (variable.equals("RD_NODE_NAME") || variable.equals("RD_NODE_HOSTNAME")) {
-      return Optional.of(onHost ? DraftText.of(HOST) : "localhost");
+      return Optional.of(onHost() ? DraftText.of(HOST) : "localhost");
     }
-    if (expressions.containsKey("RD_RESULT_RESULTCODE") && variable.equals("RD_RESULT_REASON")) {
+    if (isHandler() && variable.equals("RD_RESULT_REASON")) {
       return Optional.of("NonZeroResultCode");
     }
-    return Optional.ofNullable(expressions.get(variable)).map(DraftText::of);
+    return Optional.ofNullable(expressions.get(variable))
+        .map(DraftText::of)
+        .or(() -> server.flatMap(outer -> outer.value(variable)));
   }
 }

@@ -2,12 +2,16 @@ package dev.tasuki.cli.importer.rundeck;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -108,6 +112,56 @@ class JobScriptTest {
               - exec: echo ${data.myKey} $RD_DATA_USED ${data.absent}
             """);
     assertThat(ended.outputs()).containsExactly("data_absent=", "data_mykey=b=c", "data_used=81");
+  }
+
+  @Test
+  void anHttpStepSendsItsRequestAndFailsOnAnUnexpectedStatus() throws Exception {
+    List<String> received = new CopyOnWriteArrayList<>();
+    HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    server.createContext(
+        "/",
+        exchange -> {
+          received.add(exchange.getRequestMethod() + " " + exchange.getRequestURI());
+          for (String header : List.of("X-Note", "Authorization", "Content-Type")) {
+            received.add(
+                exchange.getRequestHeaders().getOrDefault(header, List.of("none")).getFirst());
+          }
+          received.add(
+              new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
+          exchange.sendResponseHeaders(404, 4);
+          exchange.getResponseBody().write("gone".getBytes(StandardCharsets.UTF_8));
+          exchange.close();
+        });
+    server.start();
+    String job =
+        """
+        sequence:
+          commands:
+          - type: edu.ohio.ais.rundeck.HttpWorkflowStepPlugin
+            configuration:
+              remoteUrl: http://127.0.0.1:%s/cache?a=1&b=2
+              method: PUT
+              headers: 'X-Note: is ${option.x}'
+              body: "@it's\\n${option.x}"
+              authentication: Basic
+              username: ops
+              password: ${option.x}
+              printResponse: true
+              responseCode: '%s'
+        """;
+    try {
+      int port = server.getAddress().getPort();
+      assertThat(run(job.formatted(port, "")))
+          .isEqualTo(new Ended(1, "gone\nHTTP status 404\n", List.of()));
+      String login =
+          Base64.getEncoder().encodeToString(("ops:" + VALUE).getBytes(StandardCharsets.UTF_8));
+      assertThat(received)
+          .containsExactly(
+              "PUT /cache?a=1&b=2", "is " + VALUE, "Basic " + login, "none", "@it's\n" + VALUE);
+      assertThat(run(job.formatted(port, "2xx, 404")).exitCode()).isZero();
+    } finally {
+      server.stop(0);
+    }
   }
 
   @Test
