@@ -67,6 +67,9 @@ record JobOption(String parameter, String value, String delimiter, boolean mayBe
     boolean all = option.flag("multivalueAllSelected") && several;
     String preset = option.text("value");
     boolean mayBeEmpty = !option.flag("required");
+    if (!mayBeEmpty && (several || !enforced)) {
+      definition.put("min", 1);
+    }
     String fallback = "";
     if (!preset.isEmpty()) {
       definition.put("default", several ? split(preset, delimiter) : preset);
