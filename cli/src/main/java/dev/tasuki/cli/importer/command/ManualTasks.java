@@ -36,7 +36,7 @@ final class ManualTasks {
   /** The command that opened a session, until the document leaves it. */
   private Optional<String> login = Optional.empty();
 
-  /** Whether that was under the current heading, so that commands are surely typed there. */
+  /** Whether the login was under the current heading. If so, later commands run in its session. */
   private boolean inSession;
 
   /** The user and host that the prompts of the current block show. */

@@ -16,7 +16,7 @@ final class ShellAssignments {
   /**
    * Whether the words only assign values that are known without a shell.
    *
-   * @param simple whether no word needs a shell; one for a credential may, if it is a placeholder
+   * @param simple whether no word needs a shell; ignored for a credential, which becomes a secret
    */
   static boolean areAll(List<String> words, String text, boolean simple) {
     List<Matcher> all = matchers(words);

@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
  * that the commands before it have left, and offers its own to the steps after it.
  */
 final class ShellScript {
-  /** A step takes 100, and the next command may read many. */
+  /** A step can have 100 variables. This limit leaves room for those of the next command. */
   private static final int MOST_VARIABLES = 60;
 
   private static final Pattern CHANGES_DIRECTORY =
@@ -126,7 +126,9 @@ final class ShellScript {
     }
   }
 
-  /** Gives the script the variables that this text reads, or may leave as they are. */
+  /**
+   * Passes the script each variable that the text reads or only sometimes sets. Returns the text.
+   */
   private String reading(String text) {
     Set<String> own = ShellNames.ownOf(text);
     Set<String> assigned = ShellNames.setBy(text);

@@ -113,7 +113,7 @@ final class ShellSteps {
       manual.leave();
       comments.add(place + ": " + written);
     } else if (wrappers.define(written)
-        || takes(origin, first, simple, words.commands.size() == 1)) {
+        || takesSetting(origin, first, simple, words.commands.size() == 1)) {
       comments.add(place + ": " + written);
     } else if (simple && script.isEmpty() && line.matches("sleep\\x20[1-9][0-9]{0,5}[smh]?")) {
       endScript();
@@ -126,7 +126,8 @@ final class ShellSteps {
   }
 
   /** Takes a command that only sets something, or prints what no script needs. */
-  private boolean takes(DraftOrigin origin, List<String> words, boolean simple, boolean unpiped) {
+  private boolean takesSetting(
+      DraftOrigin origin, List<String> words, boolean simple, boolean unpiped) {
     String text = origin.written();
     boolean fromScript =
         script.filter(open -> ShellNames.readBy(text).stream().anyMatch(open::hasSet)).isPresent();

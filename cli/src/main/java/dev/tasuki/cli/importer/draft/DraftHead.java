@@ -23,7 +23,7 @@ public final class DraftHead {
     maxDuration = duration;
   }
 
-  /** Notes that the draft runs another one, of which it then takes the kind of target. */
+  /** Notes that the draft runs another one, and therefore needs the same kind of target. */
   public void runs(WrittenDraft child, DraftHead head) {
     children.putAll(head.children);
     children.put(head.id, new SourceText(head.id + ".yaml", child.text()));

@@ -23,11 +23,13 @@ public final class DraftScript {
       Pattern.compile(
           "(?<![\\w.-])(?:kubectl|oc|helm|helmfile|flux|velero|istioctl|linkerd|stern|cmctl|virtctl)\\h");
 
-  /** Finds those that work on an AWS account. */
+  /** Finds the programs that work on an AWS account. */
   public static final Pattern ACCOUNT_TOOL =
       Pattern.compile("(?<![\\w.-])(?:aws\\h+[a-z-]|eksctl\\h|boto3\\b)");
 
-  /** Expressions that begin so stand for a secret of the runner, and never leave this class. */
+  /**
+   * An expression with this prefix stands for a runner's secret. It is never written to a draft.
+   */
   private static final String RUNNER_SECRET = "secret:runner/";
 
   private static final Pattern OTHER_SHELL =

@@ -122,7 +122,9 @@ public final class DraftText {
         found -> isPlaceholder(found) ? found : Masks.MARK);
   }
 
-  /** The same with another mark for each credential. The quotes around one are kept. */
+  /**
+   * Replaces each credential with a mark that the caller chooses, and keeps the quotes around it.
+   */
   static String masked(String text, UnaryOperator<String> mark) {
     String named =
         SECRET_VALUE

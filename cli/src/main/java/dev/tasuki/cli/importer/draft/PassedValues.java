@@ -26,7 +26,7 @@ public final class PassedValues {
   private final Map<String, Optional<String>> fallbacks = new HashMap<>();
   private final Map<String, DraftStep> steps = new HashMap<>();
 
-  /** Step id → the conditions that it is under. */
+  /** The conditions under which each step runs, by its id. */
   private final Map<String, List<Object>> conditions = new HashMap<>();
 
   private final Map<String, Map<String, Output>> read = new LinkedHashMap<>();
@@ -43,14 +43,14 @@ public final class PassedValues {
     return draft.parameters().typed(expression, type);
   }
 
-  /** Says what holds in place of a step's value if that step is skipped. */
+  /** Sets the value to use if the step that produces this one is skipped. */
   public void fallBack(String value, Optional<String> before) {
     DraftText.whole(value)
         .filter(one -> one.startsWith("steps."))
         .ifPresent(one -> fallbacks.putIfAbsent(one, before));
   }
 
-  /** The same value for a step that need not fail if the step that gives it was skipped. */
+  /** The value, or an empty text if the step that produces it was skipped. */
   public String orEmpty(String value) {
     return DraftText.whole(value)
         .filter(
@@ -59,7 +59,7 @@ public final class PassedValues {
         .orElse(value);
   }
 
-  /** Completes the steps, which are those of the whole draft. */
+  /** Adds the outputs and fallbacks to the steps. Call it once the draft is complete. */
   void link(List<DraftStep> all) {
     walk(all, List.of());
     read.forEach((id, names) -> write(requireNonNull(steps.get(id)), List.copyOf(names.values())));

@@ -57,9 +57,9 @@ public enum ProseWords {
       "\\b(?:example|sample|expected)\\s(?:output|response|result)|\\boutput\\s(?:is|looks|should|will|like|similar)\\b"
           + "|\\b(?:should|will|may|might)\\s(?:see|get|print|return)\\b[^.]*$|^\\P{L}*(?:output|result|response)\\P{L}*$"
           + "|(?:出力|結果|表示|応答)例|期待(?:される|する)?(?:出力|結果|値)|実行結果|想定(?:出力|結果)"),
-  /** Of the text before code in a sentence. */
+  /** Of the text before code in a sentence: it says to run that code. */
   RUN_NEXT("(?:^\\P{L}*|\\b(?:run|running|execute|type|with|using|via|command)\\W*|[:：]\\s*)$"),
-  /** Of the text after it. */
+  /** Of the text after code in a sentence: it says to run that code. */
   RUN_PREVIOUS("^\\s*(?:コマンド)?(?:を(?:実行|叩|打)|で)"),
   /** Of a heading: it names a part that each step has, and not the step. */
   PART_OF_STEP(

@@ -80,7 +80,7 @@ public final class CommandLines {
     return PLAIN_WORDS.matcher(bare.replace("\"", "")).matches() ? Verdict.POSSIBLE : Verdict.TEXT;
   }
 
-  /** Whether it has more words in one command than can be read, or is too long for a script. */
+  /** Whether the text is too long for a script, or one of its commands has too many words. */
   static boolean isTooLong(String text) {
     return text.length() > LONGEST_SCRIPT
         || new ShellQuoting(text)

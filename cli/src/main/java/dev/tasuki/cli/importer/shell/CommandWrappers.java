@@ -82,7 +82,7 @@ public final class CommandWrappers {
     return result.toString();
   }
 
-  /** As long as the text, without its quotes, comments and placeholders. */
+  /** The text with its quotes, comments and placeholders blanked out. Positions do not change. */
   public static String code(String text) {
     return PlaceholderSyntax.hidden(new ShellQuoting(text).code());
   }

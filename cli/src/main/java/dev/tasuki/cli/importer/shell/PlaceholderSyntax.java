@@ -14,8 +14,8 @@ public final class PlaceholderSyntax {
               + "|\\$\\{([a-z]++(?:-[a-z]++)++)}");
 
   /**
-   * Outside of quotes, a shell would take any such text for two redirections, or leave {@code
-   * {word}} as it is.
+   * Also matches the looser forms that are placeholders only outside of quotes: any text in angle
+   * brackets, and one word in braces.
    */
   public static final Pattern IN_SCRIPT =
       Pattern.compile(

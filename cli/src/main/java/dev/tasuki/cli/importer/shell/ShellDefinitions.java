@@ -18,7 +18,7 @@ public final class ShellDefinitions {
   private static final Pattern LOADS =
       Pattern.compile("(?:source|\\.|umask)\\h|eval\\h+\"?(?:\\$\\(|`)");
 
-  /** Name → text. What every script needs has its text as its name. */
+  /** The definitions by name. One that every script needs has its own text as its name. */
   private final Map<String, String> texts = new LinkedHashMap<>();
 
   /** The definitions that were made before a script began, and that it has not repeated yet. */

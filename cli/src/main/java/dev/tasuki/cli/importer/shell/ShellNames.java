@@ -72,7 +72,7 @@ public final class ShellNames {
     return names;
   }
 
-  /** Those of its loops, and those that it sets inside parentheses. */
+  /** The variables that are local to the text: those of its loops and its subshells. */
   public static Set<String> ownOf(String text) {
     Set<String> names = names(CommandWrappers.code(text), ASSIGNED);
     names.removeAll(names(outer(text), ASSIGNED));
