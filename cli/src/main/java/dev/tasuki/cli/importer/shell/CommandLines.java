@@ -37,13 +37,15 @@ public final class CommandLines {
           "\\h(?:the|that|this|is|are|was|were|has|been|your?|should|will|sure|please)\\h|\\p{IsHiragana}");
   private static final Pattern PRINTED =
       Pattern.compile(
-          "\\h{3}|\\t|\\S\\h{2}\\S.*\\h{2}\\S|^\\S+\\h{2,}[^-\\s]|\\w\\.$|^\\S+\\h+[=:]\\h|^total\\h\\d|^\\S+/$|^[-dl][-rwx]{9}"
+          "\\h{3}|\\t|\\S\\h{2}\\S.*\\h{2}\\S|^\\S+\\h{2,}[^-\\s]|\\w\\.$|^\\S+\\h+[=:]\\h|^total\\h\\d|^[-dl][-rwx]{9}"
               + "|\\h(?:[a-z]{3,}ed|found|running|successfully|rolled\\hback)(?:\\h\\(.*)?$|^(?:ok|yes|no|true|false|null|active)\\b");
   private static final Pattern SQL =
       Pattern.compile(
           "(?i)(?:select\\h.*(?:\\bfrom\\b|[;,(*])|insert\\h+into|update\\h+\\S+\\h+set|delete\\h+from|(?:create|alter|drop|truncate)\\h+"
               + "(?:table|database|index|user|role|schema|extension)\\h|(?:grant|revoke|show|use|vacuum|flush|kill|set\\h+global|stop|start)\\h[^$|]*;$)"
               + "|(?-i:SELECT|UPDATE|ALTER|CREATE|DROP|SHOW|GRANT|VACUUM)\\b|\\\\[a-z]+\\b|\\w+(?:=[#>]|>)\\h");
+  private static final Pattern LISTED_PATH =
+      Pattern.compile("[\\w.~/-]*/|/(?:etc|var)/(?!init\\.d/|.*bin/|.*\\.sh$)[\\w./-]+");
   private static final Pattern ONLY_SAYS = Pattern.compile("(?:echo|printf)\\h");
 
   /** What a line is, as far as its own text shows. */
@@ -63,7 +65,7 @@ public final class CommandLines {
       return Verdict.OTHER_INPUT;
     }
     String bare = bare(line);
-    if (isProse(line)) {
+    if (isProse(line) || LISTED_PATH.matcher(bare).matches()) {
       return Verdict.TEXT;
     }
     boolean printed = PRINTED.matcher(bare).find();

@@ -49,6 +49,9 @@ public final class TerminalCommands {
               "(?:mysql|mariadb|mongo|mongosh|cqlsh)(?!.* (?:-[A-Za-z]?e|--(?:execute|eval|version)|\\S+\\.js))"),
           new Rule(Need.SESSION, "redis-cli(?: -[hpanu] \\S++| --tls| -c)*+$"),
           new Rule(Need.SESSION, "(?:python3?|irb|node|sftp \\S+|telnetARGS|sqlite3 \\S+)$"),
+          new Rule(
+              Need.SESSION,
+              "(?:newgrp \\S++|(?:nsenter|toolbox)(?: -+t(?:arget)? \\S++| -\\S++)*+(?: \\S*sh)?)$"),
           new Rule(Need.INPUT, "read"));
 
   private static final List<Rule> ALWAYS =
@@ -67,7 +70,7 @@ public final class TerminalCommands {
               "(?:awsARGS (?:start-session|execute-command)|gcloudARGS ssh(?!.* --(?:command|\\h)))"),
           new Rule(
               Need.SESSION,
-              "(?:(?:vagrant|minikube|tsh|bosh|cf|fly)ARGS ssh(?: \\S+)?$|tmux|screen)"),
+              "(?:(?:vagrant|minikube|tailscale|tsh|bosh|cf|fly)ARGS ssh(?: \\S+)?$|tmux|screen)"),
           new Rule(Need.INPUT, CONTAINERS + "(?: (?!--\\h)\\S++)*? " + TTY),
           new Rule(
               Need.INPUT,
