@@ -28,10 +28,20 @@ public final class OwnCaller {
     try (ConfiguredAccounts accounts =
         new ConfiguredAccounts(new TreeMap<>(), secrets::find, outbound)) {
       String region = region();
+      checkCredentials(accounts);
       GetCallerIdentityResponse caller = accounts.sts(Optional.empty(), region).getCallerIdentity();
       return new AwsCaller(caller.account(), caller.arn(), region);
     } catch (SdkException e) {
       throw new RunbookException(RunbookError.TARGET_UNCONFIGURED, ConfiguredAccounts.reason(e));
+    }
+  }
+
+  private static void checkCredentials(ConfiguredAccounts accounts) {
+    try {
+      var _ = accounts.identity(Optional.empty()).resolveCredentials();
+    } catch (SdkException mayQuoteAToken) {
+      throw new RunbookException(
+          RunbookError.TARGET_UNCONFIGURED, Text.of("local.aws.no-credentials"));
     }
   }
 

@@ -55,7 +55,7 @@ final class Attendant {
         silence = Optional.empty();
         pages.forEach(progress::show);
         Optional<Stop> stop = next(pages.stream().map(RunPage::view).toList());
-        if (stop.isPresent()) {
+        if (stop.isPresent() && (!stop.get().waiting().isEmpty() || family.isClosed())) {
           return stop.get();
         }
       } catch (CliException e) {

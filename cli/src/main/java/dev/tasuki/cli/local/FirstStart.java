@@ -47,6 +47,10 @@ record FirstStart(
             .orElseThrow(
                 () ->
                     new CliException(ExitCode.NO, command.text("local.no-runbook", command.file)));
+    // This spares a start in vain. Defaults that depend on the target are left to the starter.
+    if (runbook.variants().size() == 1) {
+      var _ = ParameterValues.check(runbook.definition(), invocation.parameters()).valid();
+    }
     PinnedTarget target = new TargetChoice(command, team, settings).of(runbook);
     SavedRun run =
         new SavedRun(
@@ -68,10 +72,6 @@ record FirstStart(
                 command.reply.reason,
                 Optional.empty()));
     List<SavedRun> beside = state.beside(run);
-    // This spares a start in vain. Defaults that depend on the target are left to the starter.
-    if (runbook.variants().size() == 1) {
-      var _ = ParameterValues.check(runbook.definition(), run.start().parameters()).valid();
-    }
     folder.copyIn(file.copy());
     TasukiConfiguration local = services.launch(run, false);
     refuseErrors(

@@ -28,7 +28,7 @@ final class RunFamily {
   List<RunPage> pages() {
     RunPage root = page(ids.getFirst());
     if (root.view().steps().stream().anyMatch(step -> step.kind().equals("run"))) {
-      ids.addAll(listed());
+      listed().forEach(run -> ids.add(run.id()));
     }
     List<RunPage> pages = new ArrayList<>(List.of(root));
     for (int i = 0; i < pages.size() || i < ids.size(); i++) {
@@ -39,6 +39,15 @@ final class RunFamily {
       pages.get(i).view().steps().forEach(step -> startedBy(step).ifPresent(ids::add));
     }
     return pages;
+  }
+
+  /** A run shows its outcome before it has written the end of its journal and cleaned up. */
+  boolean isClosed() {
+    List<RunSummary> listed = listed();
+    listed.forEach(run -> ids.add(run.id()));
+    return ended.keySet().containsAll(ids)
+        && listed.size() >= ids.size()
+        && listed.stream().allMatch(run -> run.ended().isPresent());
   }
 
   private static Optional<String> startedBy(StepView step) {
@@ -57,12 +66,12 @@ final class RunFamily {
   }
 
   /** This Temporal has no other runs. */
-  private List<String> listed() {
-    List<String> listed = new ArrayList<>();
+  private List<RunSummary> listed() {
+    List<RunSummary> listed = new ArrayList<>();
     Optional<String> next = Optional.of("1");
     while (next.isPresent()) {
       Api.Reply<List<RunSummary>> reply = api.list("runs?page=" + next.get(), RunSummary.class);
-      reply.value().forEach(run -> listed.add(run.id()));
+      listed.addAll(reply.value());
       next = reply.headers().firstValue(RunSummary.NEXT_PAGE);
     }
     return listed.reversed();

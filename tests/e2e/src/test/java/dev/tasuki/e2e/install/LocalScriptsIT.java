@@ -101,8 +101,8 @@ final class LocalScriptsIT {
     assertThat(result.at("/run/state").asText()).isEqualTo("done");
     assertThat(result.at("/run/requester/name").asText()).startsWith("local:");
     assertThat(lines()).containsExactly("hello", "second");
-    assertThat(Path.of(result.path("folder").asText(), "data/journal/segments"))
-        .isNotEmptyDirectory();
+    assertThat(shell("cat restored/run-*/data/journal/segments/*/*"))
+        .containsSubsequence("\"kind\":\"decision\"", "\"person\":\"local:", "\"kind\":\"end\"");
   }
 
   @Test
