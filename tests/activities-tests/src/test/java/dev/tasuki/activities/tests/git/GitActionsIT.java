@@ -243,9 +243,18 @@ final class GitActionsIT {
   @OnEachServer
   void anotherRepositoryUnderTheSameNameVoidsIt(GitFixture on) {
     try (GitFixture other = HOSTS.on(on.team.kind())) {
-      other.approvedMerge();
+      // A revert would name a commit that the other has only if both were made in one second.
+      for (GitFixture each : List.of(other, on)) {
+        each.setReplicas(API, "3", "4").act();
+        each.open().act();
+      }
       List<GitStep<?, ?>> steps =
-          List.of(on.approvedMerge(), on.revert(), on.open(), on.closeRequest(), on.deleteBranch());
+          List.of(
+              on.merge(),
+              on.setReplicas(API, "3", "4"),
+              on.open(),
+              on.closeRequest(),
+              on.deleteBranch());
       steps.forEach(GitStep::approve);
       on.useProject(other.team.project());
 
