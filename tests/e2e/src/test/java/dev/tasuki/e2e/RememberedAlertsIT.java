@@ -19,27 +19,36 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(SharedSandbox.class)
 final class RememberedAlertsIT {
   private static final Duration SOON = Duration.ofMinutes(1);
-  private static final String NOTHING = "Nothing was started";
+  private static final String NO_NAME = "expected a name";
+  private static final String NO_LABEL = "has no label";
 
   @Test
   void peopleAreToldOnceOfAnAlertThatStartsNothing(Sandbox sandbox) {
-    SeenInSlack seen = new SeenInSlack(sandbox);
     for (int i = 0; i < 3; i++) {
       StarterApi.Answer answer =
           sandbox.sendAlert(
               SampleAlert.nodeNotReady(sandbox.clusterName(), "10.0.1.%d:9100".formatted(i)));
       assertThat(answer.body()).contains("\"notStarted\"", "node-replace", "TSK303");
     }
-    assertThat(Await.until(SOON, () -> seen.count(NOTHING) > 0)).isTrue();
-    assertThat(seen.count(NOTHING)).isEqualTo(1);
+    assertThat(Await.until(SOON, () -> notices(sandbox, NO_NAME) > 0)).isTrue();
+    assertThat(notices(sandbox, NO_NAME)).isEqualTo(1);
 
     for (String label : List.of("node", "node")) {
       String whole = SampleAlert.nodeNotReady(sandbox.clusterName(), "n1");
       String lacking = whole.replace("\"" + label + "\"", "\"other\"");
-      assertThat(sandbox.sendAlert(lacking).body()).contains("has no label");
+      assertThat(sandbox.sendAlert(lacking).body()).contains(NO_LABEL);
     }
-    assertThat(Await.until(SOON, () -> seen.count(NOTHING) >= 2)).isTrue();
-    assertThat(seen.count(NOTHING)).as("each missing label is told once").isEqualTo(2);
+    assertThat(Await.until(SOON, () -> notices(sandbox, NO_LABEL) > 0)).isTrue();
+    assertThat(notices(sandbox, NO_LABEL)).as("each missing label is told once").isEqualTo(1);
+    assertThat(notices(sandbox, NO_NAME)).isEqualTo(1);
+  }
+
+  /** Other tests of the shared sandbox also send alerts that start nothing, for other reasons. */
+  private static long notices(Sandbox sandbox, String reason) {
+    return sandbox.slack().fake().messages().stream()
+        .map(message -> message.blocks().toString())
+        .filter(blocks -> blocks.contains("Nothing was started") && blocks.contains(reason))
+        .count();
   }
 
   @Test
