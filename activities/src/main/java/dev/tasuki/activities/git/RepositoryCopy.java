@@ -75,7 +75,7 @@ public final class RepositoryCopy {
     return declared;
   }
 
-  Repository git() {
+  public Repository git() {
     return git;
   }
 

@@ -88,11 +88,16 @@ public record TreeDifference(String digest, List<Text> lines, boolean partial) {
 
   /** As much as an approval request has room for. */
   public List<Text> shown() {
-    return lines.size() <= SHOWN
+    return shown(SHOWN);
+  }
+
+  /** The first lines, and how many are left out. */
+  public List<Text> shown(int most) {
+    return lines.size() <= most
         ? lines
         : Stream.concat(
-                lines.stream().limit(SHOWN),
-                Stream.of(Text.of("git.diff-more", lines.size() - SHOWN)))
+                lines.stream().limit(most),
+                Stream.of(Text.of("git.diff-more", lines.size() - most)))
             .toList();
   }
 

@@ -3,6 +3,7 @@ package dev.tasuki.activities.git.pull;
 import dev.tasuki.activities.git.NewTree;
 import dev.tasuki.activities.git.RemoteRepository;
 import dev.tasuki.activities.git.RepositoryCopy;
+import dev.tasuki.activities.git.SourceTree;
 import dev.tasuki.activities.git.TreeDifference;
 import dev.tasuki.activities.git.TreeEdits;
 import dev.tasuki.catalogue.git.GitContracts;
@@ -19,14 +20,10 @@ import org.eclipse.jgit.revwalk.RevCommit;
  * taken from the server's API.
  *
  * @param head its last commit
- * @param difference absent unless it is open and can be merged cleanly
+ * @param change absent unless it is open and can be merged cleanly
  */
 record MergeState(
-    PullRequest request,
-    Standing standing,
-    String head,
-    Optional<TreeDifference> difference,
-    Text summary) {
+    PullRequest request, Standing standing, String head, Optional<Change> change, Text summary) {
   enum Standing {
     READY,
     WAITING,
@@ -35,6 +32,9 @@ record MergeState(
     NEEDLESS,
     STUCK
   }
+
+  /** The files of the base before and after the merge. */
+  record Change(TreeDifference difference, SourceTree base, SourceTree merged) {}
 
   /** Throws {@code TARGET_NOT_FOUND} if the branch has no pull request. */
   static MergeState of(RemoteRepository repository, GitContracts.Branches branches) {
@@ -65,7 +65,7 @@ record MergeState(
             request,
             Standing.WAITING,
             state.head(),
-            state.difference(),
+            state.change(),
             Text.of("git.waiting", request.url(), Text.join("; ", awaited)));
   }
 
@@ -138,7 +138,11 @@ record MergeState(
                 request,
                 Standing.READY,
                 hash,
-                Optional.of(difference),
+                Optional.of(
+                    new Change(
+                        difference,
+                        new SourceTree(copy.git(), base.getTree()),
+                        new SourceTree(copy.git(), made.tree()))),
                 Text.of("git.ready", request.url()));
       }
     };
