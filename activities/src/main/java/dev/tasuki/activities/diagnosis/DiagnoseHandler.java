@@ -45,7 +45,7 @@ public record DiagnoseHandler(
     Snapshot snapshot =
         new Gatherer(client, clock, MetricSources.configured(monitoring, attempt, client))
             .gather(input);
-    Tracer tracer = new Tracer(client, repositories, attempt.call().target(), clock);
+    Tracer tracer = new Tracer(clients, repositories, attempt.call(), clock);
     return judge(
         snapshot, teamRows.get(), attempt.readAttempt(), new FindingOrigins(tracer, deadline)::of);
   }

@@ -29,7 +29,7 @@ public record ReadSyncStatusHandler(KubernetesClients clients, GitRepositories r
   public ReadSyncStatus.Output read(ReadSyncStatus.Input input, Attempt attempt) {
     RemoteRepository repository = repositories.named(input.repository(), attempt.call().target());
     GitSource source =
-        new ControllerSearch(clients.reading(attempt.call()))
+        new ControllerSearch(clients, attempt.call())
             .sourcesOf(input.kind(), input.namespace(), input.name()).stream()
                 .filter(
                     one ->

@@ -45,7 +45,7 @@ public record RefreshSourceHandler(KubernetesClients clients)
 
   private ObjectPlace gitRepository(RefreshSource.Input input, Attempt attempt) {
     GitSource.Fetcher fetcher =
-        new ControllerSearch(clients.reading(attempt.call()))
+        new ControllerSearch(clients, attempt.call())
             .sourcesOf(input.kind(), input.namespace(), input.name()).stream()
                 .map(GitSource::fetcher)
                 .findFirst()

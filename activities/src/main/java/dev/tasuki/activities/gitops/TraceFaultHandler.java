@@ -21,8 +21,7 @@ public record TraceFaultHandler(
 
   @Override
   public TraceFault.Output read(TraceFault.Input input, Attempt attempt) {
-    Tracer tracer =
-        new Tracer(clients.reading(attempt.call()), repositories, attempt.call().target(), clock);
+    Tracer tracer = new Tracer(clients, repositories, attempt.call(), clock);
     try {
       return tracer.trace(input, true);
     } catch (SystemFailure e) {

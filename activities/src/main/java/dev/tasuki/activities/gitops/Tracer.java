@@ -5,6 +5,7 @@ import dev.tasuki.activities.git.GitRepositories;
 import dev.tasuki.activities.git.RemoteRepository;
 import dev.tasuki.activities.git.RepositoryCopy;
 import dev.tasuki.activities.git.ShortHash;
+import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.control.Control;
 import dev.tasuki.activities.kubernetes.control.Controller;
 import dev.tasuki.activities.kubernetes.control.ControllerSearch;
@@ -12,11 +13,11 @@ import dev.tasuki.activities.kubernetes.control.GitSource;
 import dev.tasuki.activities.kubernetes.control.NamedObject;
 import dev.tasuki.activities.outbound.OutsideText;
 import dev.tasuki.activities.outbound.SystemFailure;
+import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.catalogue.git.GitContracts;
 import dev.tasuki.catalogue.gitops.TraceFault;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Offer;
 import dev.tasuki.catalogue.kubernetes.fixes.FixLookup;
-import dev.tasuki.record.Target;
 import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -31,7 +32,7 @@ import org.eclipse.jgit.revwalk.RevCommit;
  * Follows a faulty field to the commit behind it, and chooses the way in which a fix would stay.
  */
 public record Tracer(
-    KubernetesClient client, GitRepositories repositories, Target target, InstantSource clock) {
+    KubernetesClients clients, GitRepositories repositories, ActionCall call, InstantSource clock) {
   private static final TraceFault.Deployer NOBODY =
       new TraceFault.Deployer("", "", "", false, false, -1, List.of());
   private static final int LISTED = 3;
@@ -56,10 +57,11 @@ public record Tracer(
   }
 
   private TraceFault.Output follow(TraceFault.Input input, boolean withGit, Text unread) {
+    KubernetesClient client = clients.reading(call);
     String[] kindAndName = input.object().split("/", 2);
     JsonNode object =
         NamedObject.read(client, "", kindAndName[0], input.namespace(), kindAndName[1]);
-    ControllerSearch controllers = new ControllerSearch(client, input.argoNamespace());
+    ControllerSearch controllers = new ControllerSearch(clients, call, input.argoNamespace());
     Control control = controllers.of(object, FaultyFields.pointer(input, object));
     Text notice = control.notice().orElse(Text.EMPTY);
     if (control.chain().isEmpty() || !control.chain().getFirst().deploys()) {
@@ -140,7 +142,7 @@ public record Tracer(
     for (GitSource source : control.sources()) {
       GitFinding finding =
           repositories
-              .at(source.url(), target)
+              .at(source.url(), call.target())
               .map(repository -> repository.work(copy -> inSource(fault, source, repository, copy)))
               .orElseGet(() -> GitFinding.nothing(Text.of("trace.undeclared")));
       if (finding.way() != GitFinding.Way.NOTHING || !finding.origin().isEmpty()) {

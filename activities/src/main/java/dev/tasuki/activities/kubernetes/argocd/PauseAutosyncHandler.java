@@ -38,7 +38,7 @@ public record PauseAutosyncHandler(KubernetesClients clients)
           ours);
     }
     Optional<Control> against =
-        new ControllerSearch(clients.reading(attempt.call()), input.namespace())
+        new ControllerSearch(clients, attempt.call(), input.namespace())
             .againstPause(Json.mapper().valueToTree(read.object()));
     if (against.isPresent()) {
       throw new RunbookException(RunbookError.TARGET_INVALID, against.get().whyNoPause());

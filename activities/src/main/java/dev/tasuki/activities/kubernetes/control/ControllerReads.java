@@ -7,6 +7,7 @@ import dev.tasuki.activities.kubernetes.read.ObjectReads;
 import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.api.model.APIResourceList;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -38,7 +39,19 @@ final class ControllerReads {
           "GitRepository", "source.toolkit.fluxcd.io/v1/gitrepositories",
           "ScaledObject", "keda.sh/v1alpha1/scaledobjects",
           "Canary", "flagger.app/v1beta1/canaries",
-          "HorizontalPodAutoscaler", "autoscaling/v2/horizontalpodautoscalers");
+          "HorizontalPodAutoscaler", "autoscaling/v2/horizontalpodautoscalers",
+          "ConfigMap", "/v1/configmaps");
+
+  /** The groups of the kinds whose version differs between the releases that are in use. */
+  private static final Map<String, String> GROUPS =
+      Map.of(
+          "HelmRepository", "source.toolkit.fluxcd.io",
+          "OCIRepository", "source.toolkit.fluxcd.io",
+          "HelmChart", "source.toolkit.fluxcd.io",
+          "ImagePolicy", "image.toolkit.fluxcd.io",
+          "ImageRepository", "image.toolkit.fluxcd.io",
+          "ImageUpdateAutomation", "image.toolkit.fluxcd.io",
+          "ImageUpdater", "argocd-image-updater.argoproj.io");
 
   private final KubernetesClient client;
   private final Set<String> unlisted = new TreeSet<>();
@@ -50,7 +63,7 @@ final class ControllerReads {
   /** A missing node if there is none, or it may not be read. */
   JsonNode get(String kind, String namespace, String name) {
     // Both come from labels and annotations, which anybody can write.
-    if (!KINDS.containsKey(kind)
+    if (!(KINDS.containsKey(kind) || GROUPS.containsKey(kind))
         || !namespace.matches(Patterns.DNS_LABEL)
         || !name.matches(Patterns.NAME)) {
       return MissingNode.getInstance();
@@ -83,16 +96,36 @@ final class ControllerReads {
    * @param fields a field selector; empty for all
    */
   List<JsonNode> list(String kind, String namespace, String fields) {
-    ObjectReads.Wanted wanted = new ObjectReads.Wanted(namespace, fields, "", MOST);
-    Optional<List<JsonNode>> listed =
-        whereAllowed(
-            () ->
-                new ObjectReads(client)
-                    .<JsonNode>list(definition(kind), wanted, item -> item.put("kind", kind)));
+    Optional<List<JsonNode>> listed = whereAllowed(() -> listed(kind, namespace, fields));
     if (listed.isEmpty() && isServed(kind)) {
       unlisted.add(kind);
     }
     return listed.orElse(List.of());
+  }
+
+  /** Those of all namespaces; absent if they may not be listed, or are too many. */
+  Optional<List<JsonNode>> all(String kind) {
+    if (!KINDS.containsKey(kind) && !GROUPS.containsKey(kind)) {
+      return Optional.empty();
+    }
+    try {
+      return whereAllowed(() -> listed(kind, "", ""))
+          .or(() -> isServed(kind) ? Optional.empty() : Optional.of(List.of()));
+    } catch (RunbookException e) {
+      if (e.error() != RunbookError.TARGET_INVALID) {
+        throw e;
+      }
+      LOG.warn("the cluster has too many objects of the kind {} to list them", kind);
+      return Optional.empty();
+    }
+  }
+
+  private List<JsonNode> listed(String kind, String namespace, String fields) {
+    return new ObjectReads(client)
+        .list(
+            definition(kind),
+            new ObjectReads.Wanted(namespace, fields, "", MOST),
+            item -> item.put("kind", kind));
   }
 
   /** The kinds that the cluster has, and whose list was refused since the last call. */
@@ -104,7 +137,13 @@ final class ControllerReads {
 
   /** A role without the right is refused whether or not the cluster has the kind. */
   private boolean isServed(String kind) {
+    if (GROUPS.containsKey(kind)) {
+      return discovered(kind).isPresent();
+    }
     ResourceDefinitionContext definition = definition(kind);
+    if (definition.getGroup().isEmpty()) {
+      return true;
+    }
     APIResourceList served =
         client.getApiResources(definition.getGroup() + "/" + definition.getVersion());
     return served != null
@@ -131,7 +170,23 @@ final class ControllerReads {
     }
   }
 
-  private static ResourceDefinitionContext definition(String kind) {
+  /** A group lists its versions with the preferred one first, and not each has every kind. */
+  private Optional<ResourceDefinitionContext> discovered(String kind) {
+    return Optional.ofNullable(client.getApiGroup(GROUPS.get(kind))).stream()
+        .flatMap(group -> group.getVersions().stream())
+        .flatMap(version -> ApiPaths.served(client, version.getGroupVersion(), kind).stream())
+        .findFirst();
+  }
+
+  private ResourceDefinitionContext definition(String kind) {
+    if (GROUPS.containsKey(kind)) {
+      return discovered(kind)
+          .orElseThrow(
+              () ->
+                  new RunbookException(
+                      RunbookError.TARGET_NOT_FOUND,
+                      Text.of("cluster.no-resource", kind, GROUPS.getOrDefault(kind, ""))));
+    }
     String[] parts = Objects.requireNonNull(KINDS.get(kind)).split("/", 3);
     return new ResourceDefinitionContext.Builder()
         .withGroup(parts[0])

@@ -3,7 +3,9 @@ package dev.tasuki.activities.kubernetes.control;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.view.ManagingTools;
+import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.kubernetes.ManagedBy;
 import dev.tasuki.values.json.Json;
@@ -33,8 +35,17 @@ public final class ControllerSearch {
     this(client, "argocd");
   }
 
-  /** For a cluster whose Applications are looked for in this namespace first. */
-  public ControllerSearch(KubernetesClient client, String argoNamespace) {
+  /** For the target of a call. */
+  public ControllerSearch(KubernetesClients clients, ActionCall call) {
+    this(clients, call, "argocd");
+  }
+
+  /** For a target whose Applications are looked for in this namespace first. */
+  public ControllerSearch(KubernetesClients clients, ActionCall call, String argoNamespace) {
+    this(clients.reading(call), argoNamespace);
+  }
+
+  private ControllerSearch(KubernetesClient client, String argoNamespace) {
     this.reads = new ControllerReads(client);
     this.argoNamespace = argoNamespace;
   }
@@ -51,8 +62,35 @@ public final class ControllerSearch {
    * @param field a JSON Pointer; empty for the whole object
    */
   public Control of(JsonNode object, String field) {
+    return from(object.path("kind").asText() + "/" + nameOf(object), nearest(object, field));
+  }
+
+  /** The chain that begins with this Application, Kustomization or HelmRelease itself. */
+  public Control ofDeployer(String kind, String namespace, String name) {
+    return from(kind + "/" + name, Optional.of(named(kind, namespace, name)));
+  }
+
+  /**
+   * An object of the cluster in which a controller runs, and never a Secret.
+   *
+   * @return a missing node if there is none, or it may not be read
+   */
+  public JsonNode beside(Controller deployer, String kind, String namespace, String name) {
+    return reads.get(kind, namespace, name);
+  }
+
+  /**
+   * All objects of a kind in the cluster in which a controller runs.
+   *
+   * @return absent if they may not be listed; an empty list if the cluster lacks the kind
+   */
+  public Optional<List<JsonNode>> allBeside(Controller deployer, String kind) {
+    return reads.all(kind);
+  }
+
+  private Control from(String object, Optional<Controller> first) {
     List<Controller> chain = new ArrayList<>();
-    Optional<Controller> next = nearest(object, field);
+    Optional<Controller> next = first;
     // Argo CD may manage itself.
     while (next.isPresent() && chain.size() < LONGEST_CHAIN && !isIn(chain, next.get())) {
       Controller controller = next.get();
@@ -60,7 +98,7 @@ public final class ControllerSearch {
       next = controller.isRead() ? nearest(controller.object(), "") : Optional.empty();
     }
     return new Control(
-        object.path("kind").asText() + "/" + nameOf(object),
+        object,
         chain,
         chain.stream()
             .filter(Controller::deploys)
@@ -89,10 +127,13 @@ public final class ControllerSearch {
 
   /** The sources of an Application, Kustomization or HelmRelease, as it is now. */
   public List<GitSource> sourcesOf(String kind, String namespace, String name) {
+    return GitSources.of(named(kind, namespace, name), reads);
+  }
+
+  private Controller named(String kind, String namespace, String name) {
     Controller.Tool tool =
         kind.equals(Controller.APPLICATION) ? Controller.Tool.ARGOCD : Controller.Tool.FLUX;
-    return GitSources.of(
-        new Controller(tool, kind, namespace, name, true, reads.get(kind, namespace, name)), reads);
+    return new Controller(tool, kind, namespace, name, true, reads.get(kind, namespace, name));
   }
 
   private static boolean isIn(List<Controller> chain, Controller controller) {

@@ -15,7 +15,8 @@ public record ControllersHandler(KubernetesClients clients)
   @Override
   public FindControllers.Output read(FindControllers.Input input, Attempt attempt) {
     KubernetesClient client = clients.reading(attempt.call());
-    ControllerSearch controllers = new ControllerSearch(client, input.argoNamespace());
+    ControllerSearch controllers =
+        new ControllerSearch(clients, attempt.call(), input.argoNamespace());
     Control control =
         controllers.of(
             NamedObject.read(

@@ -78,7 +78,7 @@ final class ControlNotices {
 
   private Notices notices(OneObject object, GenericKubernetesResource found) {
     List<Text> remarks = new ArrayList<>(advising.apply(found));
-    ControllerSearch search = new ControllerSearch(clients.reading(attempt.call()));
+    ControllerSearch search = new ControllerSearch(clients, attempt.call());
     List<Control> controls =
         changes.pointers().stream()
             .limit(MOST_FIELDS)

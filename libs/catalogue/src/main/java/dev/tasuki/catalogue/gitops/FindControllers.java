@@ -42,6 +42,23 @@ public final class FindControllers {
         .rbac("source.toolkit.fluxcd.io", "gitrepositories", "get");
   }
 
+  /** With the rights to read what those controllers render from, and what else writes to Git. */
+  public static <I extends Record, O> ContractBuilder<I, O> rendering(
+      ContractBuilder<I, O> action) {
+    return following(action)
+        .rbac("", "configmaps", "get")
+        .rbac("argocd-image-updater.argoproj.io", "imageupdaters", "get", "list")
+        .rbac("helm.toolkit.fluxcd.io", "helmreleases", "list")
+        .rbac("image.toolkit.fluxcd.io", "imagepolicies", "get", "list")
+        .rbac("image.toolkit.fluxcd.io", "imagerepositories", "get", "list")
+        .rbac("image.toolkit.fluxcd.io", "imageupdateautomations", "get", "list")
+        .rbac("kustomize.toolkit.fluxcd.io", "kustomizations", "list")
+        .rbac("source.toolkit.fluxcd.io", "gitrepositories", "list")
+        .rbac("source.toolkit.fluxcd.io", "helmcharts", "get")
+        .rbac("source.toolkit.fluxcd.io", "helmrepositories", "get")
+        .rbac("source.toolkit.fluxcd.io", "ocirepositories", "get");
+  }
+
   public record Input(
       @Describe(
               value = "Its group and version; empty for a kind of Kubernetes itself.",

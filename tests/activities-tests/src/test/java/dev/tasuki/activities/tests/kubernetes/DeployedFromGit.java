@@ -175,9 +175,9 @@ final class DeployedFromGit implements AutoCloseable {
         .serverSideApply();
     syncOthers();
     return new Tracer(
-            shop.client(),
+            (_, _) -> shop.client(),
             repositories,
-            RealAttempt.ungated().call().target(),
+            RealAttempt.ungated().call(),
             InstantSource.system())
         .trace(
             new TraceFault.Input(
@@ -188,7 +188,7 @@ final class DeployedFromGit implements AutoCloseable {
   private TraceFault.Output trace(
       String action, String field, long toRevision, String value, GitRepositories known) {
     return new Tracer(
-            shop.client(), known, RealAttempt.ungated().call().target(), InstantSource.system())
+            (_, _) -> shop.client(), known, RealAttempt.ungated().call(), InstantSource.system())
         .trace(
             new TraceFault.Input(
                 shop.namespace(),
