@@ -97,6 +97,7 @@ final class Bundles {
           "kubeconfig",
           "plugin-code",
           "pinned",
+          "render-programs",
           "script-pods",
           "script-output",
           "script-shell",

@@ -1,0 +1,23 @@
+package dev.tasuki.activities.gitops.render.program;
+
+import dev.tasuki.activities.gitops.render.NotRendered;
+import dev.tasuki.values.message.Text;
+
+/** The charts of Helm repositories and OCI registries. */
+@FunctionalInterface
+public interface Charts {
+  /** For a target that declares no address. */
+  Charts NONE =
+      (repositoryUrl, name, _) -> {
+        throw new NotRendered(Text.of("charts.undeclared", name, repositoryUrl));
+      };
+
+  /**
+   * The archive of a chart.
+   *
+   * @param repositoryUrl {@code https://…} or {@code oci://…} without the chart's name; one without
+   *     a scheme is a registry, as in Argo CD
+   * @param versionOrRange of a range, the highest version is taken; empty for the latest release
+   */
+  byte[] fetch(String repositoryUrl, String name, String versionOrRange) throws NotRendered;
+}

@@ -1,0 +1,16 @@
+package dev.tasuki.activities.gitops.render.program;
+
+import java.time.Duration;
+
+/** What one run of a program may use. */
+record Limits(Duration time, int memoryMebibytes, int outputMebibytes) {
+  static final Limits STANDARD = new Limits(Duration.ofSeconds(60), 512, 16);
+
+  long memoryBytes() {
+    return (long) memoryMebibytes << 20;
+  }
+
+  int outputBytes() {
+    return outputMebibytes << 20;
+  }
+}
