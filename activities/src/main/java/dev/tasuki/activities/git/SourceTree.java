@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.eclipse.jgit.diff.RawText;
 import org.eclipse.jgit.lib.AnyObjectId;
 import org.eclipse.jgit.lib.FileMode;
@@ -128,6 +129,34 @@ public final class SourceTree {
         : bytes(path, RepositoryCopy.LARGEST_FILE)
             .filter(bytes -> Utf8.isWellFormed(bytes) && !RawText.isBinary(bytes))
             .map(bytes -> new String(bytes, UTF_8));
+  }
+
+  /** The texts of the files whose path and text pass the tests. It walks the tree only once. */
+  public SortedMap<String, String> search(Predicate<String> paths, Predicate<String> texts) {
+    SortedMap<String, String> found = new TreeMap<>();
+    try (TreeWalk walk = new TreeWalk(git)) {
+      walk.setRecursive(true);
+      walk.addTree(root);
+      while (walk.next()) {
+        String path = walk.getPathString();
+        if (kindOf(walk.getRawMode(0)) == Kind.FILE && paths.test(path)) {
+          ObjectLoader file = walk.getObjectReader().open(walk.getObjectId(0));
+          if (file.getSize() <= RepositoryCopy.LARGEST_FILE
+              && texts.test(new String(file.getCachedBytes(RepositoryCopy.LARGEST_FILE), UTF_8))) {
+            text(path).ifPresent(text -> found.put(path, text));
+          }
+        }
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    found.keySet().removeAll(edits.keySet());
+    edits.forEach(
+        (path, edited) ->
+            edited
+                .filter(text -> paths.test(path) && texts.test(text))
+                .ifPresent(text -> found.put(path, text)));
+    return found;
   }
 
   private Entry entry(String path) {

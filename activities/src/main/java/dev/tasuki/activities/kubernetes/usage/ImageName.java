@@ -5,11 +5,11 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** A reference to an image. A part that it leaves out is empty. */
-record ImageName(String registry, String repository, String tag, String digest) {
+public record ImageName(String registry, String repository, String tag, String digest) {
   private static final Pattern PARTS =
       Pattern.compile("(?s)(?:([^/]*[.:][^/]*|localhost)/)?(?:library/)?([^:@]*):?([^@]*)@?(.*)");
 
-  static ImageName of(String reference) {
+  public static ImageName of(String reference) {
     MatchResult parts = PARTS.matcher(reference).results().findFirst().orElseThrow();
     return new ImageName(
         Objects.requireNonNullElse(parts.group(1), ""),
@@ -45,6 +45,15 @@ record ImageName(String registry, String repository, String tag, String digest) 
   boolean mayMean(ImageName other) {
     return lastName().equals(other.lastName())
         && (tag.isEmpty() || other.tag.isEmpty() || tag.equals(other.tag));
+  }
+
+  /** Whether both name one repository, with or without the address of Docker Hub. */
+  public boolean isInRepositoryOf(ImageName other) {
+    return repository.equals(other.repository) && host().equals(other.host());
+  }
+
+  private String host() {
+    return registry.isEmpty() || registry.equals("index.docker.io") ? "docker.io" : registry;
   }
 
   private boolean hasRepositoryOf(ImageName other) {

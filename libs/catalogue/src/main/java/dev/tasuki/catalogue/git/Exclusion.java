@@ -21,7 +21,7 @@ public record Exclusion(
         String object,
     @Describe(
             value =
-                "For Image Updater, the image's alias; in an ImageUpdater, `NAME-PATTERN/ALIAS`. Otherwise empty.",
+                "For Image Updater, the image's alias; in an ImageUpdater, it follows the position in `applicationRefs`, as in `0/api`.",
             example = "api")
         @Bounds(max = "400")
         String alias,
@@ -41,9 +41,7 @@ public record Exclusion(
     @JsonProperty("flux")
     FLUX,
     @JsonProperty("renovate")
-    RENOVATE,
-    @JsonProperty("dependabot")
-    DEPENDABOT
+    RENOVATE
   }
 
   public Exclusion {

@@ -102,6 +102,7 @@ final class Bundles {
           "script-output",
           "script-shell",
           "ssh",
+          "updaters",
           "temporal",
           "effects",
           "executions",
