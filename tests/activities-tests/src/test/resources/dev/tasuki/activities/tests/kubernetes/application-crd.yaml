@@ -62,12 +62,16 @@ spec:
                         path: { type: string }
                         chart: { type: string }
                         targetRevision: { type: string }
-                        helm: { type: object, properties: { valueFiles: { type: array, items: { type: string } } } }
+                        ref: { type: string }
+                        helm: &open { type: object, x-kubernetes-preserve-unknown-fields: true }
+                        kustomize: *open
+                        directory: *open
                     sources: &sources { type: array, items: *source }
             spec:
               type: object
               properties:
                 project: { type: string }
+                destination: *open
                 ignoreDifferences: { type: array, items: { type: object, x-kubernetes-preserve-unknown-fields: true } }
                 source: *source
                 sources: *sources
