@@ -97,6 +97,7 @@ final class Bundles {
           "kubeconfig",
           "plugin-code",
           "pinned",
+          "render",
           "render-programs",
           "script-pods",
           "script-output",

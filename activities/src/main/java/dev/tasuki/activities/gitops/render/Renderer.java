@@ -1,0 +1,58 @@
+package dev.tasuki.activities.gitops.render;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.activities.gitops.render.argocd.ApplicationRendering;
+import dev.tasuki.activities.gitops.render.files.Refusal;
+import dev.tasuki.activities.gitops.render.files.RenderCache;
+import dev.tasuki.activities.gitops.render.files.Rendering;
+import dev.tasuki.activities.gitops.render.files.Runner;
+import dev.tasuki.activities.gitops.render.files.Sources;
+import dev.tasuki.activities.gitops.render.program.Charts;
+import dev.tasuki.activities.gitops.render.program.RenderPrograms;
+import java.util.List;
+
+/** Works out how a controller renders its objects. It is thread-safe, and a worker has one. */
+public final class Renderer {
+  private final RenderPrograms programs;
+  private final RenderCache cache = new RenderCache();
+
+  public Renderer(RenderPrograms programs) {
+    this.programs = programs;
+  }
+
+  /**
+   * What the rendering of an object is made from.
+   *
+   * @param deployer an Application, ApplicationSet, Kustomization or HelmRelease, live or rendered
+   *     by its parent
+   * @throws NotRendered if it is of a form that is not supported, or names a file that is missing
+   */
+  public Recipe recipe(
+      JsonNode deployer, Repositories repositories, ClusterFacts cluster, Charts charts)
+      throws NotRendered {
+    Sources sources = new Sources(repositories);
+    String kind = deployer.path("kind").asText();
+    Rendering rendering =
+        switch (kind) {
+          case "Application" -> ApplicationRendering.of(deployer, sources, cluster);
+          default -> throw Refusal.of("render.unknown-kind", kind);
+        };
+    List<Input> inputs = sources.inputs();
+    return new Recipe() {
+      @Override
+      public List<Input> inputs() {
+        return inputs;
+      }
+
+      @Override
+      public List<JsonNode> render() throws NotRendered {
+        return rendering.objects(new Runner(programs, charts, cache));
+      }
+
+      @Override
+      public List<JsonNode> renderAgain() throws NotRendered {
+        return rendering.objects(new Runner(programs, charts, new RenderCache()));
+      }
+    };
+  }
+}

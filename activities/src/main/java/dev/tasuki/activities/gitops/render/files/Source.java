@@ -1,0 +1,118 @@
+package dev.tasuki.activities.gitops.render.files;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.tasuki.activities.git.SourceTree;
+import dev.tasuki.activities.git.SourceTree.Kind;
+import dev.tasuki.activities.gitops.render.NotRendered;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/** One state of a repository. Whatever is asked of it is noted as an input of the rendering. */
+public final class Source {
+  public static final int LARGEST_FILE = 16 << 20;
+  private static final int MOST_LINKS = 40;
+
+  private final SourceTree tree;
+  private final Consumer<String> inputs;
+  private final Filter filter;
+
+  /** Which files a controller leaves out of its copy of a repository. */
+  @FunctionalInterface
+  public interface Filter {
+    Filter NONE = (_, _) -> false;
+
+    boolean hides(String path, Kind kind) throws NotRendered;
+  }
+
+  Source(SourceTree tree, Consumer<String> inputs, Filter filter) {
+    this.tree = tree;
+    this.inputs = inputs;
+    this.filter = filter;
+  }
+
+  public Source without(Filter hidden) {
+    return new Source(tree, inputs, hidden);
+  }
+
+  /** The path without links. Only the links on the way become inputs. */
+  public String real(String path) throws NotRendered {
+    Deque<String> ahead = new ArrayDeque<>(TreePaths.segments(path));
+    String reached = "";
+    int links = 0;
+    while (!ahead.isEmpty()) {
+      String next = TreePaths.join(reached, ahead.removeFirst());
+      Kind kind = seen(next);
+      if (kind == Kind.SUBMODULE) {
+        throw Refusal.of("render.submodule", next);
+      }
+      if (kind != Kind.LINK) {
+        reached = next;
+        continue;
+      }
+      inputs.accept(next);
+      String target = new String(content(next), UTF_8);
+      if (++links > MOST_LINKS || target.startsWith("/")) {
+        throw Refusal.of("render.outside", next);
+      }
+      TreePaths.segments(target).reversed().forEach(ahead::addFirst);
+    }
+    return reached;
+  }
+
+  /** What a path leads to. A folder does not become an input, but the files read in it do. */
+  public Kind kind(String path) throws NotRendered {
+    String real = real(path);
+    Kind kind = seen(real);
+    if (kind != Kind.FOLDER) {
+      inputs.accept(real);
+    }
+    return kind;
+  }
+
+  /** The files, links and submodules at or below a path that has no links. */
+  public SortedMap<String, Kind> files(String real) throws NotRendered {
+    inputs.accept(real);
+    SortedMap<String, Kind> files = new TreeMap<>();
+    for (Map.Entry<String, Kind> file : tree.files(real).entrySet()) {
+      if (!filter.hides(file.getKey(), file.getValue())) {
+        files.put(file.getKey(), file.getValue());
+      }
+    }
+    return files;
+  }
+
+  public byte[] bytes(String path) throws NotRendered {
+    if (kind(path) != Kind.FILE) {
+      throw Refusal.of("render.missing", path);
+    }
+    return content(real(path));
+  }
+
+  /** The first document of a YAML or JSON file; a missing node if there is no such file. */
+  public JsonNode document(String path) throws NotRendered {
+    return kind(path) == Kind.FILE
+        ? KubernetesYaml.document(KubernetesYaml.decoded(bytes(path)), path)
+        : MissingNode.getInstance();
+  }
+
+  String fingerprint(String real) {
+    return tree.fingerprint(real);
+  }
+
+  /** Notes no input, so any thread may call it. */
+  byte[] content(String real) throws NotRendered {
+    return tree.bytes(real, LARGEST_FILE).orElseThrow(() -> Refusal.of("render.too-large", real));
+  }
+
+  private Kind seen(String real) throws NotRendered {
+    Kind kind = tree.kind(real);
+    return filter.hides(real, kind) ? Kind.MISSING : kind;
+  }
+}

@@ -1,0 +1,29 @@
+package dev.tasuki.activities.gitops.render.files;
+
+import dev.tasuki.activities.gitops.render.Input;
+import dev.tasuki.activities.gitops.render.NotRendered;
+import dev.tasuki.activities.gitops.render.Repositories;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** The repositories of one rendering, and what it has read of them. */
+public final class Sources {
+  private final Repositories repositories;
+  private final Set<Input> inputs = new LinkedHashSet<>();
+
+  public Sources(Repositories repositories) {
+    this.repositories = repositories;
+  }
+
+  public Source at(String url, String revision) throws NotRendered {
+    return new Source(
+        repositories.at(url, revision),
+        path -> inputs.add(new Input(url, revision, path)),
+        Source.Filter.NONE);
+  }
+
+  public List<Input> inputs() {
+    return List.copyOf(inputs);
+  }
+}

@@ -1,0 +1,37 @@
+package dev.tasuki.activities.gitops.render.helm;
+
+import dev.tasuki.activities.gitops.render.NotRendered;
+import dev.tasuki.activities.gitops.render.files.Refusal;
+import dev.tasuki.activities.gitops.render.files.Runner;
+import dev.tasuki.activities.gitops.render.files.TreePaths;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/** A chart of a Helm repository or an OCI registry. The version may be a range. */
+public record RemoteChart(String repository, String name, String version) {
+  /** The chart whose name is the last segment of an address. */
+  public static RemoteChart at(String url, String version) {
+    return new RemoteChart(TreePaths.parent(url), TreePaths.name(url), version);
+  }
+
+  byte[] archive(Runner runner) throws NotRendered {
+    return runner.charts().fetch(repository, name, version);
+  }
+
+  /** One file of the chart, which is read when the chart is rendered. */
+  public HelmTemplate.Content file(String named, boolean optional) throws NotRendered {
+    String path = TreePaths.join("", named);
+    return runner -> {
+      Optional<byte[]> content = Optional.ofNullable(files(runner).get(path));
+      if (content.isEmpty() && !optional) {
+        throw Refusal.of("render.missing", name + "/" + path);
+      }
+      return content;
+    };
+  }
+
+  /** The files of the chart, by their paths within it. */
+  public SortedMap<String, byte[]> files(Runner runner) throws NotRendered {
+    return ChartArchive.files(archive(runner), name);
+  }
+}
