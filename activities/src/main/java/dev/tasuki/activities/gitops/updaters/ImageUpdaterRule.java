@@ -1,16 +1,13 @@
 package dev.tasuki.activities.gitops.updaters;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.activities.kubernetes.usage.ImageName;
 import dev.tasuki.activities.outbound.OutsideText;
 import dev.tasuki.catalogue.git.Exclusion;
-import dev.tasuki.diagnosis.snapshot.ApiFields;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Argo CD Image Updater, as the annotations of an Application or an ImageUpdater configure it. */
 final class ImageUpdaterRule {
@@ -27,44 +24,33 @@ final class ImageUpdaterRule {
     this.search = search;
     this.application = application;
     release = search.release();
-    wroteIt = release.isBy(AUTHOR) || release.mentions(SUBJECT);
+    wroteIt = wrote(release);
   }
 
+  /** A parent counts too, since it may pass the tag on to its child. */
   static void check(UpdaterSearch search) {
-    search.release().deployers().stream()
-        .filter(deployer -> deployer.path("kind").asText().equals("Application"))
-        .findFirst()
-        .ifPresent(application -> new ImageUpdaterRule(search, application).check());
-  }
-
-  static Text inApplication(JsonNode application, String image) {
-    JsonNode annotations = application.at("/metadata/annotations");
-    boolean writes =
-        TrackedImage.ofAnnotations(annotations).stream().anyMatch(one -> one.is(image))
-            || application.at("/metadata/managedFields").findValuesAsText("manager").stream()
-                .anyMatch(manager -> manager.contains("image-updater"));
-    String method = annotations.path(TrackedImage.GROUP + "/write-back-method").asText();
-    if (!writes || method.strip().startsWith("git") || !overrides(application, image)) {
-      return Text.EMPTY;
+    BadRelease release = search.release();
+    boolean tracked = false;
+    for (JsonNode deployer : release.deployers()) {
+      if (deployer.path("kind").asText().equals("Application")) {
+        tracked |= new ImageUpdaterRule(search, deployer).checkApplication();
+      }
     }
-    return Text.of("updaters.in-application", OutsideText.line(image, 300), nameOf(application));
+    if (!tracked && wrote(release)) {
+      search.warn(
+          PROGRAM,
+          release.tags(),
+          Text.of("updaters.not-found"),
+          Text.of("updaters.ignore-by-hand"));
+    }
   }
 
-  private static boolean overrides(JsonNode application, String image) {
-    ImageName name = ImageName.of(image);
-    String version = name.digest().isEmpty() ? name.tag() : name.digest();
-    JsonNode spec = application.path("spec");
-    Stream<String> images =
-        spec.findValues("kustomize").stream()
-            .flatMap(kustomize -> ApiFields.texts(kustomize.path("images")).stream())
-            .filter(entry -> entry.contains(name.repository()));
-    return Stream.concat(images, spec.findValuesAsText("value").stream())
-        .anyMatch(
-            value ->
-                version.isEmpty() ? value.contains(name.repository()) : value.endsWith(version));
+  private static boolean wrote(BadRelease release) {
+    return release.isBy(AUTHOR) || release.mentions(SUBJECT);
   }
 
-  private void check() {
+  /** Returns whether Image Updater follows the image for this Application. */
+  private boolean checkApplication() {
     Optional<List<JsonNode>> live = search.inCluster("ImageUpdater");
     List<JsonNode> updaters = live.orElse(List.of());
     boolean tracked = checkResources(updaters, true);
@@ -76,13 +62,7 @@ final class ImageUpdaterRule {
       tracked =
           checkResources(search.inGit("ImageUpdater").stream().map(Manifest::data).toList(), false);
     }
-    if (!tracked && wroteIt) {
-      search.warn(
-          PROGRAM,
-          release.tags(),
-          Text.of("updaters.not-found"),
-          Text.of("updaters.ignore-by-hand"));
-    }
+    return tracked;
   }
 
   private boolean checkAnnotations() {
@@ -205,7 +185,7 @@ final class ImageUpdaterRule {
         Optional.of(object));
   }
 
-  private static String nameOf(JsonNode object) {
+  static String nameOf(JsonNode object) {
     return OutsideText.line(object.at("/metadata/name").asText(), 253);
   }
 }

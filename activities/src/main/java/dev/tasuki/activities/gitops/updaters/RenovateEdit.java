@@ -81,9 +81,9 @@ final class RenovateEdit {
     return ownRule(config, name).isPresent()
         || (Stream.of(ALLOWED, "versionCompatibility", "extractVersion")
                 .flatMap(key -> data.findParents(key).stream())
-                .noneMatch(rule -> RenovateConfig.mayApply(rule, name))
+                .noneMatch(rule -> RenovateMatchers.mayApply(rule, name))
             && data.findParents("extends").stream()
-                .flatMap(parent -> RenovateConfig.texts(parent, "extends").stream())
+                .flatMap(parent -> RenovateMatchers.texts(parent, "extends").stream())
                 .allMatch(BUILT_IN_PRESET.asMatchPredicate())
             && !LIMITED_BY_PRESET.matcher(name).find());
   }
@@ -103,7 +103,7 @@ final class RenovateEdit {
     List<JsonNode> rules = config.data().path(RULES).valueStream().toList();
     List<JsonNode> limits =
         config.data().findParents(ALLOWED).stream()
-            .filter(rule -> RenovateConfig.mayApply(rule, name))
+            .filter(rule -> RenovateMatchers.mayApply(rule, name))
             .toList();
     if (limits.isEmpty() || !rules.containsAll(limits)) {
       return Optional.empty();

@@ -90,7 +90,12 @@ public final class Updaters {
    * @param image with the tag that runs, if that is known
    */
   public static Text inApplication(JsonNode application, String image) {
-    return ImageUpdaterRule.inApplication(application, image);
+    return DirectUpdate.isIn(application, image)
+        ? Text.of(
+            "updaters.in-application",
+            OutsideText.line(image, 300),
+            ImageUpdaterRule.nameOf(application))
+        : Text.EMPTY;
   }
 
   static RunbookException noLongerApplies(Exclusion exclusion) {

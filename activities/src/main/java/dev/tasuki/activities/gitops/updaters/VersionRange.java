@@ -72,7 +72,8 @@ record VersionRange(String text) {
     int exactly = version.compareTo(bound);
     int roughly = written == 3 ? exactly : version.compareNumbers(bound, written);
     return switch (operator) {
-      case "!=" -> roughly != 0;
+      case "!=" ->
+          roughly != 0 || (written == 2 && !version.prerelease().equals(bound.prerelease()));
       case ">" -> written == 0 ? exactly > 0 : roughly > 0;
       case "<" -> exactly < 0;
       case ">=", "=>" -> exactly >= 0;

@@ -145,6 +145,18 @@ class ImageUpdaterTest {
   }
 
   @Test
+  void aParentThatPassesTheTagOnIsEdited() {
+    Incident incident =
+        new Incident()
+            .by(BOT)
+            .file(FILE, application(BOTH))
+            .deployer(application().replace("name: shop", "name: child"))
+            .deployer(application(BOTH));
+
+    assertThat(incident.edited(FILE)).contains("api.ignore-tags: 1.5.0");
+  }
+
+  @Test
   void aDowngradeDoesNotComeBack() {
     annotated(BOTH).versions("1.4.1", "1.3.0").isLeftAlone();
   }

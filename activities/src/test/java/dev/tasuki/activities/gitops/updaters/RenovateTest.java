@@ -116,6 +116,7 @@ class RenovateTest {
         "{kustomize: {enabled: false}}",
         "{ignorePaths: ['apps/**']}",
         "{includePaths: ['platform/**']}",
+        "{packageRules: [{matchManagers: ['kustomize'], enabled: false}]}",
         "{ignoreDeps: ['ghcr.io/acme/api']}",
         "{packageRules: [{matchPackageNames: ['/acme/'], enabled: false}]}",
         "{packageRules: [{matchDepNames: ['ghcr.io/acme/api'], allowedVersions: '<1.5.0'}]}"
