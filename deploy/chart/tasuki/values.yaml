@@ -83,7 +83,7 @@ workers:                        # a Deployment each; one of them has to serve th
 
 thisCluster:                    # who reads and who changes the cluster that the release runs in
   createRoles: true             # false: somebody else makes and binds the two ClusterRoles (see README.md)
-  roles: ""                     # what "tasuki permissions RUNBOOK… --format rbac" wrote; left out: only for node-replace, without Karpenter
+  roles: ""                     # what "tasuki permissions RUNBOOK… --format rbac" wrote, or "--format argocd" in a management cluster; left out: only for node-replace, without Karpenter
 
 monitoring:                     # for the Prometheus Operator; allow your Prometheus under networkPolicy.managementFrom
   podMonitor: false             # scrapes every starter and worker

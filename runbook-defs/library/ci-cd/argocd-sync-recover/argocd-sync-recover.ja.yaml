@@ -15,6 +15,7 @@ parameters.steady: 1m 未満なら、障害の解消を待つ時間は 15 分で
 limits.maxPruned: 1 回の同期で削除するオブジェクト数の上限
 well.message: ${params.application} は同期済みか、同期の開始から ${params.patience} 未満です。
 byHand.message: '${params.application} は再同期しても解決しません。Argo CD のメッセージ: ${listed(vars.app.errors + [vars.app.says], "なし")}。リポジトリとクラスターの認証情報、マニフェストを確認してください。変更不可のフィールドはオブジェクトの再作成が必要です。'
+repoElsewhere.message: repo server が応答しないため、Argo CD は ${params.application} を比較できません。repo server を再起動するには、管理クラスター ${vars.app.management} でこのランブックを開始してください。
 findingRepo.fix: argocd-repo-server を再起動
 findingRepo.cause: Argo CD が ${params.application} を比較できません（${vars.app.errors[0]}）。
 findingRepo.advice: 実行すると argocd-repo-server を再起動します。メモリ不足でないか、Git が応答するかを確認してください。

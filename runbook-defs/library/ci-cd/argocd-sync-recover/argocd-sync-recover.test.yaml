@@ -45,6 +45,15 @@ cases:
       healthy: { error: denied }
     responders: [{ at: repo, by: hanako, approve: true }, { at: healthy, by: taro, choose: abort, reason: no help }]
     expect: { outcome: aborted, ran: [repo], undone: [] }
+  - name: the repo server of a management cluster is not looked for in the target
+    answers: { app: { cluster: management, status: { conditions: [{ type: ComparisonError, message: "rpc error: code = Unavailable" }] } } }
+    expect: { outcome: handed-over, ran: [], message: on the management cluster management }
+  - name: a sync by a management cluster is verified in the target
+    answers:
+      healthy: { cluster: management, spec: { destination: { name: prod-a, namespace: shop } },
+                 status: { sync: { status: Synced }, health: { status: Healthy } } }
+    responders: [{ at: mend, by: hanako, approve: true }]
+    expect: { outcome: done, verified: true }
   - name: credentials are handed over
     answers: { app: { status: { conditions: [{ type: ComparisonError, message: authentication required }] } } }
     expect: { outcome: handed-over, ran: [], message: authentication required }

@@ -54,6 +54,13 @@ decide:
       message: >-
         Another sync of ${params.application} would not help. Argo CD says: ${listed(vars.app.errors + [vars.app.says], "nothing")}.
         Check the credentials of repository and cluster, and the manifests. An immutable field needs a new object.
+  - id: repoElsewhere                     # that repo server also serves other clusters
+    when: vars.repoDown && vars.app.management != ""
+    finish:
+      outcome: handed-over
+      message: >-
+        Argo CD cannot compare ${params.application}, because its repo server does not respond. To restart that, start
+        this runbook on the management cluster ${vars.app.management}.
   - id: findingRepo
     when: run.mode == "diagnose" && vars.repoDown
     finish:
@@ -145,7 +152,7 @@ verify:
       health: result.?status.?health.?status.orValue("Unknown")
       namespace: string(result.?spec.?destination.?namespace.orValue(""))
       here: >-
-        result.?spec.?destination.?server.orValue("").startsWith("https://kubernetes.default.svc")
+        result.?cluster.hasValue() || result.?spec.?destination.?server.orValue("").startsWith("https://kubernetes.default.svc")
         || result.?spec.?destination.?name.orValue("") == "in-cluster"
     until: result.sync != "Unknown" && (vars.repoDown || result.health in ["Healthy", "Suspended"])
     status: sync status ${result.sync}, health ${result.health}

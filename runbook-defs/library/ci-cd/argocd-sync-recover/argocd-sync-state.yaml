@@ -8,6 +8,7 @@ steps:
     action: kubernetes.get
     with: { kind: Application, apiVersion: argoproj.io/v1alpha1, name: "${params.application}", namespace: "${params.namespace}" }
     keep:
+      management: string(result.?cluster.orValue(""))   # empty if the target itself holds the Application
       sync: string(result.?status.?sync.?status.orValue("Unknown"))
       revision: string(result.?status.?sync.?revision.orValue(""))
       revisions: result.?status.?sync.?revisions.orValue([]).map(r, string(r))

@@ -6,6 +6,7 @@ import dev.tasuki.attempt.Look;
 import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.record.Mode;
 import dev.tasuki.values.message.Text;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -131,6 +132,26 @@ public final class Prepared<O> {
   /** The same, whose facts are others once a request of this step may have made the change. */
   public Prepared<O> afterLoss(Map<String, ?> others) {
     return new Prepared<>(facts, others, looking, sending);
+  }
+
+  /** The same with further facts, and with one more effect after the first. */
+  public Prepared<O> with(Map<String, ?> further, Text effect) {
+    return new Prepared<>(
+        joined(facts, further),
+        joined(factsAfterLoss, further),
+        fidelity -> {
+          Look look = looking.apply(fidelity);
+          List<Text> effects = new ArrayList<>(look.effectTexts());
+          effects.add(Math.min(1, effects.size()), effect);
+          return Look.of(joined(look.facts(), further), effects, look.fidelity());
+        },
+        sending);
+  }
+
+  private static SortedMap<String, Object> joined(Map<String, ?> some, Map<String, ?> others) {
+    SortedMap<String, Object> all = new TreeMap<>(some);
+    all.putAll(others);
+    return all;
   }
 
   private Prepared<O> lookedAtBy(Function<Fidelity, Look> other) {

@@ -6,6 +6,7 @@ import dev.tasuki.activities.dispatch.EngineActivity;
 import dev.tasuki.activities.kubernetes.access.ClusterCheckup;
 import dev.tasuki.activities.kubernetes.access.ConfiguredClusters;
 import dev.tasuki.catalogue.Catalogue;
+import dev.tasuki.catalogue.permission.ClusterRoles;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.runner.Runner;
 import dev.tasuki.configuration.targets.Account;
@@ -63,7 +64,8 @@ record LackingRights(
 
     List<Runner> runners = RunnerCalls.runnersOf(request.runbook(), configuration.runners());
     return new RightsRequest.Lacking(
-        Stream.concat(
+        Stream.of(
+                inManagement(target, request.roles().ofManagement()),
                 Stream.ofNullable(configuration.clusters().get(target.name()))
                     .filter(_ -> target.kind().equals("cluster"))
                     .flatMap(
@@ -73,7 +75,23 @@ record LackingRights(
                                 .stream()),
                 Stream.ofNullable(configuration.accounts().get(target.account()))
                     .flatMap(account -> inAccount(account, request.runbook())))
+            .flatMap(lines -> lines)
             .toList());
+  }
+
+  private Stream<String> inManagement(Target target, ClusterRoles roles) {
+    return clusters
+        .argoCd(target.name())
+        .management()
+        .filter(_ -> !roles.read().isEmpty())
+        .map(configuration.clusters()::get)
+        .stream()
+        .flatMap(
+            management ->
+                ClusterCheckup.brief(management, clusters, configuration.language())
+                    .lacking(roles, List.of())
+                    .stream()
+                    .map(line -> "clusters." + management.name() + ": " + line));
   }
 
   private Stream<String> inAccount(Account account, PinnedRunbook runbook) {

@@ -5,6 +5,7 @@ import dev.tasuki.activities.git.GitRepositories;
 import dev.tasuki.activities.gitops.FindingOrigins;
 import dev.tasuki.activities.gitops.Tracer;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
+import dev.tasuki.activities.kubernetes.control.ApplicationSearch;
 import dev.tasuki.activities.systems.monitoring.MonitoringApis;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHandler;
@@ -43,7 +44,11 @@ public record DiagnoseHandler(
     long deadline = System.nanoTime() + WITH_GIT.toNanos();
     KubernetesClient client = clients.reading(attempt.call());
     Snapshot snapshot =
-        new Gatherer(client, clock, MetricSources.configured(monitoring, attempt, client))
+        new Gatherer(
+                client,
+                new ApplicationSearch(clients, attempt.call().target().name()),
+                clock,
+                MetricSources.configured(monitoring, attempt, client))
             .gather(input);
     Tracer tracer = new Tracer(clients, repositories, attempt.call(), clock);
     return judge(

@@ -4,6 +4,7 @@ import com.google.common.base.Throwables;
 import dev.tasuki.activities.diagnosis.metrics.MetricSource;
 import dev.tasuki.activities.diagnosis.metrics.MetricSources;
 import dev.tasuki.activities.diagnosis.metrics.ReadFailures;
+import dev.tasuki.activities.kubernetes.control.ApplicationSearch;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Unread;
 import dev.tasuki.diagnosis.Reads;
@@ -55,6 +56,7 @@ public final class Gatherer {
   private static final Duration RETRY = Duration.ofSeconds(15);
 
   private final KubernetesClient client;
+  private final ApplicationSearch applications;
   private final InstantSource clock;
   private final MetricSource metrics;
   private final AtomicInteger answered = new AtomicInteger();
@@ -65,6 +67,16 @@ public final class Gatherer {
   }
 
   public Gatherer(KubernetesClient client, InstantSource clock, MetricSource metrics) {
+    this(client, new ApplicationSearch(client), clock, metrics);
+  }
+
+  /** Creates a gatherer for a cluster whose Argo CD may run in another one. */
+  public Gatherer(
+      KubernetesClient client,
+      ApplicationSearch applications,
+      InstantSource clock,
+      MetricSource metrics) {
+    this.applications = applications;
     this.metrics = metrics;
     this.client = client;
     this.clock = clock;
@@ -92,7 +104,7 @@ public final class Gatherer {
   }
 
   private Snapshot gather(Diagnose.Input input, LongSupplier forRound, LongSupplier forRetry) {
-    SnapshotReads reader = new SnapshotReads(client, new Redaction(), metrics, clock);
+    SnapshotReads reader = new SnapshotReads(client, applications, new Redaction(), metrics, clock);
     Snapshot empty =
         new Snapshot(clock.instant(), input, List.of(), Map.of(), List.of(), List.of());
     Snapshot snapshot = followUp(empty, reader, forRound);

@@ -5,6 +5,7 @@ import dev.tasuki.activities.diagnosis.metrics.AlertRule;
 import dev.tasuki.activities.diagnosis.metrics.MetricSources;
 import dev.tasuki.activities.diagnosis.metrics.PrometheusApi;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
+import dev.tasuki.activities.kubernetes.control.ApplicationSearch;
 import dev.tasuki.activities.outbound.OutsideText;
 import dev.tasuki.activities.outbound.SystemFailure;
 import dev.tasuki.activities.systems.monitoring.MonitoringApis;
@@ -64,7 +65,11 @@ public record MeasureRecoveryHandler(
 
   private Snapshot gather(MeasureRecovery.Input input, Attempt attempt) {
     KubernetesClient client = clients.reading(attempt.call());
-    return new Gatherer(client, clock, MetricSources.configured(monitoring, attempt, client))
+    return new Gatherer(
+            client,
+            new ApplicationSearch(clients, attempt.call().target().name()),
+            clock,
+            MetricSources.configured(monitoring, attempt, client))
         .gather(new Diagnose.Input(input.namespace(), input.of(), RECENT));
   }
 

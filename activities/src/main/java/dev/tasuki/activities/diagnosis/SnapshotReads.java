@@ -2,6 +2,7 @@ package dev.tasuki.activities.diagnosis;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.activities.diagnosis.metrics.MetricSource;
+import dev.tasuki.activities.kubernetes.control.ApplicationSearch;
 import dev.tasuki.activities.kubernetes.read.LogReads;
 import dev.tasuki.activities.kubernetes.read.ObjectReads;
 import dev.tasuki.diagnosis.errors.ErrorTable;
@@ -30,7 +31,11 @@ import java.util.stream.Stream;
 
 /** Sends one read of a snapshot, and keeps only what may be kept of its answer. */
 record SnapshotReads(
-    KubernetesClient client, Redaction redaction, MetricSource metrics, InstantSource clock) {
+    KubernetesClient client,
+    ApplicationSearch applications,
+    Redaction redaction,
+    MetricSource metrics,
+    InstantSource clock) {
   private static final int OBJECTS = 3_000;
   private static final int NODES = 300;
   private static final int LOG_LINES = 10_000;
@@ -58,7 +63,7 @@ record SnapshotReads(
   Answer read(Read read, TeamKnowledge knowledge) {
     return switch (read) {
       case Read.All all -> all.kind().equals("Pod") ? pods(all) : list(all, "");
-      case Read.One one -> get(one);
+      case Read.One one -> one.kind().equals("Application") ? application(one) : get(one);
       case Read.Metrics series ->
           new Answer(
               List.of(),
@@ -113,6 +118,15 @@ record SnapshotReads(
     }
   }
 
+  /** The rules look for it in the namespace that they asked for, wherever Argo CD runs. */
+  private Answer application(Read.One read) {
+    Optional<ObjectNode> found =
+        applications.only(read.namespace(), read.name()).map(ApplicationSearch.Found::object);
+    found.ifPresent(one -> one.withObjectProperty("metadata").put("namespace", read.namespace()));
+    return new Answer(
+        found.map(one -> redaction.of(read.kind(), one)).stream().toList(), Optional.empty(), true);
+  }
+
   private Answer get(Read.One read) {
     ObjectReads reads = new ObjectReads(client);
     ResourceDefinitionContext of = definition(read.kind(), read.namespace());
@@ -165,18 +179,12 @@ record SnapshotReads(
           case "HorizontalPodAutoscaler" -> "autoscaling";
           case "Role", "RoleBinding" -> "rbac.authorization.k8s.io";
           case "PodDisruptionBudget" -> "policy";
-          case "Application" -> "argoproj.io";
           case "StorageClass" -> "storage.k8s.io";
           case "ValidatingWebhookConfiguration", "MutatingWebhookConfiguration" ->
               "admissionregistration.k8s.io";
           default -> "";
         };
-    String version =
-        switch (group) {
-          case "autoscaling" -> "v2";
-          case "argoproj.io" -> "v1alpha1";
-          default -> "v1";
-        };
+    String version = group.equals("autoscaling") ? "v2" : "v1";
     return new ResourceDefinitionContext.Builder()
         .withGroup(group)
         .withVersion(version)

@@ -1,6 +1,7 @@
 package dev.tasuki.activities.gitops;
 
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
+import dev.tasuki.activities.kubernetes.control.ApplicationPlace;
 import dev.tasuki.activities.kubernetes.control.Controller;
 import dev.tasuki.activities.kubernetes.control.ControllerSearch;
 import dev.tasuki.activities.kubernetes.control.GitSource;
@@ -24,37 +25,46 @@ public record RefreshSourceHandler(KubernetesClients clients)
   @Override
   public Prepared<GitContracts.Changed> prepare(RefreshSource.Input input, Attempt attempt) {
     boolean argo = input.kind().equals(Controller.APPLICATION);
-    ObjectPlace fetcher =
+    OneObject place =
         argo
-            ? new ObjectPlace("argoproj.io/v1alpha1", input.kind(), input.namespace(), input.name())
+            ? new OneObject(
+                clients,
+                attempt,
+                ApplicationPlace.alsoOfParents(
+                    clients, attempt.call(), input.namespace(), input.name()))
             : gitRepository(input, attempt);
-    OneObject place = new OneObject(clients, attempt, fetcher);
     GenericKubernetesResource read = place.getToChange(contract().name());
     Map<String, String> request =
         argo
             ? Map.of("argocd.argoproj.io/refresh", "normal")
             : Map.of("reconcile.fluxcd.io/requestedAt", attempt.call().token());
-    return Prepared.change(
-        Map.of(RefreshSource.UID, read.getMetadata().getUid()),
-        List.of(Text.of("gitops.refreshes", fetcher.shown())),
-        () -> {
-          var _ = place.merge(read, Map.of("metadata", Map.of("annotations", request)), "");
-          return new GitContracts.Changed(true);
-        });
+    return place.located(
+        Prepared.change(
+            Map.of(RefreshSource.UID, read.getMetadata().getUid()),
+            List.of(Text.of("gitops.refreshes", place.shown())),
+            () -> {
+              var _ = place.merge(read, Map.of("metadata", Map.of("annotations", request)), "");
+              return new GitContracts.Changed(true);
+            }));
   }
 
-  private ObjectPlace gitRepository(RefreshSource.Input input, Attempt attempt) {
-    GitSource.Fetcher fetcher =
+  private OneObject gitRepository(RefreshSource.Input input, Attempt attempt) {
+    GitSource source =
         new ControllerSearch(clients, attempt.call())
             .sourcesOf(input.kind(), input.namespace(), input.name()).stream()
-                .map(GitSource::fetcher)
                 .findFirst()
                 .orElseThrow(
                     () ->
                         new RunbookException(
                             RunbookError.TARGET_NOT_FOUND,
                             Text.of("gitops.no-source", input.kind(), input.name())));
-    return new ObjectPlace(
-        "source.toolkit.fluxcd.io/v1", fetcher.kind(), fetcher.namespace(), fetcher.name());
+    GitSource.Fetcher fetcher = source.fetcher();
+    String cluster = source.deployer().cluster();
+    return new OneObject(
+        clients,
+        attempt,
+        new ObjectPlace(
+            "source.toolkit.fluxcd.io/v1", fetcher.kind(), fetcher.namespace(), fetcher.name()),
+        cluster.isEmpty() ? attempt.call().target().name() : cluster);
   }
 }

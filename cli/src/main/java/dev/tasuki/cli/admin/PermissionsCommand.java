@@ -47,7 +47,7 @@ public final class PermissionsCommand extends LibraryCommand {
       paramLabel = "FORMAT",
       description =
           "list: plain text (default). rbac: the ClusterRoles NAME-read and NAME-change, for"
-              + " kubectl apply. iam: policies by account and identity. cloudformation, terraform:"
+              + " kubectl apply. argocd: the same for a management cluster, in which Argo CD runs. iam: policies by account and identity. cloudformation, terraform:"
               + " the roles of one account. runners: the lines that allow their scripts in tasuki.yml.")
   Format format = Format.list;
 
@@ -73,6 +73,7 @@ public final class PermissionsCommand extends LibraryCommand {
   enum Format {
     list,
     rbac,
+    argocd,
     iam,
     cloudformation,
     terraform,
@@ -87,6 +88,7 @@ public final class PermissionsCommand extends LibraryCommand {
             switch (format) {
               case list -> list(wanted());
               case rbac -> rbac(wanted());
+              case argocd -> argoCd(wanted());
               case iam -> iam();
               case cloudformation -> RoleTemplates.indented(roles().cloudFormation()) + "\n";
               case terraform -> roles().terraform();
@@ -234,6 +236,32 @@ public final class PermissionsCommand extends LibraryCommand {
     manifests.add(ClusterRoles.manifest(name + "-read", roles.read()));
     manifests.add(ClusterRoles.manifest(name + "-change", roles.change()));
     configuration().ifPresent(file -> manifests.addAll(runnerRoles(file, wanted)));
+    if (!roles.ofManagement().read().isEmpty()) {
+      managementClusters()
+          .forEach(
+              management -> terminal().complain(text("cli.permissions.management", management)));
+    }
+    return documents(manifests);
+  }
+
+  private List<String> managementClusters() {
+    return configuration().stream()
+        .flatMap(file -> file.clusters().values().stream())
+        .filter(one -> cluster.map(one.name()::equals).orElse(true))
+        .flatMap(one -> one.argoCd().management().stream())
+        .distinct()
+        .toList();
+  }
+
+  private String argoCd(Collection<CheckedRunbook> wanted) {
+    ClusterRoles roles = ClusterRoles.of(calls(wanted)).ofManagement();
+    return documents(
+        List.of(
+            ClusterRoles.manifest(name + "-argocd-read", roles.read()),
+            ClusterRoles.manifest(name + "-argocd-change", roles.change())));
+  }
+
+  private String documents(List<Map<String, Object>> manifests) {
     if (output == Output.json) {
       return Json.write(Map.of("apiVersion", "v1", "kind", "List", "items", manifests)) + "\n";
     }

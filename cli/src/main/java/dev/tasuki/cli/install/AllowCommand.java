@@ -89,16 +89,18 @@ public final class AllowCommand extends LibraryCommand {
     }
     Library library = library();
     Map<String, List<Permission.Rbac>> rights = new TreeMap<>();
+    Map<String, ClusterRoles> roles = new TreeMap<>();
     Set<String> allowed = new LinkedHashSet<>();
     for (String name : runbooks) {
       List<String> members = members(library, name);
       allowed.addAll(members);
-      rights.put(
-          name,
+      ClusterRoles needed =
           ClusterRoles.of(
-                  members.stream().flatMap(id -> known(library, id).calls().stream()).toList())
-              .change());
+              members.stream().flatMap(id -> known(library, id).calls().stream()).toList());
+      roles.put(name, needed);
+      rights.put(name, needed.change());
     }
+    Optional<ManagementRights> management = ManagementRights.of(configuration, target, roles);
     Map<String, List<RunnerRoles>> ofRunners = new TreeMap<>();
     allowed.forEach(
         id -> ofRunners.put(id, runnerRoles(configuration, target, known(library, id).pin())));
@@ -108,7 +110,7 @@ public final class AllowCommand extends LibraryCommand {
             .prepare(
                 settings ->
                     edited(
-                        settings,
+                        management.map(one -> one.declaredIn(settings, file)).orElse(settings),
                         configuration,
                         target,
                         byTargets,
@@ -125,15 +127,16 @@ public final class AllowCommand extends LibraryCommand {
     ofRunners.forEach(
         (runbook, all) ->
             all.stream()
-                .filter(roles -> !roles.rules().change().isEmpty())
+                .filter(one -> !one.rules().change().isEmpty())
                 .forEach(
-                    roles ->
+                    one ->
                         showRole(
                             text(
                                 "cli.allow.in-namespace",
                                 ChangeIdentity.roleOf(runbook),
-                                roles.namespace()),
-                            roles.rules().change())));
+                                one.namespace()),
+                            one.rules().change())));
+    management.ifPresent(one -> showManagement(one, file));
     terminal().print("\n");
     byTargets.forEach(
         (targets, ids) ->
@@ -153,9 +156,24 @@ public final class AllowCommand extends LibraryCommand {
     String secret = new ChangeIdentity(login, this).apply(rights, ofRunners);
     SecretFile.folder(token.resolveSibling(""));
     SecretFile.replace(token, secret);
+    if (management.isPresent()) {
+      management.get().apply(file, this);
+    }
     edit.write();
     terminal().show(text("cli.allow.done", String.join(", ", rights.keySet())) + "\n");
     return ExitCode.DONE;
+  }
+
+  private void showManagement(ManagementRights management, Path file) {
+    String name = management.cluster().name();
+    terminal()
+        .show(
+            "\n"
+                + (management.administrator(file).isPresent()
+                    ? text("cli.allow.management", name)
+                    : text("cli.allow.management-by-hand", name))
+                + "\n");
+    management.byRole().forEach((role, rules) -> showRole(ChangeIdentity.roleOf(role), rules));
   }
 
   private void showRole(String name, List<Permission.Rbac> rules) {

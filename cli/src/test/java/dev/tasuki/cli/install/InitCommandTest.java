@@ -167,6 +167,30 @@ final class InitCommandTest {
   }
 
   @Test
+  void allowAndPermissionsAlsoGiveTheRightsInTheManagementCluster() throws IOException {
+    var _ = CommandRun.of(environment, "init", "--yes", "--cluster", "lab");
+    Files.writeString(
+        file(),
+        Files.readString(file())
+            .replace("  lab:\n", "  hub: {}\n  lab:\n    argocd: { cluster: hub }\n"));
+    Path kubectl =
+        Files.writeString(home.resolve("kubectl"), "#!/bin/sh\nread -r _\necho dG9rZW4=\n");
+    assertThat(kubectl.toFile().setExecutable(true)).isTrue();
+    environment.put("PATH", home.toString());
+
+    CommandRun run = CommandRun.of(environment, "allow", "gitops-fix", "--cluster", "lab", "--yes");
+
+    assertThat(run.out.substring(run.out.indexOf("tasuki-change-gitops-fix.argocd")))
+        .contains("patch applications.argoproj.io")
+        .doesNotContain("deployments.apps");
+    assertThat(written().clusters().get("hub").change()).isPresent();
+    assertThat(written().policy().may().getLast().targets()).containsExactly("lab");
+    assertThat(CommandRun.of(environment, "permissions", "gitops-fix", "--format", "argocd").out)
+        .contains("tasuki-argocd-read", "tasuki-argocd-change", "applicationsets")
+        .doesNotContain("pods", "secrets", "rollouts");
+  }
+
+  @Test
   void allowGivesTheLoadedFixesOfWorkloadsOneRole() throws IOException {
     var _ = CommandRun.of(environment, "init", "--yes", "--cluster", "lab");
     String settings = Files.readString(file());

@@ -17,6 +17,7 @@ import dev.tasuki.configuration.secret.SecretReference;
 import dev.tasuki.configuration.systems.NamedSystems;
 import dev.tasuki.configuration.targets.Account;
 import dev.tasuki.configuration.targets.AccountLimits;
+import dev.tasuki.configuration.targets.ArgoCdSettings;
 import dev.tasuki.configuration.targets.ClusterAccess;
 import dev.tasuki.configuration.targets.ClusterSettings;
 import dev.tasuki.configuration.targets.Environments;
@@ -156,6 +157,10 @@ public final class LocalConfiguration {
     return freezes;
   }
 
+  private boolean isInRun(String cluster) {
+    return run.clusters().stream().anyMatch(one -> one.name().equals(cluster));
+  }
+
   private SortedMap<String, ClusterSettings> clusters() {
     SortedMap<String, ClusterSettings> clusters = new TreeMap<>();
     for (LocalRun.Cluster cluster : run.clusters()) {
@@ -183,7 +188,11 @@ public final class LocalConfiguration {
               Optional.of(access),
               Optional.empty(),
               declared.map(ClusterSettings::mayChange).orElse(List.of()),
-              cluster.eksName().or(() -> declared.flatMap(ClusterSettings::eksName))));
+              cluster.eksName().or(() -> declared.flatMap(ClusterSettings::eksName)),
+              declared
+                  .map(ClusterSettings::argoCd)
+                  .filter(argo -> argo.management().stream().allMatch(this::isInRun))
+                  .orElse(ArgoCdSettings.OWN.alsoAt(cluster.name()))));
     }
     return clusters;
   }

@@ -40,7 +40,8 @@ final class AlertPlaces {
     this.configuration = configuration;
   }
 
-  Alert placed(Integration integration, Alert alert) {
+  Alert placed(Integration integration, Alert sent) {
+    Alert alert = new AlertDestinations(configuration).moved(sent);
     AlertPlace place = alert.place();
     if (!place.cluster().isEmpty() || !place.account().isEmpty()) {
       return alert.at(place);

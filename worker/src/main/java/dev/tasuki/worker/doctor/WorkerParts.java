@@ -7,6 +7,7 @@ import dev.tasuki.activities.aws.SystemSigning;
 import dev.tasuki.activities.kubernetes.access.ClusterCheckup;
 import dev.tasuki.activities.kubernetes.access.ConfiguredClusters;
 import dev.tasuki.activities.kubernetes.access.RunnerRolesCheckup;
+import dev.tasuki.activities.kubernetes.control.ManagementCheckup;
 import dev.tasuki.activities.outbound.Systems;
 import dev.tasuki.activities.plugin.LoadedPlugins;
 import dev.tasuki.activities.script.ssh.SshShells;
@@ -161,8 +162,27 @@ final class WorkerParts implements AutoCloseable {
                         "clusters." + cluster.name(),
                         cluster.pool(),
                         ways.shown(
-                            new ClusterCheckup(cluster, clusters, roles::join, language),
+                            new ClusterCheckup(
+                                cluster,
+                                clusters,
+                                () ->
+                                    ManagementCheckup.neededOf(
+                                        cluster.name(),
+                                        configuration.clusters().values(),
+                                        clusters,
+                                        roles.join()),
+                                language),
                             () -> clusters.way(cluster.name())))));
+    for (ClusterSettings cluster : configuration.clusters().values()) {
+      cluster
+          .argoCd()
+          .management()
+          .map(configuration.clusters()::get)
+          .map(
+              management ->
+                  new ManagementCheckup(cluster, management, clusters, roles::join, language))
+          .ifPresent(checkup -> all.add(served(checkup.part(), cluster.pool(), checkup)));
+    }
     configuration
         .accounts()
         .values()

@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -148,6 +149,13 @@ public final class ClusterCheckup implements Checkup {
       }
     }
     return found;
+  }
+
+  /** Whether an identity may list the pods of all namespaces. */
+  public static boolean seesPods(KubernetesClient client) {
+    return !new SelfReview(client)
+        .held(new TreeSet<>(List.of(new Right("list", "", "pods"))))
+        .isEmpty();
   }
 
   private String user(SelfReview self) {

@@ -1,6 +1,7 @@
 package dev.tasuki.activities.kubernetes.access;
 
 import dev.tasuki.configuration.outbound.Outbound;
+import dev.tasuki.configuration.targets.ArgoCdSettings;
 import dev.tasuki.configuration.targets.ClusterAccess;
 import dev.tasuki.configuration.targets.ClusterSettings;
 import dev.tasuki.configuration.targets.Guarded;
@@ -139,6 +140,12 @@ public final class ConfiguredClusters implements KubernetesClients, AutoCloseabl
   public Collection<Guarded> mayChange(String cluster) {
     ClusterSettings configured = clusters.get(cluster);
     return configured == null ? List.of() : configured.mayChange();
+  }
+
+  @Override
+  public ArgoCdSettings argoCd(String cluster) {
+    ClusterSettings configured = clusters.get(cluster);
+    return configured == null ? ArgoCdSettings.OWN : configured.argoCd();
   }
 
   /** A client that keeps the contracts' times and repeats nothing. */

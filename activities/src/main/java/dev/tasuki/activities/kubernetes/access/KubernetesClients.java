@@ -1,6 +1,7 @@
 package dev.tasuki.activities.kubernetes.access;
 
 import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.configuration.targets.ArgoCdSettings;
 import dev.tasuki.configuration.targets.Guarded;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -40,6 +41,15 @@ public interface KubernetesClients {
     return List.of();
   }
 
+  /**
+   * The Argo CD that deploys to a cluster; its own, unless configured.
+   *
+   * @param cluster name as configured
+   */
+  default ArgoCdSettings argoCd(String cluster) {
+    return ArgoCdSettings.OWN;
+  }
+
   /** For all that changes nothing. */
   default KubernetesClient reading(ActionCall call) {
     return of(call.target().name(), Identity.READ);
@@ -51,10 +61,15 @@ public interface KubernetesClients {
    * @throws RunbookException {@code INTERNAL_ERROR} for a call that only diagnoses
    */
   default KubernetesClient changing(ActionCall call) {
+    return changing(call, call.target().name());
+  }
+
+  /** The same in the cluster that holds an object of the call's target, such as its Application. */
+  default KubernetesClient changing(ActionCall call, String cluster) {
     if (call.mode() == Mode.DIAGNOSE) {
       throw new RunbookException(
           RunbookError.INTERNAL_ERROR, Text.of("cluster.diagnosing", call.step()));
     }
-    return of(call.target().name(), Identity.CHANGE);
+    return of(cluster, Identity.CHANGE);
   }
 }

@@ -1,7 +1,7 @@
 package dev.tasuki.activities.kubernetes.argocd;
 
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
-import dev.tasuki.activities.kubernetes.object.ObjectPlace;
+import dev.tasuki.activities.kubernetes.control.ApplicationPlace;
 import dev.tasuki.activities.kubernetes.object.OneObject;
 import dev.tasuki.activities.kubernetes.view.Metadata;
 import dev.tasuki.activities.kubernetes.view.Tree;
@@ -29,7 +29,7 @@ record ArgoApplication(GenericKubernetesResource object) {
   static OneObject place(
       KubernetesClients clients, Attempt attempt, String namespace, String name) {
     return new OneObject(
-        clients, attempt, new ObjectPlace("argoproj.io/v1alpha1", "Application", namespace, name));
+        clients, attempt, ApplicationPlace.of(clients, attempt.call(), namespace, name));
   }
 
   String uid() {

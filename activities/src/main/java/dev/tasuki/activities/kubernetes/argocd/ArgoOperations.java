@@ -1,6 +1,5 @@
 package dev.tasuki.activities.kubernetes.argocd;
 
-import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.object.Conflicts;
 import dev.tasuki.activities.kubernetes.object.OneObject;
 import dev.tasuki.activities.kubernetes.object.Resumed;
@@ -40,13 +39,13 @@ final class ArgoOperations {
   private final String shown;
 
   ArgoOperations(
-      KubernetesClients clients,
+      OneObject place,
       Attempt attempt,
       InstantSource clock,
       String namespace,
       String application,
       Duration within) {
-    this.place = ArgoApplication.place(clients, attempt, namespace, application);
+    this.place = place;
     this.attempt = attempt;
     this.clock = clock;
     this.until = clock.instant().plus(within);

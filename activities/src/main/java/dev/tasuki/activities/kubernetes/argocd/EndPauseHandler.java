@@ -1,7 +1,6 @@
 package dev.tasuki.activities.kubernetes.argocd;
 
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
-import dev.tasuki.activities.kubernetes.object.ObjectHandler;
 import dev.tasuki.activities.kubernetes.object.OneObject;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
@@ -12,11 +11,9 @@ import java.util.Map;
 
 /** Ends a pause of Tasuki, if that sets off nothing but what its approval foresaw. */
 public record EndPauseHandler(KubernetesClients clients)
-    implements ObjectHandler<EndPause.Input, EndPause.Output> {
+    implements ApplicationHandler<EndPause.Input, EndPause.Output> {
   @Override
-  public Prepared<EndPause.Output> prepare(EndPause.Input input, Attempt attempt) {
-    OneObject place =
-        ArgoApplication.place(clients, attempt, input.namespace(), input.application());
+  public Prepared<EndPause.Output> prepare(EndPause.Input input, Attempt attempt, OneObject place) {
     ArgoApplication read = new ArgoApplication(place.getToChange(contract().name()));
     AutosyncPause pause = new AutosyncPause(read);
     Map<String, Object> facts = PauseAutosyncHandler.identity(read);

@@ -3,7 +3,6 @@ package dev.tasuki.activities.kubernetes.argocd;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.control.Control;
 import dev.tasuki.activities.kubernetes.control.ControllerSearch;
-import dev.tasuki.activities.kubernetes.object.ObjectHandler;
 import dev.tasuki.activities.kubernetes.object.OneObject;
 import dev.tasuki.activities.kubernetes.object.RunMark;
 import dev.tasuki.activity.Attempt;
@@ -21,12 +20,10 @@ import java.util.Optional;
 
 /** Switches the automated sync of an Application off, once, and marks it as this run's. */
 public record PauseAutosyncHandler(KubernetesClients clients)
-    implements ObjectHandler<Input, Output> {
+    implements ApplicationHandler<Input, Output> {
 
   @Override
-  public Prepared<Output> prepare(Input input, Attempt attempt) {
-    OneObject place =
-        ArgoApplication.place(clients, attempt, input.namespace(), input.application());
+  public Prepared<Output> prepare(Input input, Attempt attempt, OneObject place) {
     ArgoApplication read = new ArgoApplication(place.getToChange(contract().name()));
     String mark = RunMark.of(attempt.call().run());
     if (!read.syncsByItself()) {

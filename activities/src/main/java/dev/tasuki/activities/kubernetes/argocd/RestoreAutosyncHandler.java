@@ -1,7 +1,6 @@
 package dev.tasuki.activities.kubernetes.argocd;
 
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
-import dev.tasuki.activities.kubernetes.object.ObjectHandler;
 import dev.tasuki.activities.kubernetes.object.OneObject;
 import dev.tasuki.activities.kubernetes.object.Resumed;
 import dev.tasuki.activity.Attempt;
@@ -15,11 +14,10 @@ import java.util.Map;
 
 /** Ends any pause of an auto-sync, on the condition that Argo CD would deploy what was approved. */
 public record RestoreAutosyncHandler(KubernetesClients clients)
-    implements ObjectHandler<RestoreAutosync.Input, GitContracts.Changed> {
+    implements ApplicationHandler<RestoreAutosync.Input, GitContracts.Changed> {
   @Override
-  public Prepared<GitContracts.Changed> prepare(RestoreAutosync.Input input, Attempt attempt) {
-    OneObject place =
-        ArgoApplication.place(clients, attempt, input.namespace(), input.application());
+  public Prepared<GitContracts.Changed> prepare(
+      RestoreAutosync.Input input, Attempt attempt, OneObject place) {
     ArgoApplication read = new ArgoApplication(place.getToChange(contract().name()));
     AutosyncPause pause = new AutosyncPause(read);
     if (!pause.isInForce()) {

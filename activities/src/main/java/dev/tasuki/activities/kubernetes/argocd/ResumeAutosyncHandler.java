@@ -1,7 +1,6 @@
 package dev.tasuki.activities.kubernetes.argocd;
 
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
-import dev.tasuki.activities.kubernetes.object.ObjectHandler;
 import dev.tasuki.activities.kubernetes.object.OneObject;
 import dev.tasuki.activities.kubernetes.object.RunMark;
 import dev.tasuki.activity.Attempt;
@@ -15,12 +14,10 @@ import java.util.Optional;
 
 /** Takes back this run's own pause of an automated sync. */
 public record ResumeAutosyncHandler(KubernetesClients clients)
-    implements ObjectHandler<Input, Output> {
+    implements ApplicationHandler<Input, Output> {
 
   @Override
-  public Prepared<Output> prepare(Input input, Attempt attempt) {
-    OneObject place =
-        ArgoApplication.place(clients, attempt, input.namespace(), input.application());
+  public Prepared<Output> prepare(Input input, Attempt attempt, OneObject place) {
     Optional<ArgoApplication> read =
         place.findToChange(contract().name()).map(ArgoApplication::new);
     Text because = reasonToLeave(read, attempt);

@@ -1,7 +1,7 @@
 package dev.tasuki.activities.kubernetes.argocd;
 
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
-import dev.tasuki.activities.kubernetes.object.ObjectHandler;
+import dev.tasuki.activities.kubernetes.object.OneObject;
 import dev.tasuki.activities.kubernetes.view.Tree;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
@@ -22,13 +22,13 @@ import java.util.TreeMap;
 
 /** Rolls an Argo CD Application back to an earlier deployment. */
 public record RollBackApplicationHandler(KubernetesClients clients, InstantSource clock)
-    implements ObjectHandler<Input, OperationEnd> {
+    implements ApplicationHandler<Input, OperationEnd> {
 
   @Override
-  public Prepared<OperationEnd> prepare(Input input, Attempt attempt) {
+  public Prepared<OperationEnd> prepare(Input input, Attempt attempt, OneObject place) {
     ArgoOperations operations =
         new ArgoOperations(
-            clients, attempt, clock, input.namespace(), input.application(), input.within());
+            place, attempt, clock, input.namespace(), input.application(), input.within());
     ArgoApplication application = operations.read(contract().name());
     Map<String, Object> before = before(input, application, attempt);
     List<Text> effects = new ArrayList<>();

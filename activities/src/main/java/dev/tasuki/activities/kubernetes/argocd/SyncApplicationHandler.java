@@ -2,7 +2,7 @@ package dev.tasuki.activities.kubernetes.argocd;
 
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.object.Effects;
-import dev.tasuki.activities.kubernetes.object.ObjectHandler;
+import dev.tasuki.activities.kubernetes.object.OneObject;
 import dev.tasuki.activities.kubernetes.view.AnswerLimits;
 import dev.tasuki.activities.kubernetes.view.Tree;
 import dev.tasuki.activity.Attempt;
@@ -23,14 +23,14 @@ import java.util.stream.IntStream;
 
 /** Has Argo CD sync an Application. */
 public record SyncApplicationHandler(KubernetesClients clients, InstantSource clock)
-    implements ObjectHandler<Input, OperationEnd> {
+    implements ApplicationHandler<Input, OperationEnd> {
   private static final int SHOWN = 10;
 
   @Override
-  public Prepared<OperationEnd> prepare(Input input, Attempt attempt) {
+  public Prepared<OperationEnd> prepare(Input input, Attempt attempt, OneObject place) {
     ArgoOperations operations =
         new ArgoOperations(
-            clients, attempt, clock, input.namespace(), input.application(), input.within());
+            place, attempt, clock, input.namespace(), input.application(), input.within());
     ArgoApplication application = operations.read(contract().name());
     List<Text> effects = new ArrayList<>();
     effects.add(effect(input, ArgoApplication.shown(application.sources())));

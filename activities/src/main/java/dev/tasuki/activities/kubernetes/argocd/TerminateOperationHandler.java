@@ -1,7 +1,6 @@
 package dev.tasuki.activities.kubernetes.argocd;
 
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
-import dev.tasuki.activities.kubernetes.object.ObjectHandler;
 import dev.tasuki.activities.kubernetes.object.OneObject;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
@@ -17,14 +16,12 @@ import java.util.Map;
 
 /** Asks Argo CD to break off an operation. */
 public record TerminateOperationHandler(KubernetesClients clients)
-    implements ObjectHandler<Input, Output> {
+    implements ApplicationHandler<Input, Output> {
   private static final Map<String, Object> TERMINATE =
       Map.of("status", Map.of("operationState", Map.of("phase", ArgoApplication.TERMINATING)));
 
   @Override
-  public Prepared<Output> prepare(Input input, Attempt attempt) {
-    OneObject place =
-        ArgoApplication.place(clients, attempt, input.namespace(), input.application());
+  public Prepared<Output> prepare(Input input, Attempt attempt, OneObject place) {
     ArgoApplication read = new ArgoApplication(place.getToChange(contract().name()));
     if (read.waits()) {
       return Prepared.change(

@@ -60,7 +60,8 @@ public record Control(
 
   private Text reverting(Controller first) {
     if (!first.isRead()) {
-      return Text.of("control.unread", first.shown(), object);
+      Text unread = Text.of("control.unread", first.shown(), object);
+      return first.whyUnread().isEmpty() ? unread : Text.join(" ", unread, first.whyUnread());
     }
     return first.kind().equals(Controller.APPLICATION)
         ? Text.of("control.heals", first.shown(), object)

@@ -151,7 +151,8 @@ final class ControllerReads {
             .anyMatch(resource -> resource.getName().equals(definition.getPlural()));
   }
 
-  private static <T> Optional<T> whereAllowed(Supplier<T> read) {
+  /** Absent if the read is refused, or the cluster lacks the kind. */
+  static <T> Optional<T> whereAllowed(Supplier<T> read) {
     try {
       return Optional.of(read.get());
     } catch (KubernetesClientException e) {
@@ -187,6 +188,11 @@ final class ControllerReads {
                       RunbookError.TARGET_NOT_FOUND,
                       Text.of("cluster.no-resource", kind, GROUPS.getOrDefault(kind, ""))));
     }
+    return known(kind);
+  }
+
+  /** Of a kind whose version is the same everywhere. */
+  static ResourceDefinitionContext known(String kind) {
     String[] parts = Objects.requireNonNull(KINDS.get(kind)).split("/", 3);
     return new ResourceDefinitionContext.Builder()
         .withGroup(parts[0])

@@ -34,7 +34,7 @@ public record ControllersHandler(KubernetesClients clients)
         first.map(Controller::namespace).orElse(""),
         first.map(Controller::name).orElse(""),
         control.chain().stream().map(Controller::shown).toList(),
-        first.filter(one -> one.kind().equals(Controller.APPLICATION)).isPresent()
+        first.filter(one -> one.kind().equals(Controller.APPLICATION) && one.isRead()).isPresent()
             && againstPause.isEmpty(),
         Text.join(
             " ",

@@ -2,17 +2,14 @@ package dev.tasuki.activities.kubernetes.object;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
-import dev.tasuki.activities.kubernetes.read.ObjectReads;
 import dev.tasuki.activities.kubernetes.view.FlatObjects;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHandler;
+import dev.tasuki.catalogue.argocd.SyncApplication;
 import dev.tasuki.catalogue.kubernetes.GetObject.Input;
 import dev.tasuki.catalogue.kubernetes.Kind;
 import dev.tasuki.catalogue.kubernetes.ReviewedKinds;
 import dev.tasuki.catalogue.kubernetes.object.KubernetesObject;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
-import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Optional;
 
@@ -34,15 +31,9 @@ public record GetObjectHandler(KubernetesClients clients)
             input.kind(),
             input.namespace(),
             input.name());
-    ObjectNode object =
-        new ObjectReads(client)
-            .get(place.definition(client), input.namespace(), input.name())
-            .orElseThrow(
-                () ->
-                    new RunbookException(
-                        RunbookError.TARGET_NOT_FOUND,
-                        Text.of(
-                            "object.not-found", attempt.call().target().name(), place.shown())));
+    OneObject one = OneObject.toRead(clients, attempt, place);
+    ObjectNode object = one.getTree();
+    one.otherCluster().ifPresent(cluster -> object.put(SyncApplication.CLUSTER, cluster));
     return known
         .map(kind -> FlatObjects.of(client, kind, object, key -> true))
         .orElseGet(() -> FlatObjects.custom(place.apiVersion(), place.kind(), object));

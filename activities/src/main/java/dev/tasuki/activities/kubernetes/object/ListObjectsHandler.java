@@ -1,11 +1,14 @@
 package dev.tasuki.activities.kubernetes.object;
 
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
+import dev.tasuki.activities.kubernetes.control.ApplicationSearch;
 import dev.tasuki.activities.kubernetes.read.ApiPaths;
 import dev.tasuki.activities.kubernetes.read.ObjectReads;
 import dev.tasuki.activities.kubernetes.view.FlatObjects;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHandler;
+import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.catalogue.argocd.SyncApplication;
 import dev.tasuki.catalogue.kubernetes.Kind;
 import dev.tasuki.catalogue.kubernetes.ListObjects.Input;
 import dev.tasuki.catalogue.kubernetes.ListObjects.Output;
@@ -17,6 +20,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +43,7 @@ public record ListObjectsHandler(KubernetesClients clients)
     List<KubernetesObject> items =
         whole.isEmpty()
             ? known(client, Kinds.known(contract().name(), input.kind()), wanted, input)
-            : custom(client, whole.get(), wanted, input);
+            : custom(attempt.call(), whole.get(), wanted, input);
     return new Output(items.stream().sorted(BY_NAME).toList());
   }
 
@@ -50,6 +54,29 @@ public record ListObjectsHandler(KubernetesClients clients)
             ApiPaths.definition(kind),
             wanted,
             object -> FlatObjects.of(client, kind, object, input.labelKeys()::contains));
+  }
+
+  /** The Applications of a cluster are its own, and those that deploy to it from another one. */
+  private List<KubernetesObject> custom(
+      ActionCall call, String apiVersion, ObjectReads.Wanted wanted, Input input) {
+    KubernetesClient client = clients.reading(call);
+    String target = call.target().name();
+    if (!ApplicationSearch.isApplication(apiVersion, input.kind())
+        || clients.argoCd(target).management().isEmpty()) {
+      return custom(client, apiVersion, wanted, input);
+    }
+    List<KubernetesObject> all = new ArrayList<>();
+    if (ApiPaths.served(client, apiVersion, input.kind()).isPresent()) {
+      all.addAll(custom(client, apiVersion, wanted, input));
+    }
+    for (ApplicationSearch.Found found : new ApplicationSearch(clients, target).managed(wanted)) {
+      all.add(
+          FlatObjects.custom(
+              apiVersion,
+              input.kind(),
+              found.object().put(SyncApplication.CLUSTER, found.cluster())));
+    }
+    return all;
   }
 
   /** Custom objects are kept whole, so their total size is limited. */

@@ -1,9 +1,17 @@
 package dev.tasuki.activities.kubernetes.object;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tasuki.activities.kubernetes.access.Identity;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
+import dev.tasuki.activities.kubernetes.control.ApplicationPlace;
+import dev.tasuki.activities.kubernetes.control.ApplicationSearch;
+import dev.tasuki.activities.kubernetes.control.Controller;
+import dev.tasuki.activities.kubernetes.read.ApiPaths;
 import dev.tasuki.activities.kubernetes.read.ObjectReads;
 import dev.tasuki.activity.Attempt;
+import dev.tasuki.activity.Prepared;
 import dev.tasuki.catalogue.answer.CredentialMasking;
+import dev.tasuki.catalogue.argocd.SyncApplication;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.json.Json;
@@ -15,12 +23,15 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * One object of any kind: read, and changed on the condition that it is still the one that was
@@ -43,6 +54,9 @@ public final class OneObject {
   private final KubernetesClients clients;
   private final Attempt attempt;
   private final ObjectPlace place;
+  private final String cluster;
+  private final Predicate<ObjectNode> isMeant;
+  private final Text ifMissing;
 
   /**
    * The object at a place.
@@ -50,21 +64,105 @@ public final class OneObject {
    * @param attempt whose call says in which cluster, and as whom; it is fenced before every change
    */
   public OneObject(KubernetesClients clients, Attempt attempt, ObjectPlace place) {
+    this(clients, attempt, place, attempt.call().target().name());
+  }
+
+  /** The object in the management cluster of the call's target, or in the target itself. */
+  public OneObject(KubernetesClients clients, Attempt attempt, ObjectPlace place, String cluster) {
+    this(clients, attempt, place, cluster, _ -> true, Text.EMPTY);
+  }
+
+  /** An Application, in whichever cluster holds it. */
+  public OneObject(KubernetesClients clients, Attempt attempt, ApplicationPlace application) {
+    this(
+        clients,
+        attempt,
+        new ObjectPlace(
+            "argoproj.io/v1alpha1",
+            Controller.APPLICATION,
+            application.namespace(),
+            application.name()),
+        application.cluster(),
+        application.isMeant(),
+        application.ifMissing());
+  }
+
+  private OneObject(
+      KubernetesClients clients,
+      Attempt attempt,
+      ObjectPlace place,
+      String cluster,
+      Predicate<ObjectNode> isMeant,
+      Text ifMissing) {
     this.clients = clients;
     this.attempt = attempt;
     this.place = place;
+    this.cluster = cluster;
+    this.isMeant = isMeant;
+    this.ifMissing = ifMissing;
+  }
+
+  /**
+   * The object that a step reads. An Application may be in the management cluster; the generic
+   * changes never go there, because they could give it another destination.
+   */
+  static OneObject toRead(KubernetesClients clients, Attempt attempt, ObjectPlace place) {
+    return ApplicationSearch.isApplication(place.apiVersion(), place.kind())
+            && !place.namespace().isEmpty()
+        ? new OneObject(
+            clients,
+            attempt,
+            ApplicationPlace.of(clients, attempt.call(), place.namespace(), place.name()))
+        : new OneObject(clients, attempt, place);
+  }
+
+  /** As users name it. */
+  public String shown() {
+    return place.shown();
+  }
+
+  /** The cluster that holds it; absent if that is the call's target. */
+  public Optional<String> otherCluster() {
+    return Optional.of(cluster).filter(name -> !name.equals(attempt.call().target().name()));
+  }
+
+  /** A change of it, whose approval names the cluster if that is not the call's target. */
+  public <O> Prepared<O> located(Prepared<O> change) {
+    if (otherCluster().isEmpty()) {
+      return change;
+    }
+    // A run that began before there was such a fact keeps none, and the UID differs anyway.
+    boolean bound =
+        attempt
+            .call()
+            .approvedFacts()
+            .map(facts -> facts.containsKey(SyncApplication.CLUSTER))
+            .orElse(true);
+    return change.with(
+        bound ? Map.of(SyncApplication.CLUSTER, cluster) : Map.of(),
+        Text.of("application.in-management", place.shown(), cluster));
   }
 
   /** It, as the identity that only reads sees it. */
   public Optional<GenericKubernetesResource> find() {
-    KubernetesClient client = clients.reading(attempt.call());
-    return new ObjectReads(client)
-        .get(place.definition(client), place.namespace(), place.name())
-        .map(
-            read ->
-                client
-                    .getKubernetesSerialization()
-                    .convertValue(read, GenericKubernetesResource.class));
+    KubernetesSerialization serialization =
+        clients.of(cluster, Identity.READ).getKubernetesSerialization();
+    return findTree()
+        .map(read -> serialization.convertValue(read, GenericKubernetesResource.class));
+  }
+
+  /** The same as the API server sent it; {@code TARGET_NOT_FOUND} if there is none. */
+  ObjectNode getTree() {
+    return findTree().orElseThrow(this::notFound);
+  }
+
+  private Optional<ObjectNode> findTree() {
+    KubernetesClient client = clients.of(cluster, Identity.READ);
+    ResourceDefinitionContext definition =
+        ifMissing.isEmpty()
+            ? place.definition(client)
+            : ApiPaths.served(client, place.apiVersion(), place.kind()).orElseThrow(this::notFound);
+    return new ObjectReads(client).get(definition, place.namespace(), place.name()).filter(isMeant);
   }
 
   /**
@@ -76,7 +174,7 @@ public final class OneObject {
     if (subresource.isEmpty()) {
       return get();
     }
-    KubernetesClient client = clients.reading(attempt.call());
+    KubernetesClient client = clients.of(cluster, Identity.READ);
     // The client answers null for a 404.
     return Optional.ofNullable(client.raw(place.path(client) + "/" + subresource))
         .map(
@@ -103,9 +201,9 @@ public final class OneObject {
    */
   public Optional<GenericKubernetesResource> findToChange(String action) {
     // Also check before reading: the identity may lack read access to a protected object.
-    ProtectedObjects.check(clients, attempt.call(), action, place, Optional.empty());
+    ProtectedObjects.check(clients, cluster, action, place, Optional.empty());
     Optional<GenericKubernetesResource> found = find();
-    ProtectedObjects.check(clients, attempt.call(), action, place, found);
+    ProtectedObjects.check(clients, cluster, action, place, found);
     return found;
   }
 
@@ -120,9 +218,10 @@ public final class OneObject {
   }
 
   private RunbookException notFound() {
+    Text none = Text.of("object.not-found", cluster, place.shown());
     return new RunbookException(
         RunbookError.TARGET_NOT_FOUND,
-        Text.of("object.not-found", attempt.call().target().name(), place.shown()));
+        ifMissing.isEmpty() ? none : Text.of("application.missing", none, ifMissing));
   }
 
   /**
@@ -224,7 +323,7 @@ public final class OneObject {
   private GenericKubernetesResource patched(
       PatchContext context, String subresource, Map<String, Object> body) {
     refuseMasked(body);
-    KubernetesClient client = clients.changing(attempt.call());
+    KubernetesClient client = clients.changing(attempt.call(), cluster);
     String path = place.path(client);
     if (!context.getDryRun().equals(REHEARSAL)) {
       attempt.fence();
@@ -249,7 +348,7 @@ public final class OneObject {
 
   private GenericKubernetesResource created(Map<String, Object> manifest, boolean rehearsal) {
     refuseMasked(manifest);
-    KubernetesClient client = clients.changing(attempt.call());
+    KubernetesClient client = clients.changing(attempt.call(), cluster);
     var request =
         client
             .genericKubernetesResources(place.definition(client))
@@ -307,7 +406,7 @@ public final class OneObject {
   }
 
   private boolean deleted(DeleteOptionsBuilder options) {
-    KubernetesClient client = clients.changing(attempt.call());
+    KubernetesClient client = clients.changing(attempt.call(), cluster);
     String path = place.path(client);
     if (!options.hasDryRun()) {
       attempt.fence();

@@ -42,7 +42,16 @@ public final class ProtectedObjects {
       String action,
       ObjectPlace place,
       Optional<? extends HasMetadata> found) {
-    String cluster = call.target().name();
+    check(clients, call.target().name(), action, place, found);
+  }
+
+  /** The same by the settings of the cluster that holds the object. */
+  static void check(
+      KubernetesClients clients,
+      String cluster,
+      String action,
+      ObjectPlace place,
+      Optional<? extends HasMetadata> found) {
     List<String> missing =
         guards(place, found).stream()
             .filter(guard -> !clients.mayChange(cluster).contains(guard))

@@ -34,7 +34,7 @@ public record WaitForHandler(KubernetesClients clients, InstantSource clock)
 
   @Override
   public Output read(Input input, Attempt attempt) {
-    OneObject object = new OneObject(clients, attempt, place(input));
+    OneObject object = OneObject.toRead(clients, attempt, place(input));
     Instant began = began(attempt);
     Instant until = began.plus(input.within());
     Optional<Instant> since = Optional.empty();

@@ -27,7 +27,7 @@ public final class EndPause {
           .repeat(Repeat.SAFE)
           .needsNoUndo("It restores what the team had set.")
           .permissions(Applications.PERMISSIONS)
-          .approvalRestsOn(PauseAutosync.UID)
+          .approvalRestsOn(PauseAutosync.UID, SyncApplication.CLUSTER)
           .manual(ResumeAutosync.CONTRACT.manual().toArray(String[]::new))
           .build();
 
@@ -44,7 +44,8 @@ public final class EndPause {
       @Describe(value = "The only objects that a sync may change.", example = "[ Deployment/api ]")
           @Preset("[]")
           @Bounds(max = "5")
-          List<String> objects) {
+          List<String> objects)
+      implements NamedApplication {
     public Input {
       objects = List.copyOf(objects);
     }

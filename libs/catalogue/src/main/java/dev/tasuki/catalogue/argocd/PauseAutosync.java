@@ -39,7 +39,7 @@ public final class PauseAutosync {
           .dryRun(Fidelity.FULL)
           .rbac("argoproj.io", "applications", "get", "patch")
           .rbac("argoproj.io", "applicationsets", "get")
-          .approvalRestsOn(UID)
+          .approvalRestsOn(UID, SyncApplication.CLUSTER)
           .manual(
               "kubectl patch application ${input.application} --namespace=${input.namespace} --type=merge --patch='{\"spec\":{\"syncPolicy\":{\"automated\":{\"enabled\":false}}}}'")
           .build();
@@ -48,7 +48,8 @@ public final class PauseAutosync {
 
   public record Input(
       @SameAs(SyncApplication.Input.class) String application,
-      @SameAs(SyncApplication.Input.class) String namespace) {}
+      @SameAs(SyncApplication.Input.class) String namespace)
+      implements NamedApplication {}
 
   @TypeName("argocd.PauseAutosync.Output")
   public record Output(

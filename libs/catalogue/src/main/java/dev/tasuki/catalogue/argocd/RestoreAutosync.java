@@ -27,7 +27,8 @@ public final class RestoreAutosync {
           .risk(Risk.DISRUPTIVE)
           .repeat(Repeat.SAFE)
           .permissions(Applications.PERMISSIONS)
-          .approvalRestsOn(PauseAutosync.UID, REVISION, DIFFERING, SETTINGS)
+          .approvalRestsOn(
+              PauseAutosync.UID, REVISION, DIFFERING, SETTINGS, SyncApplication.CLUSTER)
           .manual(ResumeAutosync.CONTRACT.manual().toArray(String[]::new))
           .build();
 
@@ -35,5 +36,6 @@ public final class RestoreAutosync {
 
   public record Input(
       @SameAs(SyncApplication.Input.class) String application,
-      @SameAs(SyncApplication.Input.class) String namespace) {}
+      @SameAs(SyncApplication.Input.class) String namespace)
+      implements NamedApplication {}
 }

@@ -24,7 +24,7 @@ public final class ResumeAutosync {
           .undoneBy("argocd.pause-autosync", "application", "namespace")
           .dryRun(Fidelity.FULL)
           .rbac("argoproj.io", "applications", "get", "patch")
-          .approvalRestsOn(PauseAutosync.UID)
+          .approvalRestsOn(PauseAutosync.UID, SyncApplication.CLUSTER)
           .manual(
               "kubectl patch application ${input.application} --namespace=${input.namespace} --type=merge --patch='{\"spec\":{\"syncPolicy\":{\"automated\":{\"enabled\":null}}}}'")
           .build();
@@ -33,7 +33,8 @@ public final class ResumeAutosync {
 
   public record Input(
       @SameAs(SyncApplication.Input.class) String application,
-      @SameAs(SyncApplication.Input.class) String namespace) {}
+      @SameAs(SyncApplication.Input.class) String namespace)
+      implements NamedApplication {}
 
   @TypeName("argocd.ResumeAutosync.Output")
   public record Output(

@@ -30,7 +30,8 @@ public final class RollBackApplication {
           .repeat(Repeat.SAFE)
           .timing(Applications.OF_AN_OPERATION)
           .permissions(Applications.PERMISSIONS)
-          .approvalRestsOn(SyncApplication.UID, REVISION, SyncApplication.SOURCE)
+          .approvalRestsOn(
+              SyncApplication.UID, REVISION, SyncApplication.SOURCE, SyncApplication.CLUSTER)
           .manual(
               "argocd app rollback ${input.namespace}/${input.application} ${input.id}"
                   + " --prune=${input.prune}")
@@ -52,5 +53,6 @@ public final class RollBackApplication {
       @Describe(value = "Also delete what that revision does not have.", example = "false")
           @Preset("false")
           boolean prune,
-      @SameAs(SyncApplication.Input.class) Duration within) {}
+      @SameAs(SyncApplication.Input.class) Duration within)
+      implements NamedApplication {}
 }

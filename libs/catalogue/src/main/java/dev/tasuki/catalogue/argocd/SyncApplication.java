@@ -32,6 +32,9 @@ public final class SyncApplication {
    */
   public static final String PRUNED = "pruned";
 
+  /** Approval fact: the management cluster that holds it; absent if the run's target does. */
+  public static final String CLUSTER = "cluster";
+
   public static final ActionContract<Input, OperationEnd> CONTRACT =
       ActionContract.change("argocd.sync", Input.class, OperationEnd.class)
           .summary("Has Argo CD bring an Application to a revision and waits until it has.")
@@ -40,7 +43,7 @@ public final class SyncApplication {
           .repeat(Repeat.SAFE)
           .timing(Applications.OF_AN_OPERATION)
           .permissions(Applications.PERMISSIONS)
-          .approvalRestsOn(UID, SOURCE, PRUNED)
+          .approvalRestsOn(UID, SOURCE, PRUNED, CLUSTER)
           .manual(
               "argocd app sync ${input.namespace}/${input.application} --revision=${input.revision}"
                   + " --prune=${input.prune} --force=${input.force} --dry-run=${input.dryRun}")
@@ -99,7 +102,8 @@ public final class SyncApplication {
       @Describe(value = "How long the operation may take.", example = "10m")
           @Preset("10m")
           @Bounds(min = "5s", max = "1h")
-          Duration within) {
+          Duration within)
+      implements NamedApplication {
     public Input {
       revisions = List.copyOf(revisions);
       resources = List.copyOf(resources);

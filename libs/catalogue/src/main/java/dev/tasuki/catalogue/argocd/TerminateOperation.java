@@ -26,7 +26,7 @@ public final class TerminateOperation {
           .risk(Risk.DISRUPTIVE)
           .repeat(Repeat.SAFE)
           .permissions(Applications.PERMISSIONS)
-          .approvalRestsOn(SyncApplication.UID, OPERATION)
+          .approvalRestsOn(SyncApplication.UID, OPERATION, SyncApplication.CLUSTER)
           .manual("argocd app terminate-op ${input.namespace}/${input.application}")
           .build();
 
@@ -34,7 +34,8 @@ public final class TerminateOperation {
 
   public record Input(
       @SameAs(SyncApplication.Input.class) String application,
-      @SameAs(SyncApplication.Input.class) String namespace) {}
+      @SameAs(SyncApplication.Input.class) String namespace)
+      implements NamedApplication {}
 
   @TypeName("argocd.TerminateOperation.Output")
   public record Output(

@@ -7,6 +7,7 @@ import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.Targets;
+import dev.tasuki.catalogue.argocd.SyncApplication;
 import dev.tasuki.catalogue.git.GitContracts;
 
 /**
@@ -26,11 +27,12 @@ public final class RefreshSource {
           .risk(Risk.REVERSIBLE)
           .repeat(Repeat.SAFE)
           .needsNoUndo("The controller looks for new commits by itself too.")
-          .rbac("argoproj.io", "applications", "get", "patch")
+          .rbac("argoproj.io", "applications", "get", "list", "patch")
+          .rbac("argoproj.io", "applicationsets", "get")
           .rbac("helm.toolkit.fluxcd.io", "helmreleases", "get")
           .rbac("kustomize.toolkit.fluxcd.io", "kustomizations", "get")
           .rbac("source.toolkit.fluxcd.io", "gitrepositories", "get", "patch")
-          .approvalRestsOn(UID)
+          .approvalRestsOn(UID, SyncApplication.CLUSTER)
           .manual("argocd app get ${input.namespace}/${input.name} --refresh")
           .build();
 

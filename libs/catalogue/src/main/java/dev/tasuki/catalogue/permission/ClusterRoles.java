@@ -21,6 +21,7 @@ import java.util.stream.Stream;
  * @param change of the one that changes, and rehearses changes
  */
 public record ClusterRoles(List<Permission.Rbac> read, List<Permission.Rbac> change) {
+  private static final String ARGO = "argoproj.io";
   private static final Set<String> READS = Set.of("get", "list", "watch");
 
   /** The identity that makes changes needs this resource to check its own permissions. */
@@ -46,6 +47,33 @@ public record ClusterRoles(List<Permission.Rbac> read, List<Permission.Rbac> cha
     return new ClusterRoles(
         merged(wanted(rights.stream()).filter(one -> looks(one) || asksItself(one))),
         merged(wanted(rights.stream()).filter(one -> !looks(one))));
+  }
+
+  /**
+   * The part that is needed in a management cluster: the rights on Applications, on what deploys
+   * them, and on their settings. Runbooks that read no Application need none.
+   */
+  public ClusterRoles ofManagement() {
+    return read.stream()
+            .anyMatch(rule -> rule.group().equals(ARGO) && rule.resource().equals("applications"))
+        ? new ClusterRoles(
+            ofManagement(read, List.of("get", "list")), ofManagement(change, List.of("patch")))
+        : new ClusterRoles(List.of(), List.of());
+  }
+
+  private static List<Permission.Rbac> ofManagement(
+      List<Permission.Rbac> rules, List<String> verbs) {
+    return merged(
+        wanted(rules.stream()).filter(one -> verbs.contains(one.verb()) && isManaging(one)));
+  }
+
+  private static boolean isManaging(Wanted wanted) {
+    return switch (wanted.group()) {
+      case ARGO -> wanted.resource().startsWith("application");
+      case "" -> wanted.resource().equals("configmaps") && wanted.verb().equals("get");
+      case String group ->
+          group.endsWith(".toolkit.fluxcd.io") || group.equals("argocd-image-updater." + ARGO);
+    };
   }
 
   private record Wanted(String group, String resource, String verb) {}

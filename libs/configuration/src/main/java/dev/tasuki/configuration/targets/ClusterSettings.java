@@ -24,8 +24,35 @@ public record ClusterSettings(
     Optional<ClusterAccess> change,
     Optional<String> pool,
     List<Guarded> mayChange,
-    Optional<String> eksName) {
+    Optional<String> eksName,
+    ArgoCdSettings argoCd) {
   public ClusterSettings {
     mayChange = List.copyOf(mayChange);
+  }
+
+  /** A cluster that runs its own Argo CD, or none. */
+  public ClusterSettings(
+      String name,
+      String environment,
+      String account,
+      String region,
+      String owner,
+      ClusterAccess access,
+      Optional<ClusterAccess> change,
+      Optional<String> pool,
+      List<Guarded> mayChange,
+      Optional<String> eksName) {
+    this(
+        name,
+        environment,
+        account,
+        region,
+        owner,
+        access,
+        change,
+        pool,
+        mayChange,
+        eksName,
+        ArgoCdSettings.OWN.alsoAt(name));
   }
 }

@@ -12,6 +12,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Reads {@code clusters} and {@code accounts}. */
 public final class TargetsReader {
@@ -105,6 +106,14 @@ public final class TargetsReader {
           Text.of("drills.cluster-unmarked", account, name),
           Text.of("drills.cluster-unmarked.hint"));
     }
+    Optional<String> eksName =
+        in.value("eks-name", ValueForms.EKS_NAME).or(() -> AccessReader.eksName(access.login()));
+    Optional<String> arn =
+        Optional.ofNullable(accounts.get(account))
+            .flatMap(
+                found ->
+                    eksName.map(
+                        eks -> "arn:aws:eks:%s:%s:cluster/%s".formatted(region, found.id(), eks)));
     return new ClusterSettings(
         name,
         environment,
@@ -115,7 +124,9 @@ public final class TargetsReader {
         AccessReader.changing(name, in, access),
         pool(in),
         in.values("may-change", TargetsReader::guarded),
-        in.value("eks-name", ValueForms.EKS_NAME).or(() -> AccessReader.eksName(access.login())));
+        eksName,
+        ArgoCdReader.read(
+            name, Stream.concat(access.endpoint().stream(), arn.stream()).toList(), in));
   }
 
   /** Account → its organizational unit, of those that were read so far and name one. */

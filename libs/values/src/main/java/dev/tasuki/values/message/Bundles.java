@@ -87,6 +87,7 @@ final class Bundles {
   private static final List<String> KEYED =
       List.of(
           "api",
+          "applications",
           "values",
           "aws-causes",
           "aws-side",

@@ -1,0 +1,8 @@
+package dev.tasuki.catalogue.argocd;
+
+/** The inputs of an action that changes one Application. */
+public interface NamedApplication {
+  String namespace();
+
+  String application();
+}
