@@ -27,7 +27,7 @@ final class ApplicationRefs {
   }
 
   private static boolean selects(JsonNode reference, JsonNode application) {
-    return Patterns.glob(
+    return UpdaterPatterns.glob(
             reference.path("namePattern").asText(), application.at("/metadata/name").asText())
         && LabelSelectors.fits(
             reference.path("labelSelectors"), ApiFields.map(application.at("/metadata/labels")));

@@ -40,7 +40,7 @@ final class FluxEdit {
   static Optional<String> rangeWithout(JsonNode policy, List<String> tags) {
     Optional<VersionRange> range = new FluxPolicy(policy.path("spec")).rangeOfTags();
     for (String tag : tags) {
-      range = range.flatMap(wider -> Version.of(tag).map(wider::without));
+      range = range.flatMap(wider -> SemanticVersion.of(tag).map(wider::without));
     }
     return range.map(VersionRange::text).filter(text -> text.length() <= VersionRange.LONGEST);
   }
@@ -54,13 +54,13 @@ final class FluxEdit {
     tags.stream()
         .distinct()
         .filter(tag -> !excludes(repository, tag))
-        .forEach(tag -> list.add(Patterns.exactly(List.of(tag))));
+        .forEach(tag -> list.add(UpdaterPatterns.exactly(List.of(tag))));
     return list;
   }
 
   static boolean excludes(JsonNode repository, String tag) {
     return ApiFields.texts(repository.at("/spec/exclusionList")).stream()
-        .anyMatch(expression -> Patterns.finds(expression, tag));
+        .anyMatch(expression -> UpdaterPatterns.finds(expression, tag));
   }
 
   /** The last part of the name is enough, because a chart has no more, and a mirror keeps it. */

@@ -30,7 +30,7 @@ record FluxPolicy(JsonNode spec) {
     if (value.isEmpty() || !spec.path("policy").has("semver")) {
       return value.isPresent();
     }
-    return Version.of(value.get())
+    return SemanticVersion.of(value.get())
         .filter(version -> range().map(range -> range.includes(version)).orElse(true))
         .isPresent();
   }
@@ -44,7 +44,7 @@ record FluxPolicy(JsonNode spec) {
     String good = valueOf(goodTag).orElseThrow();
     JsonNode policy = spec.path("policy");
     if (policy.has("semver")) {
-      return !Version.isLater(good, value);
+      return !SemanticVersion.isLater(good, value);
     }
     boolean numbers = policy.has("numerical") && isNumber(value) && isNumber(good);
     int order =
@@ -64,7 +64,7 @@ record FluxPolicy(JsonNode spec) {
   /** What it sorts in place of a tag; absent if the filter drops the tag. */
   private Optional<String> valueOf(String tag) {
     String pattern = spec.at("/filterTags/pattern").asText();
-    var filter = Patterns.compiled(pattern);
+    var filter = UpdaterPatterns.compiled(pattern);
     if (filter.isEmpty() || Manifest.isTemplated(spec.path("filterTags"))) {
       return Optional.of(tag);
     }

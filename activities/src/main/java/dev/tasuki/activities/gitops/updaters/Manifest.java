@@ -58,10 +58,10 @@ record Manifest(String file, HiddenSyntax source, SourceNode node) {
 
   /** A manifest often leaves its namespace to a kustomization. */
   boolean mayBe(String namespace, String name) {
-    return Patterns.glob(metadata("name"), name)
+    return UpdaterPatterns.glob(metadata("name"), name)
         && (metadata("namespace").isEmpty()
             || namespace.isEmpty()
-            || Patterns.glob(metadata("namespace"), namespace));
+            || UpdaterPatterns.glob(metadata("namespace"), namespace));
   }
 
   boolean hasFixedName() {

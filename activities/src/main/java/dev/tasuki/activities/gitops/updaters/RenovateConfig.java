@@ -64,7 +64,7 @@ record RenovateConfig(JsonNode data) {
     return data.path("enabled").asBoolean(true)
         && !texts(data, "ignoreDeps").contains(name)
         && texts(data, "ignorePaths").stream()
-            .noneMatch(path -> file.contains(path) || Patterns.glob(path, file))
+            .noneMatch(path -> file.contains(path) || UpdaterPatterns.glob(path, file))
         && (texts(data, "includePaths").isEmpty() || matches(texts(data, "includePaths"), file))
         && managersOf(file).stream().anyMatch(manager -> isEnabled(name, file, manager));
   }
@@ -89,7 +89,7 @@ record RenovateConfig(JsonNode data) {
     }
     // To Renovate, a suffix such as -alpine is no prerelease.
     return VersionRange.of(allowed)
-        .flatMap(range -> Version.of(version.replaceFirst("-.*", "")).map(range::includes))
+        .flatMap(range -> SemanticVersion.of(version.replaceFirst("-.*", "")).map(range::includes))
         .equals(Optional.of(false));
   }
 
@@ -118,7 +118,7 @@ record RenovateConfig(JsonNode data) {
         (manager, paths) -> {
           JsonNode settings = data.path(manager);
           if (settings.path("enabled").asBoolean(true)
-              && (paths.stream().anyMatch(path -> Patterns.finds(path, file))
+              && (paths.stream().anyMatch(path -> UpdaterPatterns.finds(path, file))
                   || reads(settings, file))) {
             managers.add(manager);
           }
@@ -137,7 +137,7 @@ record RenovateConfig(JsonNode data) {
   }
 
   private static boolean reads(JsonNode manager, String file) {
-    return texts(manager, "fileMatch").stream().anyMatch(path -> Patterns.finds(path, file))
+    return texts(manager, "fileMatch").stream().anyMatch(path -> UpdaterPatterns.finds(path, file))
         || matches(texts(manager, "managerFilePatterns"), file);
   }
 

@@ -55,7 +55,8 @@ final class RenovateEdit {
     if (own.isPresent()) {
       ObjectNode rule = (ObjectNode) rules.get(own.get());
       String old = rule.path(ALLOWED).asText();
-      String both = old.substring(0, old.length() - 1) + "|" + Patterns.exactly(versions) + "/";
+      String both =
+          old.substring(0, old.length() - 1) + "|" + UpdaterPatterns.exactly(versions) + "/";
       rule.put(ALLOWED, both);
       String field = RULES + "." + own.get() + "." + ALLOWED;
       edit = HiddenSyntax.edit(exclusion.file(), FileEdit.Operator.SET, field, both);
@@ -92,7 +93,7 @@ final class RenovateEdit {
     ObjectNode rule = Json.mapper().createObjectNode();
     // A chart in an OCI registry is known by its whole address.
     rule.putArray(NAMES).add(name.contains("/") ? name : "**/" + name);
-    String expression = "/" + Patterns.exactly(versions) + "/";
+    String expression = "/" + UpdaterPatterns.exactly(versions) + "/";
     return byAllowedVersions
         ? rule.put(ALLOWED, "!" + expression)
         : rule.put("matchNewValue", expression).put("enabled", false);

@@ -76,9 +76,9 @@ final class RenovateMatchers {
     Matcher expression = EXPRESSION.matcher(pattern);
     if (expression.matches()) {
       String flags = expression.group(2).isEmpty() ? "" : "(?i)";
-      return Patterns.finds(flags + expression.group(1), text);
+      return UpdaterPatterns.finds(flags + expression.group(1), text);
     }
     return pattern.equals("*")
-        || Patterns.glob(pattern.toLowerCase(Locale.ROOT), text.toLowerCase(Locale.ROOT));
+        || UpdaterPatterns.glob(pattern.toLowerCase(Locale.ROOT), text.toLowerCase(Locale.ROOT));
   }
 }

@@ -82,8 +82,8 @@ final class RenovateRule {
 
   /** Renovate stays with the suffix and the precision of the version that it finds. */
   private static boolean isUpdate(String tag, String good) {
-    Optional<Version> next = Version.of(tag);
-    Optional<Version> now = Version.of(good);
+    Optional<SemanticVersion> next = SemanticVersion.of(tag);
+    Optional<SemanticVersion> now = SemanticVersion.of(good);
     return next.isPresent()
         && now.isPresent()
         && next.get().prerelease().equals(now.get().prerelease())

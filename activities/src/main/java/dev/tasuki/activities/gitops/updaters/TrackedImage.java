@@ -92,14 +92,14 @@ record TrackedImage(
   }
 
   boolean ignores(String tag) {
-    return ignoreTags.stream().anyMatch(glob -> Patterns.glob(glob, tag));
+    return ignoreTags.stream().anyMatch(glob -> UpdaterPatterns.glob(glob, tag));
   }
 
   /** Whether it would choose a tag over the good one. The times of builds are not known. */
   boolean mayPrefer(String tag, String good) {
     boolean allowed =
         !allowTags.regionMatches(true, 0, "regexp:", 0, 7)
-            || Patterns.finds(allowTags.substring(7), tag);
+            || UpdaterPatterns.finds(allowTags.substring(7), tag);
     if (!allowed || ignores(tag)) {
       return false;
     }
@@ -108,9 +108,9 @@ record TrackedImage(
       case "latest", "newest-build" -> true;
       case "name", "alphabetical" -> tag.compareTo(good) > 0;
       default ->
-          Version.isLater(tag, good)
+          SemanticVersion.isLater(tag, good)
               && VersionRange.of(image.tag().isEmpty() ? "*" : image.tag())
-                  .map(range -> range.includes(Version.of(tag).orElseThrow()))
+                  .map(range -> range.includes(SemanticVersion.of(tag).orElseThrow()))
                   .orElse(true);
     };
   }

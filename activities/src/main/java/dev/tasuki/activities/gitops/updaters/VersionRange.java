@@ -14,7 +14,7 @@ record VersionRange(String text) {
   static final int LONGEST = 512;
 
   private static final Pattern TERM =
-      Pattern.compile("(!=|>=|=>|<=|=<|~>|[=<>~^]|)\\s*+" + Version.SYNTAX);
+      Pattern.compile("(!=|>=|=>|<=|=<|~>|[=<>~^]|)\\s*+" + SemanticVersion.SYNTAX);
   private static final Pattern TERMS =
       Pattern.compile("\\s*+" + TERM + "(?:(?:\\s*+,\\s*+|\\s++)" + TERM + ")*+\\s*+");
   private static final Pattern FROM_TO = Pattern.compile("([^\\s,]++)\\s++-\\s++([^\\s,]++)");
@@ -28,7 +28,7 @@ record VersionRange(String text) {
         : Optional.empty();
   }
 
-  boolean includes(Version version) {
+  boolean includes(SemanticVersion version) {
     return alternatives().anyMatch(alternative -> includes(alternative, version));
   }
 
@@ -36,7 +36,7 @@ record VersionRange(String text) {
    * The range without one version. Only an alternative that includes it changes: naming a
    * prerelease in another would open that to all prereleases.
    */
-  VersionRange without(Version version) {
+  VersionRange without(SemanticVersion version) {
     return new VersionRange(
         alternatives()
             .map(
@@ -58,16 +58,18 @@ record VersionRange(String text) {
     return FROM_TO.matcher(alternative).replaceAll(">=$1 <=$2");
   }
 
-  private static boolean includes(String alternative, Version version) {
+  private static boolean includes(String alternative, SemanticVersion version) {
     List<MatchResult> terms = TERM.matcher(spelledOut(alternative)).results().toList();
     if (version.isPrerelease() && terms.stream().allMatch(term -> term.group(3) == null)) {
       return false;
     }
     return terms.stream()
-        .allMatch(term -> holds(term.group(1), Version.of(term.group(2), term.group(3)), version));
+        .allMatch(
+            term ->
+                holds(term.group(1), SemanticVersion.of(term.group(2), term.group(3)), version));
   }
 
-  private static boolean holds(String operator, Version bound, Version version) {
+  private static boolean holds(String operator, SemanticVersion bound, SemanticVersion version) {
     int written = bound.numbers().size();
     int exactly = version.compareTo(bound);
     int roughly = written == 3 ? exactly : version.compareNumbers(bound, written);
@@ -88,7 +90,7 @@ record VersionRange(String text) {
   }
 
   /** A caret fixes the numbers up to the first that is not zero. */
-  private static int fixedByCaret(Version bound) {
+  private static int fixedByCaret(SemanticVersion bound) {
     long zeros = bound.numbers().stream().takeWhile(number -> number == 0).count();
     return Math.min(Math.toIntExact(zeros) + 1, bound.numbers().size());
   }

@@ -8,13 +8,13 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The globs and regular expressions of configurations. They are outside data, so RE2 runs them. */
-final class Patterns {
+final class UpdaterPatterns {
   private static final int LONGEST = 1000;
   private static final Pattern GLOB_PART =
       Pattern.compile("(?s)\\*\\*/|\\*\\*|\\[[^\\]]+\\]|\\{[^{}]*\\}|\\\\.|.");
   private static final Pattern HUGE_REPEAT = Pattern.compile("\\{[\\d,]+\\}.*\\)\\{[\\d,]*\\d\\d");
 
-  private Patterns() {}
+  private UpdaterPatterns() {}
 
   /** Absent if it is malformed or too large. */
   static Optional<Pattern> compiled(String expression) {
@@ -56,7 +56,7 @@ final class Patterns {
     if (part.length() > 1 && part.startsWith("{")) {
       return Splitter.on(',')
           .splitToStream(part.substring(1, part.length() - 1))
-          .map(Patterns::expressionOf)
+          .map(UpdaterPatterns::expressionOf)
           .collect(Collectors.joining("|", "(?:", ")"));
     }
     if (part.length() > 1 && part.startsWith("[")) {

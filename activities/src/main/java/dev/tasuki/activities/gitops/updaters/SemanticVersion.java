@@ -17,25 +17,26 @@ import org.jspecify.annotations.Nullable;
  *
  * @param numbers those that are written, which are fewer than three in {@code 1.2} or {@code 1.x}
  */
-record Version(List<Long> numbers, String prerelease) implements Comparable<Version> {
+record SemanticVersion(List<Long> numbers, String prerelease)
+    implements Comparable<SemanticVersion> {
   static final String SYNTAX =
       "v?((?:\\d{1,18}|[xX*])(?:\\.(?:\\d{1,18}|[xX*])){0,2})(?:-([-\\w.]+))?(?:\\+[-\\w.]+)?";
 
   private static final Pattern WHOLE = Pattern.compile(SYNTAX);
 
-  Version {
+  SemanticVersion {
     numbers = List.copyOf(numbers);
   }
 
-  static Optional<Version> of(String tag) {
+  static Optional<SemanticVersion> of(String tag) {
     Matcher parts = WHOLE.matcher(tag);
     return parts.matches() && parts.group(1).matches("[\\d.]+")
         ? Optional.of(of(parts.group(1), parts.group(2)))
         : Optional.empty();
   }
 
-  static Version of(String numbers, @Nullable String prerelease) {
-    return new Version(
+  static SemanticVersion of(String numbers, @Nullable String prerelease) {
+    return new SemanticVersion(
         Splitter.on('.')
             .splitToStream(numbers)
             .takeWhile(number -> Character.isDigit(number.charAt(0)))
@@ -65,7 +66,7 @@ record Version(List<Long> numbers, String prerelease) implements Comparable<Vers
   }
 
   /** Compares only so many numbers. */
-  int compareNumbers(Version other, int count) {
+  int compareNumbers(SemanticVersion other, int count) {
     return IntStream.range(0, count)
         .map(position -> Long.compare(number(position), other.number(position)))
         .filter(order -> order != 0)
@@ -74,7 +75,7 @@ record Version(List<Long> numbers, String prerelease) implements Comparable<Vers
   }
 
   @Override
-  public int compareTo(Version other) {
+  public int compareTo(SemanticVersion other) {
     int order = compareNumbers(other, 3);
     if (order != 0) {
       return order;
@@ -83,7 +84,9 @@ record Version(List<Long> numbers, String prerelease) implements Comparable<Vers
       return Boolean.compare(other.isPrerelease(), isPrerelease());
     }
     return Arrays.compare(
-        prerelease.split("\\.", -1), other.prerelease.split("\\.", -1), Version::compareParts);
+        prerelease.split("\\.", -1),
+        other.prerelease.split("\\.", -1),
+        SemanticVersion::compareParts);
   }
 
   private static int compareParts(String one, String other) {
