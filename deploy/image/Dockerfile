@@ -22,9 +22,16 @@ RUN set -eu; \
     arguments starter dev.tasuki.starter.StarterApplication >starter; \
     arguments cli "-Xmx128m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dtasuki.command=tasuki dev.tasuki.cli.Tasuki" >tasuki
 
+# Helm and Kustomize render Git repositories. Unless lib has them, they come from their makers, and must have the pinned checksums.
+FROM ${BASE} AS programs
+USER 0
+COPY --from=release /opt/tasuki /opt/tasuki
+WORKDIR /opt/tasuki
+RUN ["java", "@tasuki", "tools", "--render", "--into", "lib"]
+
 FROM ${BASE}
 LABEL org.opencontainers.image.title=tasuki org.opencontainers.image.version=0.4.0 org.opencontainers.image.licenses=Apache-2.0
-COPY --from=release /opt/tasuki /opt/tasuki
+COPY --from=programs /opt/tasuki /opt/tasuki
 WORKDIR /opt/tasuki
 # Whoever runs it may write to /tmp and to "evidence" of tasuki.yml; nothing else has to be writable.
 USER 10001:10001

@@ -46,7 +46,7 @@ journal:                        # its keys, and S3 or PostgreSQL, stand under co
 pods:                           # of the starter and every worker, unless these say otherwise
   resources:
     requests: { cpu: 250m, memory: 1Gi }
-    limits: { memory: 1Gi }
+    limits: { memory: 1536Mi }  # 512Mi of it is for Helm and Kustomize, which a worker runs for fixes in Git
   javaOptions: -XX:MaxRAMPercentage=60 -XX:+ExitOnOutOfMemoryError
   secrets: []                   # Secrets that all pods mount, such as the certificate or API key for Temporal
   env: {}                       # variables that are no secrets, such as AWS_REGION

@@ -131,7 +131,8 @@ public final class SystemClient {
                     RunbookError.CONFIGURATION_INVALID, Text.of("address.unusable", key, name())));
   }
 
-  private String authorization() {
+  /** The header's value that its {@code token} makes. */
+  public String authorization() {
     String token = secret("token");
     return system
         .setting("user")

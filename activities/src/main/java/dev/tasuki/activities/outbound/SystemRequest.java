@@ -168,6 +168,15 @@ public final class SystemRequest {
     return client.inTurn(() -> transfer(built(url.build()), limit, mebibytes));
   }
 
+  /** Like {@link #download}, but a redirect and a demand to log in (401) are answers too. */
+  public OutboundHttp.Bytes downloadOrReferral(Duration limit, int mebibytes) {
+    Request request = built(url.build());
+    OutboundHttp.Bytes got =
+        client.inTurn(
+            () -> sent(() -> client.http().sendForBytes(request, limit, mebibytes << 20)));
+    return got.status() / 100 == 3 || got.status() == 401 ? got : whole(request, got, mebibytes);
+  }
+
   /**
    * Reads a text for which the system redirects to a signed address, which may be on another host.
    * That host gets none of this request's headers.
@@ -201,8 +210,13 @@ public final class SystemRequest {
   }
 
   private OutboundHttp.Bytes transfer(Request request, Duration limit, int mebibytes) {
-    OutboundHttp.Bytes got =
-        sent(() -> client.http().sendForBytes(request, limit, mebibytes << 20));
+    return whole(
+        request,
+        sent(() -> client.http().sendForBytes(request, limit, mebibytes << 20)),
+        mebibytes);
+  }
+
+  private OutboundHttp.Bytes whole(Request request, OutboundHttp.Bytes got, int mebibytes) {
     if (got.status() / 100 != 2) {
       String said =
           got.cut() ? "" : client.secretsWith(request.headers()).removedFrom(got.body().utf8());

@@ -1,6 +1,8 @@
 package dev.tasuki.activities.shipped;
 
 import dev.tasuki.activities.git.GitRepositories;
+import dev.tasuki.activities.gitops.render.NotRendered;
+import dev.tasuki.activities.gitops.render.program.DeclaredCharts;
 import dev.tasuki.activities.knowledge.DescribeServiceHandler;
 import dev.tasuki.activities.outbound.SystemClient;
 import dev.tasuki.activities.outbound.SystemFailure;
@@ -44,6 +46,8 @@ public record SystemCheckup(NamedSystem system, MonitoringApis apis, Locale lang
           : found(Condition.GOOD, Text.of("doctor.good").in(language));
     } catch (SystemFailure e) {
       return found(Condition.DEGRADED, e.how().text().in(language));
+    } catch (NotRendered e) {
+      return found(Condition.DEGRADED, e.why().in(language));
     } catch (RunbookException e) {
       return found(Condition.DEGRADED, ErrorText.of(e, language));
     }
@@ -53,7 +57,7 @@ public record SystemCheckup(NamedSystem system, MonitoringApis apis, Locale lang
    * Reads from each response a value that only this kind of system returns; empty if nothing can be
    * read.
    */
-  private List<?> read(SystemClient client) {
+  private List<?> read(SystemClient client) throws NotRendered {
     return switch (system.kind()) {
       case ALERTMANAGER -> List.of(apis.request(client, "GET", "/api/v2/silences").read().list(""));
       case PROMETHEUS -> readPrometheus(client);
@@ -68,6 +72,7 @@ public record SystemCheckup(NamedSystem system, MonitoringApis apis, Locale lang
       case JIRA_CLOUD, JIRA_DATA_CENTER ->
           eachProject(key -> new Trackers(apis.systems()).defaultTypeInJira(system, key));
       case GITEA -> eachRepository();
+      case HELM -> DeclaredCharts.check(client) ? List.of(system.name()) : List.of();
       case GITHUB ->
           eachProject(
               name -> new GithubRepository(client, name).request("GET", "").read().id("/id"));

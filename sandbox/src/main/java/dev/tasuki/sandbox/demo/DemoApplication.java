@@ -12,6 +12,7 @@ import dev.tasuki.sandbox.scenario.FailureScenario;
 import dev.tasuki.sandbox.scenario.NodeOutage;
 import dev.tasuki.sandbox.scenario.ScenarioFiles;
 import dev.tasuki.sandbox.scenario.ScenarioSandbox;
+import dev.tasuki.sandbox.tools.RenderToolFetch;
 import dev.tasuki.sandbox.tools.ToolsCache;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.ErrorText;
@@ -106,6 +107,8 @@ public final class DemoApplication {
       folders.add(takePath(rest, "--runbooks").orElseThrow().toAbsolutePath().normalize());
     }
     Optional<String> scenario = take(rest, "--scenario");
+    Optional<Path> into = command.equals("tools") ? takePath(rest, "--into") : Optional.empty();
+    boolean onlyRender = command.equals("tools") && rest.remove("--render");
     if (!FLAGS.containsAll(rest)) {
       return usage();
     }
@@ -125,7 +128,7 @@ public final class DemoApplication {
           scenario.isPresent()
               ? bringAbout(scenario.get(), state)
               : up(state, cluster, aws.map(this::scenario), folders, settings);
-      case "tools" -> tools(rest.contains("--kubernetes"));
+      case "tools" -> tools(into, onlyRender, rest.contains("--kubernetes"));
       default -> usage();
     };
   }
@@ -163,11 +166,17 @@ public final class DemoApplication {
     return 2;
   }
 
-  private int tools(boolean kubernetes) {
-    ToolsCache cache = cache();
-    cache.fetch();
-    if (kubernetes) {
-      cache.fetchKubernetes();
+  /** The demo's tools are fetched even if Helm or Kustomize cannot be. */
+  private int tools(Optional<Path> into, boolean onlyRender, boolean kubernetes) {
+    try {
+      new RenderToolFetch(home, environment, line -> screen.line(line.in(language))).into(into);
+    } finally {
+      if (!onlyRender) {
+        cache().fetch();
+      }
+      if (kubernetes) {
+        cache().fetchKubernetes();
+      }
     }
     screen.line(Text.of("demo.tools.there").in(language));
     return 0;

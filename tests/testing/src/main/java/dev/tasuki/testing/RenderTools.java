@@ -19,7 +19,7 @@ public final class RenderTools {
    */
   public static synchronized Map<String, String> fetch() {
     if (printed.isEmpty()) {
-      printed = run(MarkdownPage.CHECKOUT.resolve("tools/render/for-tests").toString());
+      printed = run(MarkdownPage.CHECKOUT.resolve("tools/render/build").toString());
     }
     return System.getenv();
   }

@@ -4,6 +4,7 @@ import dev.tasuki.activities.aws.AccountCheckup;
 import dev.tasuki.activities.aws.ConfiguredAccounts;
 import dev.tasuki.activities.aws.PresignedTokens;
 import dev.tasuki.activities.aws.SystemSigning;
+import dev.tasuki.activities.gitops.render.program.RenderProgramsCheckup;
 import dev.tasuki.activities.kubernetes.access.ClusterCheckup;
 import dev.tasuki.activities.kubernetes.access.ConfiguredClusters;
 import dev.tasuki.activities.kubernetes.access.RunnerRolesCheckup;
@@ -207,6 +208,9 @@ final class WorkerParts implements AutoCloseable {
           system.targets().isEmpty()
               ? checkup
               : served(checkup.part(), poolOf(system.targets()), checkup));
+    }
+    if (RenderProgramsCheckup.isNeeded(configuration.systems())) {
+      all.add(new RenderProgramsCheckup(System.getenv(), language));
     }
     all.addAll(runners(pinned::join));
     for (DeclaredWorkflow workflow : configuration.usableWorkflows()) {

@@ -8,9 +8,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A program that renders repositories, at the version that {@code tools/render/fetch} pins. */
+/**
+ * A program that renders repositories. Its version also stands in {@code tools/render} and beside
+ * its checksums.
+ */
 public record RenderTool(String name, String version) {
+  /** Argo CD 3.2 renders with Helm 3, and a chart can tell which Helm renders it. */
   public static final RenderTool HELM = new RenderTool("helm", "3.19.0");
+
   public static final RenderTool KUSTOMIZE = new RenderTool("kustomize", "5.8.1");
   public static final List<RenderTool> ALL = List.of(HELM, KUSTOMIZE);
 

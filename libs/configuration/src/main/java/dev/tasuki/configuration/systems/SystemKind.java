@@ -13,6 +13,7 @@ public enum SystemKind {
   GITHUB,
   GITLAB,
   GITEA,
+  HELM,
   CODEPIPELINE,
   SMTP,
   SES,

@@ -31,6 +31,11 @@ public final class SystemsReader {
   private static final ValueForm<String> REPOSITORY =
       ValueForms.like("[-\\w]+/[-\\w.]+", "acme/shop");
 
+  private static final ValueForm<String> HOST =
+      ValueForms.like("[a-z0-9][-a-z0-9.]{0,252}(:[0-9]{1,5})?", "auth.example.com");
+  private static final ValueForm<String> HOSTS =
+      ValueForms.like("(\\*\\.)?[a-z0-9][-a-z0-9.]{0,252}(:[0-9]{1,5})?", "*.cdn.example.com");
+
   private static final ValueForm<String> NESTED_REPOSITORY =
       ValueForms.like("[-\\w.]+(/[-\\w.]+){1,20}", "acme/shop");
 
@@ -131,6 +136,7 @@ public final class SystemsReader {
               .mapping("projects", NESTED_REPOSITORY, settings)
               .repositories(NESTED_REPOSITORY);
       case GITEA -> http().secret("token").require("url").repositories(REPOSITORY);
+      case HELM -> charts();
       case CODEPIPELINE ->
           aws()
               .require("account", "region", "projects")
@@ -170,6 +176,21 @@ public final class SystemsReader {
             && settings.getOrDefault("read-paths." + followed.get(), "").isEmpty()
             && settings.keySet().stream().noneMatch(key -> key.startsWith("projects."));
     return onlyFollowed ? this : require("token");
+  }
+
+  /** A registry is kept under the address at which it is asked. */
+  private SystemsReader charts() {
+    setting(
+        "url",
+        (value, _) -> {
+          String url = value.text().replaceFirst("^oci://", "https://");
+          if (!url.equals(value.text())) {
+            settings.put("registry", "true");
+          }
+          return address(new Scalar(value.place(), url, value.style(), url, value.layout()), in);
+        });
+    in.values("other-hosts", HOSTS).forEach(host -> settings.put("other-hosts." + host, host));
+    return way().login().setting("login-host", HOST).require("url");
   }
 
   private SystemsReader ownApi() {
@@ -246,9 +267,11 @@ public final class SystemsReader {
   }
 
   private SystemsReader http() {
-    return setting("url", SystemsReader::address)
-        .setting("proxy", SystemsReader::address)
-        .path("certificate-authority");
+    return setting("url", SystemsReader::address).way();
+  }
+
+  private SystemsReader way() {
+    return setting("proxy", SystemsReader::address).path("certificate-authority");
   }
 
   /** Without a user, the token is a bearer token; with a user, it is the password. */

@@ -5,15 +5,18 @@ import static dev.tasuki.e2e.documents.ShownConfiguration.yaml;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.configuration.installation.Release;
+import dev.tasuki.configuration.installation.RenderTool;
 import dev.tasuki.harness.TestTools;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.containers.ContainerCluster;
 import dev.tasuki.sandbox.containers.ImageRegistry;
 import dev.tasuki.sandbox.process.ProgramOutput;
 import dev.tasuki.testing.PluginJars;
+import dev.tasuki.testing.RenderTools;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -168,6 +171,13 @@ final class HelmRelease {
 
   static void pushImage(ContainerCluster cluster, Path release, String image) throws IOException {
     Path layout = release.resolveSibling("image");
+    // The image is built without a network.
+    for (RenderTool tool : RenderTool.ALL) {
+      Files.copy(
+          tool.inCache(RenderTools.fetch()),
+          release.resolve("lib").resolve(tool.name()),
+          StandardCopyOption.REPLACE_EXISTING);
+    }
     run(
         NeedsContainers.HOME.resolve("tools/buildah/image"),
         TestTools.fetchBuildah(NeedsContainers.TOOLS),

@@ -1,7 +1,6 @@
 package dev.tasuki.activities.gitops.render.program;
 
 import dev.tasuki.activities.gitops.render.NotRendered;
-import dev.tasuki.values.message.Text;
 
 /** The charts of Helm repositories and OCI registries. */
 @FunctionalInterface
@@ -9,7 +8,7 @@ public interface Charts {
   /** For a target that declares no address. */
   Charts NONE =
       (repositoryUrl, name, _) -> {
-        throw new NotRendered(Text.of("charts.undeclared", name, repositoryUrl));
+        throw ChartAddress.of(repositoryUrl, name).undeclared();
       };
 
   /**
@@ -17,7 +16,8 @@ public interface Charts {
    *
    * @param repositoryUrl {@code https://…} or {@code oci://…} without the chart's name; one without
    *     a scheme is a registry, as in Argo CD
-   * @param versionOrRange of a range, the highest version is taken; empty for the latest release
+   * @param versionOrRange of a range, the highest version is taken; empty for the latest release. A
+   *     registry also takes a tag, or a digest such as {@code sha256:…}
    */
   byte[] fetch(String repositoryUrl, String name, String versionOrRange) throws NotRendered;
 }

@@ -4,10 +4,10 @@ import java.time.Duration;
 
 /** What one run of a program may use. */
 record Limits(Duration time, int memoryMebibytes, int outputMebibytes) {
-  static final Limits STANDARD = new Limits(Duration.ofSeconds(60), 512, 16);
+  static final Limits STANDARD = new Limits(Duration.ofSeconds(30), 384, 16);
 
-  long memoryBytes() {
-    return (long) memoryMebibytes << 20;
+  long memoryKibibytes() {
+    return (long) memoryMebibytes << 10;
   }
 
   int outputBytes() {

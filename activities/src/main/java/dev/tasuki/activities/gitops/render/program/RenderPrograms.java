@@ -1,27 +1,46 @@
 package dev.tasuki.activities.gitops.render.program;
 
 import dev.tasuki.activities.gitops.render.NotRendered;
+import dev.tasuki.activities.outbound.OutsideText;
 import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 
-/** Runs Helm and Kustomize on a checkout, which is outside data. */
+/**
+ * Runs Helm and Kustomize on a checkout, which is outside data. {@link HelmArguments} and {@link
+ * KustomizeArguments} keep a program to the checkout, {@link Confinement} takes the worker's
+ * environment and network from it, and {@link BoundedRun} ends it at a limit.
+ */
 public final class RenderPrograms {
-  private final Map<String, String> environment;
+  private static final Semaphore TURNS = new Semaphore(2, true);
 
-  private RenderPrograms(Map<String, String> environment) {
+  private static final int LONGEST_COMPLAINT = 600;
+
+  /** Kustomize quotes all literals of a generator, which may be those of a Secret. */
+  private static final Pattern QUOTED_SETTINGS =
+      Pattern.compile(
+          "(?s)(literal sources) \\[.*|(trouble configuring builtin \\w+) with config: `.*`");
+
+  private final Map<String, String> environment;
+  private final Limits limits;
+  private final Confinement confinement;
+
+  RenderPrograms(Map<String, String> environment, Limits limits, Confinement confinement) {
     this.environment = Map.copyOf(environment);
+    this.limits = limits;
+    this.confinement = confinement;
   }
 
   /** The programs are looked for at each use, so one that is fetched later is found. */
   public static RenderPrograms find(Map<String, String> environment) {
-    return new RenderPrograms(environment);
+    return new RenderPrograms(environment, Limits.STANDARD, Confinement.OF_THIS_SYSTEM);
   }
 
   /**
@@ -39,24 +58,52 @@ public final class RenderPrograms {
             .tool()
             .find(environment)
             .orElseThrow(() -> new NotRendered(Text.of("render-program.missing", name)));
-    List<String> command = new ArrayList<>(List.of(file.toString()));
-    command.addAll(arguments);
-    ProcessBuilder builder = new ProcessBuilder(command).directory(workingFolder.toFile());
-    builder.environment().clear();
-    builder.environment().put("HOME", "/nonexistent");
     try {
-      Process process = builder.start();
-      process.getOutputStream().close();
-      byte[] output = process.getInputStream().readNBytes(Limits.STANDARD.outputBytes());
-      String errors = new String(process.getErrorStream().readNBytes(8192), StandardCharsets.UTF_8);
-      if (process.onExit().join().exitValue() != 0) {
-        String shown = Masks.over(errors.replace(checkout + "/", ""));
-        throw new NotRendered(
-            Text.of("render-program.failed", name, Text.literal(shown).oneLine().cut(600)));
+      Checkout files = new Checkout(checkout.toRealPath());
+      Path folder = workingFolder.toRealPath();
+      List<String> checked =
+          switch (program) {
+            case HELM -> HelmArguments.checked(arguments, files, folder);
+            case KUSTOMIZE -> KustomizeArguments.checked(arguments, files, folder);
+          };
+      BoundedRun.Ended ended =
+          inTurn(name, confinement.command(file, checked, limits).directory(folder.toFile()));
+      if (ended.code() != 0) {
+        String said = ended.errors().isBlank() ? "exit code " + ended.code() : ended.errors();
+        throw failed(name, said, checkout, files.root());
       }
-      return new String(output, StandardCharsets.UTF_8);
+      return ended.output();
     } catch (IOException e) {
-      throw new NotRendered(Text.of("render-program.failed", name, CauseText.message(e)), e);
+      NotRendered failure = failed(name, CauseText.message(e).english(), checkout);
+      failure.addSuppressed(e);
+      throw failure;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new NotRendered(Text.of("render-program.interrupted", name), e);
     }
+  }
+
+  private BoundedRun.Ended inTurn(String name, ProcessBuilder command)
+      throws NotRendered, IOException, InterruptedException {
+    if (!TURNS.tryAcquire(2 * Limits.STANDARD.time().toSeconds(), TimeUnit.SECONDS)) {
+      throw new NotRendered(Text.of("render-program.busy", name));
+    }
+    try {
+      return BoundedRun.of(name, command, limits);
+    } finally {
+      TURNS.release();
+    }
+  }
+
+  /** Warnings come first, and the error last. */
+  private static NotRendered failed(String name, String said, Path... checkouts) {
+    String shown = Masks.over(QUOTED_SETTINGS.matcher(said).replaceAll("$1$2"));
+    for (Path checkout : List.of(checkouts).reversed()) {
+      shown = shown.replace(checkout + "/", "").replace(checkout.toString(), ".");
+    }
+    shown = shown.substring(shown.indexOf("\nError: ") + 1);
+    shown = shown.replaceFirst("^Error: ", "").replaceFirst("\\s*Use --debug flag.*\\s*$", "");
+    return new NotRendered(
+        Text.of("render-program.failed", name, OutsideText.line(shown, LONGEST_COMPLAINT)));
   }
 }

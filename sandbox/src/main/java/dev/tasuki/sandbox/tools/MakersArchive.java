@@ -1,0 +1,121 @@
+package dev.tasuki.sandbox.tools;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import com.google.common.hash.Hashing;
+import com.google.common.io.ByteStreams;
+import dev.tasuki.configuration.installation.RenderTool;
+import dev.tasuki.configuration.outbound.Outbound;
+import dev.tasuki.values.message.Text;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.zip.GZIPInputStream;
+
+/**
+ * The archive in which its makers publish a program. It is unpacked here, because an image may have
+ * nothing but Java.
+ *
+ * @param member the path of the program in it
+ */
+record MakersArchive(URI url, String sha256, String member) {
+  private static final Map<String, String> SHA256 =
+      Map.of(
+          "helm-3.19.0-linux-amd64",
+          "a7f81ce08007091b86d8bd696eb4d86b8d0f2e1b9f6c714be62f82f96a594496",
+          "helm-3.19.0-linux-arm64",
+          "440cf7add0aee27ebc93fada965523c1dc2e0ab340d4348da2215737fc0d76ad",
+          "helm-3.19.0-darwin-amd64",
+          "09a108c0abda42e45af172be65c49125354bf7cd178dbe10435e94540e49c7b9",
+          "helm-3.19.0-darwin-arm64",
+          "31513e1193da4eb4ae042eb5f98ef9aca7890cfa136f4707c8d4f70e2115bef6",
+          "kustomize-5.8.1-linux-amd64",
+          "029a7f0f4e1932c52a0476cf02a0fd855c0bb85694b82c338fc648dcb53a819d",
+          "kustomize-5.8.1-linux-arm64",
+          "0953ea3e476f66d6ddfcd911d750f5167b9365aa9491b2326398e289fef2c142",
+          "kustomize-5.8.1-darwin-amd64",
+          "ee7cf0c1e3592aa7bb66ba82b359933a95e7f2e0b36e5f53ed0a4535b017f2f8",
+          "kustomize-5.8.1-darwin-arm64",
+          "8886f8a78474e608cc81234f729fda188a9767da23e28925802f00ece2bab288");
+
+  private static final int BLOCK = 512;
+  private static final int REDIRECTS = 5;
+
+  /** For a system and a processor as Java names them; empty if none is pinned. */
+  static Optional<MakersArchive> of(RenderTool tool, String osName, String osArch) {
+    String system = Map.of("Linux", "linux", "Mac OS X", "darwin").getOrDefault(osName, "");
+    String processor = Map.of("x86_64", "amd64", "aarch64", "arm64").getOrDefault(osArch, osArch);
+    String version = tool.version();
+    boolean helm = tool.equals(RenderTool.HELM);
+    String url =
+        helm
+            ? "https://get.helm.sh/helm-v%s-%s-%s.tar.gz".formatted(version, system, processor)
+            : "https://github.com/kubernetes-sigs/kustomize/releases/download/kustomize%%2Fv%s/kustomize_v%s_%s_%s.tar.gz"
+                .formatted(version, version, system, processor);
+    String member = helm ? system + "-" + processor + "/helm" : "kustomize";
+    return Optional.ofNullable(
+            SHA256.get(String.join("-", tool.name(), version, system, processor)))
+        .map(sha256 -> new MakersArchive(URI.create(url), sha256, member));
+  }
+
+  /** Downloads it, checks it, and writes the program to a file. */
+  void unpack(Outbound outbound, Path program) throws IOException, InterruptedException {
+    byte[] archive = download(outbound.http(Duration.ofSeconds(15)));
+    if (!Hashing.sha256().hashBytes(archive).toString().equals(sha256)) {
+      throw RenderToolFetch.failed(Text.of("tools.render.differs", url, sha256));
+    }
+    try (InputStream tar = new GZIPInputStream(new ByteArrayInputStream(archive))) {
+      for (byte[] header = tar.readNBytes(BLOCK);
+          header.length == BLOCK && header[0] != 0;
+          header = tar.readNBytes(BLOCK)) {
+        int size = Integer.parseInt(field(header, 124, 12), 8);
+        if (field(header, 0, 100).equals(member)) {
+          Files.copy(ByteStreams.limit(tar, size), program, StandardCopyOption.REPLACE_EXISTING);
+          return;
+        }
+        tar.skipNBytes((long) Math.ceilDiv(size, BLOCK) * BLOCK);
+      }
+    }
+    throw new IOException("the archive has no " + member);
+  }
+
+  private byte[] download(HttpClient http) throws IOException, InterruptedException {
+    URI next = url;
+    for (int hops = 0; ; hops++) {
+      HttpResponse<byte[]> answer;
+      try {
+        answer =
+            http.sendAsync(
+                    HttpRequest.newBuilder(next).build(), HttpResponse.BodyHandlers.ofByteArray())
+                .get(10, TimeUnit.MINUTES);
+      } catch (ExecutionException | TimeoutException e) {
+        throw new IOException(e.getCause() == null ? e : e.getCause());
+      }
+      Optional<String> location = answer.headers().firstValue("Location");
+      if (answer.statusCode() == 200) {
+        return answer.body();
+      }
+      if (answer.statusCode() / 100 != 3 || location.isEmpty() || hops == REDIRECTS) {
+        throw new IOException("HTTP " + answer.statusCode());
+      }
+      next = next.resolve(location.get());
+    }
+  }
+
+  private static String field(byte[] header, int start, int length) {
+    return new String(header, start, length, US_ASCII).replaceFirst("(?s)\\x00.*", "").strip();
+  }
+}

@@ -1,0 +1,103 @@
+package dev.tasuki.sandbox.tools;
+
+import dev.tasuki.configuration.installation.RenderTool;
+import dev.tasuki.configuration.outbound.Outbound;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.CauseText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Fetches Helm and Kustomize: from conda-forge where this machine has conda, and otherwise from
+ * their makers.
+ *
+ * @param home the checkout or the unpacked archive
+ */
+public record RenderToolFetch(Path home, Map<String, String> environment, Consumer<Text> progress) {
+  /**
+   * Fetches those that are not there.
+   *
+   * @param folder empty for the tools cache
+   * @throws RunbookException with {@link RunbookError#TOOL_MISSING} and what to do
+   */
+  public void into(Optional<Path> folder) {
+    for (RenderTool tool : RenderTool.ALL) {
+      Path program =
+          folder.map(one -> one.resolve(tool.name())).orElseGet(() -> tool.inCache(environment));
+      if (!Files.isExecutable(program)) {
+        progress.accept(Text.of("tools.render.fetching", tool.name(), tool.version()));
+        fetch(tool, program.toAbsolutePath());
+      }
+      progress.accept(Text.of("tools.render.there", tool.name(), program));
+    }
+  }
+
+  private void fetch(RenderTool tool, Path program) {
+    Path folder = program.resolveSibling("");
+    try {
+      Files.createDirectories(folder);
+      if (!fromCondaForge(tool, folder)) {
+        String system = System.getProperty("os.name");
+        String processor = System.getProperty("os.arch");
+        install(
+            MakersArchive.of(tool, system, processor)
+                .orElseThrow(
+                    () -> failed(Text.of("tools.render.platform", tool.name(), system, processor))),
+            program);
+      }
+    } catch (IOException e) {
+      throw failed(Text.of("tools.write", folder, CauseText.ofFile(e)));
+    }
+  }
+
+  private boolean fromCondaForge(RenderTool tool, Path folder) throws IOException {
+    Path script = home.resolve("tools/conda-forge");
+    String path = environment.getOrDefault("PATH", "");
+    if (!Files.isExecutable(script)
+        || List.of("micromamba", "mamba", "conda").stream()
+            .allMatch(name -> SearchPath.find(path, name).isEmpty())) {
+      return false;
+    }
+    String name = tool.equals(RenderTool.HELM) ? "kubernetes-helm" : tool.name();
+    try {
+      Command.run(
+          List.of(script.toString(), folder.toString(), name + "=" + tool.version(), tool.name()),
+          environment,
+          Text.of("try.fetch", tool.name()),
+          line -> progress.accept(Text.literal(line)));
+      return true;
+    } catch (RunbookException saidByTheScript) {
+      return false;
+    }
+  }
+
+  /** A worker never finds half of a program. */
+  void install(MakersArchive archive, Path program) throws IOException {
+    Path part = Files.createTempFile(program.resolveSibling(""), "fetching", "");
+    try {
+      archive.unpack(Outbound.of(environment), part);
+      Files.setPosixFilePermissions(part, PosixFilePermissions.fromString("rwxr-xr-x"));
+      Files.move(part, program, StandardCopyOption.ATOMIC_MOVE);
+    } catch (IOException e) {
+      throw failed(Text.of("tools.render.failed", archive.url(), CauseText.of(e), program));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw failed(Text.of("tools.interrupted", Text.of("try.fetch", archive.url())));
+    } finally {
+      Files.deleteIfExists(part);
+    }
+  }
+
+  static RunbookException failed(Text why) {
+    return new RunbookException(RunbookError.TOOL_MISSING, why);
+  }
+}
