@@ -1,12 +1,15 @@
 package dev.tasuki.activities.gitops.render;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.activities.gitops.render.applicationset.ApplicationSetRendering;
 import dev.tasuki.activities.gitops.render.argocd.ApplicationRendering;
-import dev.tasuki.activities.gitops.render.files.Refusal;
 import dev.tasuki.activities.gitops.render.files.RenderCache;
+import dev.tasuki.activities.gitops.render.files.RenderRunner;
 import dev.tasuki.activities.gitops.render.files.Rendering;
-import dev.tasuki.activities.gitops.render.files.Runner;
-import dev.tasuki.activities.gitops.render.files.Sources;
+import dev.tasuki.activities.gitops.render.files.UsedSources;
+import dev.tasuki.activities.gitops.render.files.WhyNot;
+import dev.tasuki.activities.gitops.render.flux.KustomizationRendering;
+import dev.tasuki.activities.gitops.render.flux.ReleaseRendering;
 import dev.tasuki.activities.gitops.render.program.Charts;
 import dev.tasuki.activities.gitops.render.program.RenderPrograms;
 import java.util.List;
@@ -30,12 +33,15 @@ public final class Renderer {
   public Recipe recipe(
       JsonNode deployer, Repositories repositories, ClusterFacts cluster, Charts charts)
       throws NotRendered {
-    Sources sources = new Sources(repositories);
+    UsedSources sources = new UsedSources(repositories);
     String kind = deployer.path("kind").asText();
     Rendering rendering =
         switch (kind) {
           case "Application" -> ApplicationRendering.of(deployer, sources, cluster);
-          default -> throw Refusal.of("render.unknown-kind", kind);
+          case "ApplicationSet" -> ApplicationSetRendering.of(deployer, sources, cluster);
+          case "Kustomization" -> KustomizationRendering.of(deployer, sources, cluster);
+          case "HelmRelease" -> ReleaseRendering.of(deployer, sources, cluster);
+          default -> throw WhyNot.of("render.unknown-kind", kind);
         };
     List<Input> inputs = sources.inputs();
     return new Recipe() {
@@ -46,12 +52,12 @@ public final class Renderer {
 
       @Override
       public List<JsonNode> render() throws NotRendered {
-        return rendering.objects(new Runner(programs, charts, cache));
+        return rendering.objects(new RenderRunner(programs, charts, cache));
       }
 
       @Override
       public List<JsonNode> renderAgain() throws NotRendered {
-        return rendering.objects(new Runner(programs, charts, new RenderCache()));
+        return rendering.objects(new RenderRunner(programs, charts, new RenderCache()));
       }
     };
   }

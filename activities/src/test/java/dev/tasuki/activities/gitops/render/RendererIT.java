@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tasuki.activities.gitops.render.files.JsonTrees;
 import dev.tasuki.activities.gitops.render.files.KubernetesYaml;
-import dev.tasuki.activities.gitops.render.files.Manifests;
 import dev.tasuki.activities.gitops.render.program.RenderPrograms;
 import dev.tasuki.testing.RenderTools;
 import java.io.InputStream;
@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
@@ -28,7 +29,42 @@ class RendererIT {
 
   @TestFactory
   Stream<DynamicTest> rendersAsArgoCdDoes() throws Exception {
-    return cases("argocd-directory", "argocd-helm", "argocd-kustomize");
+    return cases("argocd-directory", "argocd-helm", "argocd-kustomize", "applicationset");
+  }
+
+  @TestFactory
+  Stream<DynamicTest> rendersAsFluxDoes() throws Exception {
+    return cases("flux-kustomization", "flux-release");
+  }
+
+  @Test
+  void aRenderingIsRepeatedOnlyOnRequestOrIfAnInputChanges() throws Exception {
+    ObjectNode table = JsonTrees.newObject();
+    table
+        .putObject("deployer")
+        .put("kind", "Application")
+        .putObject("spec")
+        .putObject("source")
+        .put("repoURL", Layout.URL)
+        .put("path", "chart")
+        .putObject("helm")
+        .put("releaseName", "api")
+        .putArray("parameters")
+        .addObject()
+        .put("name", "commit")
+        .put("value", "$ARGOCD_APP_REVISION");
+    ObjectNode files = table.putObject("files");
+    files.put("chart/Chart.yaml", "{apiVersion: v2, name: shop, version: 1.0.0}");
+    files.put("chart/templates/a.yaml", "kind: Secret\ndata: a{{ randAlphaNum 20 }}");
+    Layout layout = new Layout(table);
+    List<JsonNode> first = layout.recipe(renderer).render();
+
+    files.put("README.md", "This is no input.");
+    assertThat(layout.recipe(renderer).render()).isEqualTo(first);
+    assertThat(layout.recipe(renderer).renderAgain()).isNotEqualTo(first);
+
+    files.put("chart/values.yaml", "{}");
+    assertThat(layout.recipe(renderer).render()).isNotEqualTo(first);
   }
 
   private Stream<DynamicTest> cases(String... tables) throws Exception {
@@ -56,7 +92,7 @@ class RendererIT {
       return;
     }
     Recipe recipe = layout.recipe(renderer);
-    ObjectNode found = Manifests.newObject();
+    ObjectNode found = JsonTrees.newObject();
     for (JsonNode object : recipe.render()) {
       String key = object.path("kind").asText() + "/" + object.at("/metadata/name").asText();
       assertThat(found.has(key)).as("%s: %s twice", name, key).isFalse();
@@ -68,10 +104,10 @@ class RendererIT {
               (at, _) -> fields.set(at, object.at(at).isMissingNode() ? null : object.at(at)));
     }
     assertThat((Object) found).as(name).isEqualTo(expected.path("objects"));
-    for (String path : Manifests.texts(expected.path("inputs"))) {
+    for (String path : JsonTrees.texts(expected.path("inputs"))) {
       assertThat(recipe.inputs()).as("%s: %s", name, path).anyMatch(input -> input.covers(path));
     }
-    for (String path : Manifests.texts(expected.path("unrelated"))) {
+    for (String path : JsonTrees.texts(expected.path("unrelated"))) {
       assertThat(recipe.inputs()).as("%s: %s", name, path).noneMatch(input -> input.covers(path));
     }
   }

@@ -119,3 +119,27 @@ cases:
       prod/kustomization.yaml: "generators: [secrets.yaml]"
       prod/secrets.yaml: "{apiVersion: example.com/v1, kind: Decrypter, metadata: {name: a}}"
     refused: needs a plug-in (Decrypter)
+  charts are inflated, and then changed like other resources:
+    deployer: *plain
+    cluster: *unrestricted
+    files:
+      prod/kustomization.yaml: |
+        namePrefix: prod-
+        helmGlobals: {chartHome: ../charts}
+        helmCharts:
+          - {name: store, repo: "https://charts.example.com", version: 2.1.0, releaseName: store,
+             valuesFile: values.yaml, valuesInline: {b: inline, c: inline}, additionalValuesFiles: [more.yaml]}
+          - {name: own, releaseName: own, valuesMerge: merge, valuesInline: {a: inline, b: inline}}
+      prod/values.yaml: "{a: file, b: file}"
+      prod/more.yaml: "{c: more}"
+      charts/own/Chart.yaml: "{apiVersion: v2, name: own, version: 1.0.0}"
+      charts/own/values.yaml: "{a: 'yes'}"
+      charts/own/templates/map.yaml: &map |
+        {apiVersion: v1, kind: ConfigMap, metadata: {name: {{ .Release.Name }} }, data: {{ toJson .Values }} }
+    charts:
+      https://charts.example.com/store 2.1.0:
+        {Chart.yaml: "{apiVersion: v2, name: store, version: 2.1.0}", templates/map.yaml: *map}
+    objects:
+      ConfigMap/prod-store: {/data: {a: file, b: inline, c: more}}
+      ConfigMap/prod-own: {/data: {a: "yes", b: inline}}
+    inputs: [prod/more.yaml, charts/own/values.yaml]

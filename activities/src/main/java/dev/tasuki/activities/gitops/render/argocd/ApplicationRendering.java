@@ -5,12 +5,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.activities.git.SourceTree.Kind;
 import dev.tasuki.activities.gitops.render.ClusterFacts;
 import dev.tasuki.activities.gitops.render.NotRendered;
-import dev.tasuki.activities.gitops.render.files.Manifests;
-import dev.tasuki.activities.gitops.render.files.Refusal;
+import dev.tasuki.activities.gitops.render.files.JsonTrees;
 import dev.tasuki.activities.gitops.render.files.Rendering;
 import dev.tasuki.activities.gitops.render.files.Source;
-import dev.tasuki.activities.gitops.render.files.Sources;
 import dev.tasuki.activities.gitops.render.files.TreePaths;
+import dev.tasuki.activities.gitops.render.files.UsedSources;
+import dev.tasuki.activities.gitops.render.files.WhyNot;
 import dev.tasuki.activities.gitops.render.helm.RemoteChart;
 import dev.tasuki.activities.gitops.render.kustomize.KustomizeBuild;
 import java.util.ArrayList;
@@ -28,23 +28,23 @@ public final class ApplicationRendering {
 
   private ApplicationRendering() {}
 
-  public static Rendering of(JsonNode object, Sources sources, ClusterFacts cluster)
+  public static Rendering of(JsonNode object, UsedSources sources, ClusterFacts cluster)
       throws NotRendered {
-    Application application = new Application(object, sources, cluster);
+    ApplicationFacts application = new ApplicationFacts(object, sources, cluster);
     List<Rendering> parts = new ArrayList<>();
     for (JsonNode source : application.sourceList()) {
-      String url = Manifests.text(source.path("repoURL"));
-      String chart = Manifests.text(source.path("chart"));
-      String revision = Manifests.text(source.path("targetRevision"));
+      String url = JsonTrees.text(source.path("repoURL"));
+      String chart = JsonTrees.text(source.path("chart"));
+      String revision = JsonTrees.text(source.path("targetRevision"));
       if (url.isEmpty()) {
-        throw Refusal.of("render.no-source", application.name());
+        throw WhyNot.of("render.no-source", application.name());
       } else if (source.hasNonNull("plugin")) {
         throw plugin(source);
       } else if (url.startsWith("oci://")) {
         parts.add(HelmSource.remote(application, source, RemoteChart.at(url, revision)));
       } else if (!chart.isEmpty()) {
         parts.add(HelmSource.remote(application, source, new RemoteChart(url, chart, revision)));
-      } else if (!Manifests.text(source.path("path")).isEmpty()
+      } else if (!JsonTrees.text(source.path("path")).isEmpty()
           || object.at("/spec/sources").isEmpty()) {
         parts.add(inGit(application, source));
       }
@@ -59,22 +59,23 @@ public final class ApplicationRendering {
   }
 
   /** Of two objects with the same identity, the later one is applied. */
-  private static Object identity(JsonNode object, Application application) {
-    String name = Manifests.text(object.at("/metadata/name"));
+  private static Object identity(JsonNode object, ApplicationFacts application) {
+    String name = JsonTrees.text(object.at("/metadata/name"));
     return name.isEmpty()
         ? new Object()
         : List.of(
             TreePaths.parent(object.path("apiVersion").asText()),
             object.path("kind").asText(),
-            Manifests.text(object.at("/metadata/namespace"), application.destination()),
+            JsonTrees.text(object.at("/metadata/namespace"), application.destination()),
             name);
   }
 
-  private static Rendering inGit(Application application, JsonNode declared) throws NotRendered {
+  private static Rendering inGit(ApplicationFacts application, JsonNode declared)
+      throws NotRendered {
     Source files = application.repositoryOf(declared);
-    String folder = files.real(TreePaths.join("", Manifests.text(declared.path("path"))));
+    String folder = files.real(TreePaths.join("", JsonTrees.text(declared.path("path"))));
     if (files.kind(folder) != Kind.FOLDER) {
-      throw Refusal.of("render.missing", folder);
+      throw WhyNot.of("render.missing", folder);
     }
     JsonNode source = overridden(application, declared, files, folder);
     return switch (toolOf(application, source, files, folder)) {
@@ -87,8 +88,9 @@ public final class ApplicationRendering {
 
   /** The source with the overrides that stand in its folder, such as those of Image Updater. */
   private static JsonNode overridden(
-      Application application, JsonNode declared, Source files, String folder) throws NotRendered {
-    ObjectNode source = Manifests.copyOf(declared);
+      ApplicationFacts application, JsonNode declared, Source files, String folder)
+      throws NotRendered {
+    ObjectNode source = JsonTrees.copyOf(declared);
     for (String tool : List.of("helm", "kustomize", "directory")) {
       if (saysNothing(source.path(tool))) {
         source.remove(tool);
@@ -96,7 +98,7 @@ public final class ApplicationRendering {
     }
     for (String suffix : List.of("", "-" + application.instanceName())) {
       String file = TreePaths.join(folder, ".argocd-source" + suffix + ".yaml");
-      source = Manifests.merged(source, Manifests.copyOf(files.document(file)).remove(PLACE));
+      source = JsonTrees.merged(source, JsonTrees.copyOf(files.document(file)).remove(PLACE));
     }
     return source;
   }
@@ -108,14 +110,15 @@ public final class ApplicationRendering {
     }
     return settings.isBoolean()
         ? !settings.asBoolean()
-        : settings.isEmpty() && Manifests.text(settings).isEmpty();
+        : settings.isEmpty() && JsonTrees.text(settings).isEmpty();
   }
 
   private static String toolOf(
-      Application application, JsonNode source, Source files, String folder) throws NotRendered {
+      ApplicationFacts application, JsonNode source, Source files, String folder)
+      throws NotRendered {
     List<String> named = TOOLS.stream().filter(source::hasNonNull).toList();
     if (named.size() > 1) {
-      throw Refusal.of("render.several-tools", String.join(", ", named));
+      throw WhyNot.of("render.several-tools", String.join(", ", named));
     }
     Predicate<String> enabled = tool -> !application.setting(tool + ".enable").equals("false");
     if (!named.isEmpty()) {
@@ -129,6 +132,6 @@ public final class ApplicationRendering {
   }
 
   private static NotRendered plugin(JsonNode source) {
-    return Refusal.of("render.plugin", Manifests.text(source.at("/plugin/name"), "plugin"));
+    return WhyNot.of("render.plugin", JsonTrees.text(source.at("/plugin/name"), "plugin"));
   }
 }

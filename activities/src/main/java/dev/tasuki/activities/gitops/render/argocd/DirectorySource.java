@@ -4,13 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.activities.git.SourceTree.Kind;
 import dev.tasuki.activities.gitops.render.NotRendered;
 import dev.tasuki.activities.gitops.render.files.Glob;
+import dev.tasuki.activities.gitops.render.files.JsonTrees;
 import dev.tasuki.activities.gitops.render.files.KubernetesYaml;
-import dev.tasuki.activities.gitops.render.files.Manifests;
 import dev.tasuki.activities.gitops.render.files.PlainFiles;
-import dev.tasuki.activities.gitops.render.files.Refusal;
 import dev.tasuki.activities.gitops.render.files.Rendering;
 import dev.tasuki.activities.gitops.render.files.Source;
 import dev.tasuki.activities.gitops.render.files.TreePaths;
+import dev.tasuki.activities.gitops.render.files.WhyNot;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -24,15 +24,15 @@ final class DirectorySource {
   private DirectorySource() {}
 
   static Rendering of(JsonNode settings, Source source, String folder) throws NotRendered {
-    Glob include = Glob.ofText(Manifests.text(settings.path("include"), "*"));
-    Glob exclude = Glob.ofText(Manifests.text(settings.path("exclude")));
+    Glob include = Glob.ofText(JsonTrees.text(settings.path("include"), "*"));
+    Glob exclude = Glob.ofText(JsonTrees.text(settings.path("exclude")));
     boolean recurse = settings.path("recurse").asBoolean();
     PlainFiles files = new PlainFiles("directory");
     for (Map.Entry<String, Kind> file : source.files(folder).entrySet()) {
       String path = file.getKey();
       String relative = TreePaths.below(folder, path);
       if (recurse && file.getValue() == Kind.SUBMODULE) {
-        throw Refusal.of("render.submodule", path);
+        throw WhyNot.of("render.submodule", path);
       }
       if ((recurse || !relative.contains("/"))
           && MANIFEST.matcher(relative).matches()
@@ -40,7 +40,7 @@ final class DirectorySource {
           && !exclude.matches(relative)
           && (file.getValue() == Kind.FILE || source.kind(path) == Kind.FILE)) {
         if (path.endsWith(".jsonnet")) {
-          throw Refusal.of("render.jsonnet", path);
+          throw WhyNot.of("render.jsonnet", path);
         }
         files.add(source, file.getValue() == Kind.FILE ? path : source.real(path));
       }

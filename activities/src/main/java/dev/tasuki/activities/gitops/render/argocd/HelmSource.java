@@ -6,14 +6,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.activities.git.SourceTree.Kind;
 import dev.tasuki.activities.gitops.render.NotRendered;
 import dev.tasuki.activities.gitops.render.files.Glob;
-import dev.tasuki.activities.gitops.render.files.Manifests;
-import dev.tasuki.activities.gitops.render.files.Refusal;
+import dev.tasuki.activities.gitops.render.files.JsonTrees;
 import dev.tasuki.activities.gitops.render.files.Rendering;
 import dev.tasuki.activities.gitops.render.files.Source;
 import dev.tasuki.activities.gitops.render.files.TreePaths;
+import dev.tasuki.activities.gitops.render.files.WhyNot;
 import dev.tasuki.activities.gitops.render.helm.Chart;
 import dev.tasuki.activities.gitops.render.helm.HelmTemplate;
 import dev.tasuki.activities.gitops.render.helm.HelmTemplate.Content;
+import dev.tasuki.activities.gitops.render.helm.LocalChart;
 import dev.tasuki.activities.gitops.render.helm.RemoteChart;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +24,7 @@ import java.util.regex.Pattern;
 final class HelmSource {
   private static final Pattern UNESCAPED_COMMA = Pattern.compile("(?<!\\\\),");
 
-  private final Application application;
+  private final ApplicationFacts application;
   private final JsonNode source;
   private final JsonNode helm;
   private final OwnFiles own;
@@ -34,22 +35,23 @@ final class HelmSource {
     List<Content> at(String path, boolean optional) throws NotRendered;
   }
 
-  private HelmSource(Application application, JsonNode source, OwnFiles own) {
+  private HelmSource(ApplicationFacts application, JsonNode source, OwnFiles own) {
     this.application = application;
     this.source = source;
     this.helm = source.path("helm");
     this.own = own;
   }
 
-  static Rendering local(Application application, JsonNode source, Source files, String folder)
+  static Rendering local(ApplicationFacts application, JsonNode source, Source files, String folder)
       throws NotRendered {
     OwnFiles own =
         (path, optional) ->
             read(files, TreePaths.join(path.startsWith("/") ? "" : folder, path), optional);
-    return new HelmSource(application, source, own).template(Chart.in(files, folder));
+    return new HelmSource(application, source, own)
+        .template(LocalChart.withRebuiltDependencies(files, folder));
   }
 
-  static Rendering remote(Application application, JsonNode source, RemoteChart chart)
+  static Rendering remote(ApplicationFacts application, JsonNode source, RemoteChart chart)
       throws NotRendered {
     OwnFiles own = (path, optional) -> List.of(chart.file(path, optional));
     return new HelmSource(application, source, own).template(Chart.of(chart));
@@ -59,10 +61,10 @@ final class HelmSource {
     HelmTemplate template =
         new HelmTemplate(
             chart,
-            Manifests.text(helm.path("releaseName"), application.name()),
-            Manifests.text(helm.path("namespace"), application.destination()));
-    template.capabilities(application.kubernetesVersion(helm), application.apiVersions(helm));
-    for (String file : Manifests.texts(helm.path("valueFiles"))) {
+            JsonTrees.text(helm.path("releaseName"), application.name()),
+            JsonTrees.text(helm.path("namespace"), application.destination()));
+    template.capabilities(application.capabilities(helm));
+    for (String file : JsonTrees.texts(helm.path("valueFiles"))) {
       for (Content content : files(file, helm.path("ignoreMissingValueFiles").asBoolean())) {
         template.values(file, content);
       }
@@ -71,10 +73,10 @@ final class HelmSource {
         "values",
         helm.hasNonNull("valuesObject")
             ? Content.of(helm.path("valuesObject"))
-            : Content.of(Manifests.text(helm.path("values")).getBytes(UTF_8)));
+            : Content.of(JsonTrees.text(helm.path("values")).getBytes(UTF_8)));
     for (JsonNode parameter : helm.path("parameters")) {
       String option = parameter.path("forceString").asBoolean() ? "--set-string=" : "--set=";
-      String value = application.expanded(Manifests.text(parameter.path("value")), source);
+      String value = application.expanded(JsonTrees.text(parameter.path("value")), source);
       template.option(option + parameter.path("name").asText() + "=" + escaped(value));
     }
     for (JsonNode parameter : helm.path("fileParameters")) {
@@ -85,9 +87,7 @@ final class HelmSource {
     if (!helm.path("skipCrds").asBoolean()) {
       template.option("--include-crds");
     }
-    if (helm.path("skipSchemaValidation").asBoolean()) {
-      template.option("--skip-schema-validation");
-    }
+
     return template;
   }
 
@@ -100,7 +100,7 @@ final class HelmSource {
 
   private List<Content> files(String named, boolean optional) throws NotRendered {
     for (JsonNode other : application.sourceList()) {
-      String reference = "$" + Manifests.text(other.path("ref")) + "/";
+      String reference = "$" + JsonTrees.text(other.path("ref")) + "/";
       if (other.hasNonNull("ref") && named.startsWith(reference)) {
         String path = application.expanded(named.substring(reference.length()), source);
         return read(application.repositoryOf(other), TreePaths.join("", path), optional);
@@ -108,7 +108,7 @@ final class HelmSource {
     }
     String path = application.expanded(named, source);
     if (path.contains("://")) {
-      throw Refusal.of("render.remote-file", path);
+      throw WhyNot.of("render.remote-file", path);
     }
     return own.at(path, optional);
   }
@@ -129,7 +129,7 @@ final class HelmSource {
       }
     }
     if (found.isEmpty() && !optional) {
-      throw Refusal.of("render.missing", path);
+      throw WhyNot.of("render.missing", path);
     }
     return found;
   }

@@ -3,62 +3,69 @@ package dev.tasuki.activities.gitops.render.argocd;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.activities.gitops.render.NotRendered;
-import dev.tasuki.activities.gitops.render.files.Manifests;
-import dev.tasuki.activities.gitops.render.files.Refusal;
+import dev.tasuki.activities.gitops.render.files.JsonTrees;
 import dev.tasuki.activities.gitops.render.files.Rendering;
 import dev.tasuki.activities.gitops.render.files.Source;
 import dev.tasuki.activities.gitops.render.files.TreePaths;
+import dev.tasuki.activities.gitops.render.files.WhyNot;
+import dev.tasuki.activities.gitops.render.helm.Capabilities;
+import dev.tasuki.activities.gitops.render.kustomize.BuildOptions;
 import dev.tasuki.activities.gitops.render.kustomize.KustomizeBuild;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A kustomization, with the edits that Argo CD makes by {@code kustomize edit} before it builds.
  */
 final class KustomizeSource {
-  private final Application application;
+  private final ApplicationFacts application;
   private final JsonNode source;
   private final JsonNode settings;
   private final ObjectNode kustomization;
 
-  private KustomizeSource(Application application, JsonNode source, ObjectNode kustomization) {
+  private KustomizeSource(ApplicationFacts application, JsonNode source, ObjectNode kustomization) {
     this.application = application;
     this.source = source;
     this.settings = source.path("kustomize");
     this.kustomization = kustomization;
   }
 
-  static Rendering of(Application application, JsonNode source, Source files, String folder)
+  static Rendering of(ApplicationFacts application, JsonNode source, Source files, String folder)
       throws NotRendered {
     ObjectNode kustomization =
         KustomizeBuild.kustomizationIn(files, folder)
-            .orElseThrow(() -> Refusal.of("render.missing", folder + "/kustomization.yaml"));
+            .orElseThrow(() -> WhyNot.of("render.missing", folder + "/kustomization.yaml"));
     KustomizeSource edits = new KustomizeSource(application, source, kustomization);
     edits.setFields();
     edits.addLabelsAndAnnotations();
     edits.addComponents(files, folder);
-    String version = Manifests.text(source.at("/kustomize/version"));
+    String version = JsonTrees.text(source.at("/kustomize/version"));
     String options =
         application.setting("kustomize.buildOptions" + (version.isEmpty() ? "" : "." + version));
+    Optional<Capabilities> helm =
+        options.contains("--enable-helm")
+            ? Optional.of(application.capabilities(source.path("kustomize")))
+            : Optional.empty();
     return new KustomizeBuild(
         application.sources(),
         files,
         folder,
         kustomization,
-        options.contains("LoadRestrictionsNone"));
+        new BuildOptions(options.contains("LoadRestrictionsNone"), helm));
   }
 
   private void setFields() throws NotRendered {
     for (String field : List.of("namePrefix", "nameSuffix", "namespace")) {
-      if (!Manifests.text(settings.path(field)).isEmpty()) {
+      if (!JsonTrees.text(settings.path(field)).isEmpty()) {
         kustomization.set(field, settings.path(field));
       }
     }
-    List<String> images = Manifests.texts(settings.path("images"));
+    List<String> images = JsonTrees.texts(settings.path("images"));
     ImageOverrides.set(
         kustomization, images.stream().map(image -> application.expanded(image, source)).toList());
     for (JsonNode replica : settings.path("replicas")) {
-      Manifests.listIn(kustomization, "replicas")
+      JsonTrees.listIn(kustomization, "replicas")
           .removeIf(other -> other.path("name").equals(replica.path("name")))
           .addObject()
           .put("name", replica.path("name").asText())
@@ -66,42 +73,42 @@ final class KustomizeSource {
     }
     settings
         .path("patches")
-        .forEach(patch -> Manifests.listIn(kustomization, "patches").add(patch));
+        .forEach(patch -> JsonTrees.listIn(kustomization, "patches").add(patch));
   }
 
   private void addLabelsAndAnnotations() {
     ObjectNode labels = entries("commonLabels", true);
     if (!labels.isEmpty() && settings.path("labelWithoutSelector").asBoolean()) {
-      Manifests.listIn(kustomization, "labels")
+      JsonTrees.listIn(kustomization, "labels")
           .addObject()
           .put("includeTemplates", settings.path("labelIncludeTemplates").asBoolean())
           .set("pairs", labels);
     } else if (!labels.isEmpty()) {
-      Manifests.mappingIn(kustomization, "commonLabels").setAll(labels);
+      JsonTrees.mappingIn(kustomization, "commonLabels").setAll(labels);
     }
     ObjectNode annotations =
         entries("commonAnnotations", settings.path("commonAnnotationsEnvsubst").asBoolean());
     if (!annotations.isEmpty()) {
-      Manifests.mappingIn(kustomization, "commonAnnotations").setAll(annotations);
+      JsonTrees.mappingIn(kustomization, "commonAnnotations").setAll(annotations);
     }
   }
 
   private ObjectNode entries(String field, boolean expand) {
-    ObjectNode entries = Manifests.newObject();
+    ObjectNode entries = JsonTrees.newObject();
     for (Map.Entry<String, JsonNode> entry : settings.path(field).properties()) {
-      String value = Manifests.text(entry.getValue());
+      String value = JsonTrees.text(entry.getValue());
       entries.put(entry.getKey(), expand ? application.expanded(value, source) : value);
     }
     return entries;
   }
 
   private void addComponents(Source files, String folder) throws NotRendered {
-    for (String component : Manifests.texts(settings.path("components"))) {
+    for (String component : JsonTrees.texts(settings.path("components"))) {
       boolean skipped =
           settings.path("ignoreMissingComponents").asBoolean()
               && KustomizeBuild.kustomizationIn(files, TreePaths.join(folder, component)).isEmpty();
-      if (!skipped && !Manifests.texts(kustomization.path("components")).contains(component)) {
-        Manifests.listIn(kustomization, "components").add(component);
+      if (!skipped && !JsonTrees.texts(kustomization.path("components")).contains(component)) {
+        JsonTrees.listIn(kustomization, "components").add(component);
       }
     }
   }

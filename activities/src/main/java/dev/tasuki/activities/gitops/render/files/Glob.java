@@ -41,7 +41,7 @@ public final class Glob {
     try {
       pattern = Pattern.compile(regex.toString(), Pattern.DOTALL);
     } catch (PatternSyntaxException e) {
-      throw Refusal.of("render.bad-setting", glob);
+      throw WhyNot.of("render.bad-setting", glob);
     }
   }
 

@@ -80,11 +80,11 @@ public final class KubernetesYaml {
         int at = readable.offsetByCodePoints(0, mark.map(Mark::getIndex).orElse(0));
         if (tabs == MOST_TABS || !separatesWithTab(readable, at)) {
           String line = String.valueOf(mark.map(Mark::getLine).orElse(0) + 1);
-          return asJson(text).orElseThrow(() -> Refusal.of("render.bad-line", name, line));
+          return asJson(text).orElseThrow(() -> WhyNot.of("render.bad-line", name, line));
         }
         readable = readable.substring(0, at) + " " + readable.substring(at + 1);
       } catch (YamlEngineException e) {
-        return asJson(text).orElseThrow(() -> Refusal.of("render.bad-yaml", name));
+        return asJson(text).orElseThrow(() -> WhyNot.of("render.bad-yaml", name));
       }
     }
   }

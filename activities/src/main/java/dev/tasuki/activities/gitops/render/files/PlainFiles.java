@@ -50,10 +50,10 @@ public final class PlainFiles {
       String text = KubernetesYaml.decoded(file.source().content(file.path()));
       characters += text.length();
       if (characters > MOST_CHARACTERS) {
-        throw Refusal.of("render.too-large", TreePaths.parent(file.path()));
+        throw WhyNot.of("render.too-large", TreePaths.parent(file.path()));
       }
       documents.addAll(reading.documents(text, file.path()));
     }
-    return new Rendered(Manifests.objects(documents), characters);
+    return new Rendered(JsonTrees.objects(documents), characters);
   }
 }

@@ -7,5 +7,5 @@ import java.util.List;
 /** A rendering whose inputs are known, and which has not been done yet. */
 @FunctionalInterface
 public interface Rendering {
-  List<JsonNode> objects(Runner runner) throws NotRendered;
+  List<JsonNode> objects(RenderRunner runner) throws NotRendered;
 }

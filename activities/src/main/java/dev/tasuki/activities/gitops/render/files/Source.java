@@ -50,7 +50,7 @@ public final class Source {
       String next = TreePaths.join(reached, ahead.removeFirst());
       Kind kind = seen(next);
       if (kind == Kind.SUBMODULE) {
-        throw Refusal.of("render.submodule", next);
+        throw WhyNot.of("render.submodule", next);
       }
       if (kind != Kind.LINK) {
         reached = next;
@@ -59,7 +59,7 @@ public final class Source {
       inputs.accept(next);
       String target = new String(content(next), UTF_8);
       if (++links > MOST_LINKS || target.startsWith("/")) {
-        throw Refusal.of("render.outside", next);
+        throw WhyNot.of("render.outside", next);
       }
       TreePaths.segments(target).reversed().forEach(ahead::addFirst);
     }
@@ -76,6 +76,11 @@ public final class Source {
     return kind;
   }
 
+  /** Makes an input of what a path leads to. */
+  public void note(String path) throws NotRendered {
+    inputs.accept(real(path));
+  }
+
   /** The files, links and submodules at or below a path that has no links. */
   public SortedMap<String, Kind> files(String real) throws NotRendered {
     inputs.accept(real);
@@ -90,7 +95,7 @@ public final class Source {
 
   public byte[] bytes(String path) throws NotRendered {
     if (kind(path) != Kind.FILE) {
-      throw Refusal.of("render.missing", path);
+      throw WhyNot.of("render.missing", path);
     }
     return content(real(path));
   }
@@ -108,7 +113,7 @@ public final class Source {
 
   /** Notes no input, so any thread may call it. */
   byte[] content(String real) throws NotRendered {
-    return tree.bytes(real, LARGEST_FILE).orElseThrow(() -> Refusal.of("render.too-large", real));
+    return tree.bytes(real, LARGEST_FILE).orElseThrow(() -> WhyNot.of("render.too-large", real));
   }
 
   private Kind seen(String real) throws NotRendered {

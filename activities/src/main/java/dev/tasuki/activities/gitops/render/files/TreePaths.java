@@ -16,7 +16,7 @@ public final class TreePaths {
       if (segment.equals("..") && !reached.isEmpty()) {
         reached.removeLast();
       } else if (segment.equals("..") || segment.equalsIgnoreCase(".git")) {
-        throw Refusal.of("render.outside", path);
+        throw WhyNot.of("render.outside", path);
       } else if (!segment.equals(".")) {
         reached.add(segment);
       }

@@ -1,55 +1,64 @@
 package dev.tasuki.activities.gitops.render.helm;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.activities.gitops.render.NotRendered;
-import dev.tasuki.activities.gitops.render.files.Checkout;
-import dev.tasuki.activities.gitops.render.files.Runner;
-import dev.tasuki.activities.gitops.render.files.Source;
+import dev.tasuki.activities.gitops.render.files.JsonTrees;
+import dev.tasuki.activities.gitops.render.files.KubernetesYaml;
+import dev.tasuki.activities.gitops.render.files.RenderRunner;
+import dev.tasuki.activities.gitops.render.files.StagedFiles;
+import dev.tasuki.activities.gitops.render.helm.HelmTemplate.Content;
 import java.util.List;
+import java.util.Map;
 
-/** Where the files of a chart come from. */
-public sealed interface Chart {
-  static Chart in(Source source, String folder) throws NotRendered {
-    return LocalChart.of(source, folder);
+/**
+ * Where the files of a chart come from.
+ *
+ * @param path of the chart in its checkout
+ */
+public record Chart(String path, Layout layout) {
+  /** Makes a new checkout with the chart and its dependencies. */
+  @FunctionalInterface
+  public interface Layout {
+    StagedFiles checkout(RenderRunner runner) throws NotRendered;
   }
-
-  static Chart of(RemoteChart remote) {
-    return new Packaged(remote);
-  }
-
-  /** A new checkout with the chart and its dependencies. */
-  Checkout checkout(Runner runner) throws NotRendered;
-
-  /** The path of the chart in that checkout. */
-  String path();
 
   /** Helm reads the archive itself, which has all dependencies. */
-  record Packaged(RemoteChart remote) implements Chart {
-    @Override
-    public Checkout checkout(Runner runner) throws NotRendered {
-      Checkout checkout = new Checkout();
-      checkout.write(path(), remote.archive(runner));
-      return checkout;
-    }
-
-    @Override
-    public String path() {
-      return "chart.tgz";
-    }
+  public static Chart of(RemoteChart remote) {
+    return new Chart(
+        "chart.tgz",
+        runner -> {
+          StagedFiles checkout = new StagedFiles();
+          checkout.write("chart.tgz", remote.archive(runner));
+          return checkout;
+        });
   }
 
-  /**
-   * A chart in a repository.
-   *
-   * @param fetched the dependencies that are not in the repository
-   */
-  record Unpacked(Checkout files, String path, List<RemoteChart> fetched) implements Chart {
-    @Override
-    public Checkout checkout(Runner runner) throws NotRendered {
-      Checkout checkout = files.copy();
-      for (int i = 0; i < fetched.size(); i++) {
-        checkout.write(path + "/charts/fetched-" + i + ".tgz", fetched.get(i).archive(runner));
-      }
-      return checkout;
-    }
+  /** The same as a folder, in which files can be replaced. */
+  public static Chart unpacked(RemoteChart remote) {
+    return new Chart(
+        "chart",
+        runner -> {
+          StagedFiles checkout = new StagedFiles();
+          for (Map.Entry<String, byte[]> file : remote.files(runner).entrySet()) {
+            checkout.write("chart/" + file.getKey(), file.getValue());
+          }
+          return checkout;
+        });
+  }
+
+  /** This chart, which is a folder, with some merged files in place of its values.yaml. */
+  public Chart withDefaults(List<Content> files) {
+    return new Chart(
+        path,
+        runner -> {
+          ObjectNode values = JsonTrees.newObject();
+          for (Content file : files) {
+            String text = file.read(runner).map(KubernetesYaml::decoded).orElse("");
+            values = JsonTrees.merged(values, KubernetesYaml.document(text, "valuesFiles"));
+          }
+          StagedFiles checkout = layout.checkout(runner);
+          checkout.write(path + "/values.yaml", values);
+          return checkout;
+        });
   }
 }

@@ -3,9 +3,9 @@ package dev.tasuki.activities.gitops.render.helm;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.tasuki.activities.gitops.render.NotRendered;
-import dev.tasuki.activities.gitops.render.files.Refusal;
 import dev.tasuki.activities.gitops.render.files.Source;
 import dev.tasuki.activities.gitops.render.files.TreePaths;
+import dev.tasuki.activities.gitops.render.files.WhyNot;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -38,7 +38,7 @@ final class ChartArchive {
         int size = Integer.parseInt(field(header, 124, 12).strip(), 8);
         total += BLOCK + (long) size;
         if (size > Source.LARGEST_FILE || total > MOST_BYTES) {
-          throw Refusal.of("render.too-large", chart);
+          throw WhyNot.of("render.too-large", chart);
         }
         byte[] content = tar.readNBytes(size);
         tar.skipNBytes(-size & (BLOCK - 1));
@@ -50,7 +50,7 @@ final class ChartArchive {
         longName = nameOfNext(type, content);
       }
     } catch (IOException | IllegalArgumentException e) {
-      throw Refusal.of("render.bad-archive", chart);
+      throw WhyNot.of("render.bad-archive", chart);
     }
     return files;
   }

@@ -4,22 +4,19 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.activities.gitops.render.NotRendered;
-import dev.tasuki.activities.gitops.render.files.Checkout;
 import dev.tasuki.activities.gitops.render.files.KubernetesYaml;
-import dev.tasuki.activities.gitops.render.files.Refusal;
+import dev.tasuki.activities.gitops.render.files.RenderRunner;
 import dev.tasuki.activities.gitops.render.files.Rendering;
-import dev.tasuki.activities.gitops.render.files.Runner;
+import dev.tasuki.activities.gitops.render.files.StagedFiles;
 import dev.tasuki.activities.gitops.render.files.TreePaths;
+import dev.tasuki.activities.gitops.render.files.WhyNot;
 import dev.tasuki.activities.gitops.render.program.Program;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** One call of {@code helm template}. Tests are left out, since no controller applies them. */
 public final class HelmTemplate implements Rendering {
-  private static final Pattern VERSION = Pattern.compile("v?(\\d+\\.\\d+(?:\\.\\d+)?).*");
 
   private final Chart chart;
   private final List<String> options = new ArrayList<>();
@@ -28,7 +25,7 @@ public final class HelmTemplate implements Rendering {
   /** The content of a file, which may have to be fetched; absent if it is to be skipped. */
   @FunctionalInterface
   public interface Content {
-    Optional<byte[]> read(Runner runner) throws NotRendered;
+    Optional<byte[]> read(RenderRunner runner) throws NotRendered;
 
     static Content of(byte[] bytes) {
       return _ -> Optional.of(bytes);
@@ -48,13 +45,8 @@ public final class HelmTemplate implements Rendering {
     options.add("--skip-tests");
   }
 
-  /** What the chart sees as {@code .Capabilities}. A vendor's suffix of the version is dropped. */
-  public void capabilities(String kubernetesVersion, List<String> apiVersions) {
-    Matcher version = VERSION.matcher(kubernetesVersion);
-    if (version.matches()) {
-      options.add("--kube-version=" + version.group(1));
-    }
-    apiVersions.stream().sorted().forEach(served -> options.add("--api-versions=" + served));
+  public void capabilities(Capabilities cluster) {
+    options.addAll(cluster.options());
   }
 
   public void option(String option) {
@@ -69,14 +61,14 @@ public final class HelmTemplate implements Rendering {
   /** Sets one value to the text of a file. */
   public void setFile(String key, Content content) throws NotRendered {
     if (key.contains("=") || key.contains(",")) {
-      throw Refusal.of("render.bad-setting", key);
+      throw WhyNot.of("render.bad-setting", key);
     }
     files.add(new NamedFile("--set-file=" + key + "=", "file", content));
   }
 
   @Override
-  public List<JsonNode> objects(Runner runner) throws NotRendered {
-    Checkout checkout = chart.checkout(runner);
+  public List<JsonNode> objects(RenderRunner runner) throws NotRendered {
+    StagedFiles checkout = chart.layout().checkout(runner);
     List<String> arguments = new ArrayList<>(List.of("template", "./" + chart.path()));
     arguments.addAll(options);
     for (NamedFile file : files) {

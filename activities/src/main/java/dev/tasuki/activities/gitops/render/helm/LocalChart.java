@@ -1,12 +1,13 @@
 package dev.tasuki.activities.gitops.render.helm;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.activities.git.SourceTree.Kind;
 import dev.tasuki.activities.gitops.render.NotRendered;
-import dev.tasuki.activities.gitops.render.files.Checkout;
-import dev.tasuki.activities.gitops.render.files.Manifests;
-import dev.tasuki.activities.gitops.render.files.Refusal;
+import dev.tasuki.activities.gitops.render.files.JsonTrees;
 import dev.tasuki.activities.gitops.render.files.Source;
+import dev.tasuki.activities.gitops.render.files.StagedFiles;
 import dev.tasuki.activities.gitops.render.files.TreePaths;
+import dev.tasuki.activities.gitops.render.files.WhyNot;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -17,60 +18,100 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Gives a chart in a repository its dependencies, as {@code helm dependency build} would. */
-final class LocalChart {
+/** A chart in a repository, which is given its dependencies by its lock file if it has one. */
+public final class LocalChart {
   private static final String ROOT = "repository";
   private static final String LOCAL = "file://";
   private static final Pattern ARCHIVE = Pattern.compile("(.+?)-v?\\d+\\.\\d+.*\\.tgz");
 
-  private LocalChart() {}
+  private final Source source;
+  private final String folder;
+  private final StagedFiles files = new StagedFiles();
+  private final List<JsonNode> declared;
+  private final List<JsonNode> locked;
 
-  static Chart of(Source source, String path) throws NotRendered {
-    String folder = source.real(path);
-    Checkout checkout = new Checkout();
-    checkout.add(ROOT, source, folder);
-    String chart = TreePaths.join(ROOT, folder);
-    List<JsonNode> declared = listed(source, folder, "Chart.yaml", "requirements.yaml");
-    Map<String, String> vendored = vendored(source, TreePaths.join(folder, "charts"));
-    if (declared.stream().allMatch(one -> vendored.containsValue(one.path("name").asText()))) {
-      return new Chart.Unpacked(checkout, chart, List.of());
+  /** The name of each chart in the folder {@code charts}, by its path. */
+  private final Map<String, String> vendored = new HashMap<>();
+
+  private LocalChart(Source source, String path) throws NotRendered {
+    this.source = source;
+    folder = source.real(path);
+    if (source.kind(folder) == Kind.MISSING) {
+      throw WhyNot.of("render.missing", folder);
     }
-    vendored.keySet().stream()
-        .filter(file -> file.endsWith(".tgz"))
-        .forEach(file -> checkout.remove(ROOT + "/" + file));
-    List<JsonNode> locked = listed(source, folder, "Chart.lock", "requirements.lock");
-    Set<RemoteChart> fetched = new LinkedHashSet<>();
-    Set<String> linked = new HashSet<>();
-    for (JsonNode dependency : locked.isEmpty() ? declared : locked) {
-      String name = dependency.path("name").asText();
-      String repository = Manifests.text(dependency.path("repository"));
-      if (repository.startsWith(LOCAL + "/")) {
-        throw Refusal.of("render.outside", repository);
-      } else if (repository.startsWith(LOCAL)) {
-        String other = source.real(TreePaths.join(folder, repository.substring(LOCAL.length())));
-        checkout.add(ROOT, source, other);
-        if (linked.add(other)) {
-          checkout.link(chart + "/charts/local-" + linked.size(), TreePaths.join(ROOT, other));
-        }
-      } else if (repository.startsWith("@") || repository.startsWith("alias:")) {
-        throw Refusal.of("render.repository-alias", name, repository);
-      } else if (!repository.isEmpty()) {
-        fetched.add(new RemoteChart(repository, name, Manifests.text(dependency.path("version"))));
-      }
-    }
-    requireLockInStep(declared, locked, folder);
-    return new Chart.Unpacked(checkout, chart, List.copyOf(fetched));
+    files.add(ROOT, source, folder);
+    declared = listed("Chart.yaml", "requirements.yaml");
+    locked = listed("Chart.lock", "requirements.lock");
+    findVendored();
   }
 
-  /** Helm refuses a lock file that is older than an exact version in Chart.yaml. */
-  private static void requireLockInStep(
-      List<JsonNode> declared, List<JsonNode> locked, String chart) throws NotRendered {
-    Set<String> pinned = new HashSet<>();
-    locked.forEach(dependency -> pinned.add(release(dependency)));
-    for (JsonNode dependency : locked.isEmpty() ? List.<JsonNode>of() : declared) {
+  /** If any dependency is missing, all are replaced, as by {@code helm dependency build}. */
+  public static Chart withRebuiltDependencies(Source source, String path) throws NotRendered {
+    LocalChart chart = new LocalChart(source, path);
+    if (chart.declared.stream().allMatch(chart::isVendored)) {
+      return chart.with(List.of());
+    }
+    chart.requireLockInStep();
+    chart.vendored.keySet().stream()
+        .filter(file -> file.endsWith(".tgz"))
+        .forEach(file -> chart.files.remove(ROOT + "/" + file));
+    return chart.with(chart.dependencies());
+  }
+
+  /** Only the missing dependencies are added, as by Flux. */
+  public static Chart withMissingDependencies(Source source, String path) throws NotRendered {
+    LocalChart chart = new LocalChart(source, path);
+    return chart.with(chart.dependencies().stream().filter(one -> !chart.isVendored(one)).toList());
+  }
+
+  private Chart with(List<JsonNode> dependencies) throws NotRendered {
+    String chart = TreePaths.join(ROOT, folder);
+    Set<RemoteChart> fetched = new LinkedHashSet<>();
+    Set<String> linked = new HashSet<>();
+    for (JsonNode dependency : dependencies) {
+      String name = dependency.path("name").asText();
+      String repository = JsonTrees.text(dependency.path("repository"));
+      if (repository.startsWith(LOCAL + "/")) {
+        throw WhyNot.of("render.outside", repository);
+      } else if (repository.startsWith(LOCAL)) {
+        String other = source.real(TreePaths.join(folder, repository.substring(LOCAL.length())));
+        files.add(ROOT, source, other);
+        if (linked.add(other)) {
+          files.link(chart + "/charts/local-" + linked.size(), TreePaths.join(ROOT, other));
+        }
+      } else if (repository.startsWith("@") || repository.startsWith("alias:")) {
+        throw WhyNot.of("render.repository-alias", name, repository);
+      } else if (!repository.isEmpty()) {
+        fetched.add(new RemoteChart(repository, name, JsonTrees.text(dependency.path("version"))));
+      }
+    }
+    return new Chart(
+        chart,
+        runner -> {
+          StagedFiles checkout = files.copy();
+          int number = 0;
+          for (RemoteChart remote : fetched) {
+            checkout.write(chart + "/charts/fetched-" + number++ + ".tgz", remote.archive(runner));
+          }
+          return checkout;
+        });
+  }
+
+  private List<JsonNode> dependencies() {
+    return locked.isEmpty() ? declared : locked;
+  }
+
+  private boolean isVendored(JsonNode dependency) {
+    return vendored.containsValue(dependency.path("name").asText());
+  }
+
+  /** Helm refuses a lock file that lacks an exact version of Chart.yaml. */
+  private void requireLockInStep() throws NotRendered {
+    List<String> pinned = dependencies().stream().map(LocalChart::release).toList();
+    for (JsonNode dependency : declared) {
       boolean exact = dependency.path("version").asText().matches("v?\\d+\\.\\d+\\.\\d+");
       if (exact && !pinned.contains(release(dependency))) {
-        throw Refusal.of("render.stale-lock", chart, dependency.path("name").asText());
+        throw WhyNot.of("render.stale-lock", folder, dependency.path("name").asText());
       }
     }
   }
@@ -80,8 +121,7 @@ final class LocalChart {
     return dependency.path("name").asText() + " " + version;
   }
 
-  private static List<JsonNode> listed(Source source, String folder, String file, String formerly)
-      throws NotRendered {
+  private List<JsonNode> listed(String file, String formerly) throws NotRendered {
     JsonNode listed = source.document(TreePaths.join(folder, file)).path("dependencies");
     if (listed.isEmpty()) {
       listed = source.document(TreePaths.join(folder, formerly)).path("dependencies");
@@ -89,23 +129,20 @@ final class LocalChart {
     return listed.valueStream().toList();
   }
 
-  /** The name of each chart in the folder {@code charts}, by its path. */
-  private static Map<String, String> vendored(Source source, String charts) throws NotRendered {
-    String real = source.real(charts);
+  private void findVendored() throws NotRendered {
+    String charts = source.real(TreePaths.join(folder, "charts"));
     Set<String> entries = new TreeSet<>();
-    for (String file : source.files(real).keySet()) {
-      TreePaths.segments(TreePaths.below(real, file)).stream().limit(1).forEach(entries::add);
+    for (String file : source.files(charts).keySet()) {
+      TreePaths.segments(TreePaths.below(charts, file)).stream().limit(1).forEach(entries::add);
     }
-    Map<String, String> names = new HashMap<>();
     for (String entry : entries) {
-      String path = TreePaths.join(real, entry);
+      String path = TreePaths.join(charts, entry);
       Matcher archive = ARCHIVE.matcher(entry);
-      names.put(
+      vendored.put(
           path,
           archive.matches()
               ? archive.group(1)
               : source.document(path + "/Chart.yaml").path("name").asText());
     }
-    return names;
   }
 }

@@ -1,9 +1,9 @@
 package dev.tasuki.activities.gitops.render.helm;
 
 import dev.tasuki.activities.gitops.render.NotRendered;
-import dev.tasuki.activities.gitops.render.files.Refusal;
-import dev.tasuki.activities.gitops.render.files.Runner;
+import dev.tasuki.activities.gitops.render.files.RenderRunner;
 import dev.tasuki.activities.gitops.render.files.TreePaths;
+import dev.tasuki.activities.gitops.render.files.WhyNot;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -14,7 +14,7 @@ public record RemoteChart(String repository, String name, String version) {
     return new RemoteChart(TreePaths.parent(url), TreePaths.name(url), version);
   }
 
-  byte[] archive(Runner runner) throws NotRendered {
+  byte[] archive(RenderRunner runner) throws NotRendered {
     return runner.charts().fetch(repository, name, version);
   }
 
@@ -24,14 +24,14 @@ public record RemoteChart(String repository, String name, String version) {
     return runner -> {
       Optional<byte[]> content = Optional.ofNullable(files(runner).get(path));
       if (content.isEmpty() && !optional) {
-        throw Refusal.of("render.missing", name + "/" + path);
+        throw WhyNot.of("render.missing", name + "/" + path);
       }
       return content;
     };
   }
 
   /** The files of the chart, by their paths within it. */
-  public SortedMap<String, byte[]> files(Runner runner) throws NotRendered {
+  SortedMap<String, byte[]> files(RenderRunner runner) throws NotRendered {
     return ChartArchive.files(archive(runner), name);
   }
 }

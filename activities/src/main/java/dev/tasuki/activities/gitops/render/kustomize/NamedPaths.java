@@ -1,7 +1,7 @@
 package dev.tasuki.activities.gitops.render.kustomize;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.activities.gitops.render.files.Manifests;
+import dev.tasuki.activities.gitops.render.files.JsonTrees;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -53,10 +53,10 @@ final class NamedPaths {
   static List<Named> in(JsonNode configuration) {
     List<Named> named = new ArrayList<>();
     for (Map.Entry<String, JsonNode> field : configuration.properties()) {
-      String key = folded(field.getKey());
+      String key = field.getKey().toLowerCase(Locale.ROOT);
       JsonNode value = field.getValue();
       for (JsonNode item : value.isArray() ? value : List.of(value)) {
-        String path = Manifests.text(item);
+        String path = JsonTrees.text(item);
         if (item.isObject() && NESTING.contains(key)) {
           named.addAll(in(item));
         } else if (path.isEmpty()) {
@@ -78,9 +78,5 @@ final class NamedPaths {
   /** Whether YAML stands where a path could. */
   static boolean isInline(String entry) {
     return entry.contains("\n") || entry.startsWith("{");
-  }
-
-  static String folded(String key) {
-    return key.toUpperCase(Locale.ROOT).toLowerCase(Locale.ROOT);
   }
 }

@@ -1,8 +1,8 @@
 package dev.tasuki.activities.gitops.render.kustomize;
 
 import dev.tasuki.activities.gitops.render.NotRendered;
-import dev.tasuki.activities.gitops.render.files.Refusal;
 import dev.tasuki.activities.gitops.render.files.TreePaths;
+import dev.tasuki.activities.gitops.render.files.WhyNot;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
@@ -43,6 +43,6 @@ record RemoteBase(String url, String revision, String path) {
         }
       }
     }
-    throw Refusal.of("render.remote-file", entry);
+    throw WhyNot.of("render.remote-file", entry);
   }
 }

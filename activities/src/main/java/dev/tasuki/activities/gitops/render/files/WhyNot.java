@@ -6,10 +6,10 @@ import dev.tasuki.values.message.Text;
 import java.util.Arrays;
 
 /** Says why something is not rendered, in a sentence that quotes outside text. */
-public final class Refusal {
+public final class WhyNot {
   private static final int LONGEST = 200;
 
-  private Refusal() {}
+  private WhyNot() {}
 
   /** The quoted texts are masked and cut short. */
   public static NotRendered of(String key, String... quoted) {

@@ -3,16 +3,17 @@ package dev.tasuki.activities.gitops.render.files;
 import dev.tasuki.activities.gitops.render.Input;
 import dev.tasuki.activities.gitops.render.NotRendered;
 import dev.tasuki.activities.gitops.render.Repositories;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
 /** The repositories of one rendering, and what it has read of them. */
-public final class Sources {
+public final class UsedSources {
   private final Repositories repositories;
-  private final Set<Input> inputs = new LinkedHashSet<>();
+  private final Set<Input> inputs = Collections.synchronizedSet(new LinkedHashSet<>());
 
-  public Sources(Repositories repositories) {
+  public UsedSources(Repositories repositories) {
     this.repositories = repositories;
   }
 

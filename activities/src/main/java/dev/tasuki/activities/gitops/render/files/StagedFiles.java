@@ -18,7 +18,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** The files that a program is given. Nothing is read or written until it runs. */
-public final class Checkout {
+public final class StagedFiles {
   private static final int MOST_FILES = 20_000;
   private static final long MOST_BYTES = 128 << 20;
 
@@ -33,8 +33,8 @@ public final class Checkout {
     byte[] read() throws NotRendered;
   }
 
-  public Checkout copy() {
-    Checkout copy = new Checkout();
+  public StagedFiles copy() {
+    StagedFiles copy = new StagedFiles();
     copy.files.putAll(files);
     copy.links.putAll(links);
     copy.fingerprints.putAll(fingerprints);
@@ -86,6 +86,13 @@ public final class Checkout {
     write(path, KubernetesYaml.written(content).getBytes(UTF_8));
   }
 
+  public void write(String path, List<JsonNode> objects) throws NotRendered {
+    StringBuilder documents = new StringBuilder();
+    objects.forEach(
+        one -> documents.append("---\n").append(KubernetesYaml.written(one)).append('\n'));
+    write(path, documents.toString().getBytes(UTF_8));
+  }
+
   public void link(String path, String target) throws NotRendered {
     links.put(checked(path), TreePaths.from(TreePaths.parent(path), checked(target)));
   }
@@ -133,7 +140,7 @@ public final class Checkout {
       throw tooMuch();
     }
     if (!(TreePaths.join("", path) + "/").equals(path.endsWith("/") ? path : path + "/")) {
-      throw Refusal.of("render.outside", path);
+      throw WhyNot.of("render.outside", path);
     }
     return path;
   }

@@ -3,16 +3,17 @@ package dev.tasuki.activities.gitops.render.argocd;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.activities.gitops.render.ClusterFacts;
 import dev.tasuki.activities.gitops.render.NotRendered;
-import dev.tasuki.activities.gitops.render.files.Manifests;
+import dev.tasuki.activities.gitops.render.files.JsonTrees;
 import dev.tasuki.activities.gitops.render.files.Source;
-import dev.tasuki.activities.gitops.render.files.Sources;
+import dev.tasuki.activities.gitops.render.files.UsedSources;
+import dev.tasuki.activities.gitops.render.helm.Capabilities;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** What all sources of an Application have in common. */
-record Application(JsonNode object, Sources sources, ClusterFacts cluster) {
+record ApplicationFacts(JsonNode object, UsedSources sources, ClusterFacts cluster) {
   private static final String USUAL_NAMESPACE = "argocd";
 
   /** Stands for the commit, whose hash would make every commit look like a change. */
@@ -25,12 +26,12 @@ record Application(JsonNode object, Sources sources, ClusterFacts cluster) {
   }
 
   String destination() {
-    return Manifests.text(object.at("/spec/destination/namespace"));
+    return JsonTrees.text(object.at("/spec/destination/namespace"));
   }
 
   /** An Application outside Argo CD's own namespace has its namespace before its name. */
   String instanceName() {
-    String namespace = Manifests.text(object.at("/metadata/namespace"), controllerNamespace());
+    String namespace = JsonTrees.text(object.at("/metadata/namespace"), controllerNamespace());
     return namespace.equals(controllerNamespace()) ? name() : namespace + "_" + name();
   }
 
@@ -51,17 +52,12 @@ record Application(JsonNode object, Sources sources, ClusterFacts cluster) {
 
   Source repositoryOf(JsonNode source) throws NotRendered {
     return sources.at(
-        source.path("repoURL").asText(), Manifests.text(source.path("targetRevision")));
+        source.path("repoURL").asText(), JsonTrees.text(source.path("targetRevision")));
   }
 
-  /** The version of Kubernetes that the settings of a tool name, or else the cluster's. */
-  String kubernetesVersion(JsonNode tool) {
-    return Manifests.text(tool.path("kubeVersion"), cluster.kubernetesVersion());
-  }
-
-  List<String> apiVersions(JsonNode tool) {
-    JsonNode named = tool.path("apiVersions");
-    return named.isEmpty() ? cluster.apiVersions() : Manifests.texts(named);
+  /** Those of the cluster, unless the settings of a tool name others. */
+  Capabilities capabilities(JsonNode tool) {
+    return new Capabilities(cluster.kubernetesVersion(), cluster.apiVersions()).overriddenBy(tool);
   }
 
   /** Replaces the variables of the build environment. An unknown one is empty. */
@@ -75,18 +71,18 @@ record Application(JsonNode object, Sources sources, ClusterFacts cluster) {
   }
 
   private String variable(String name, JsonNode source) {
-    String target = Manifests.text(source.path("targetRevision"));
-    String revision = Manifests.text(source.path("chart")).isEmpty() ? ANY_COMMIT : target;
+    String target = JsonTrees.text(source.path("targetRevision"));
+    String revision = JsonTrees.text(source.path("chart")).isEmpty() ? ANY_COMMIT : target;
     return switch (name) {
       case "$" -> "$";
       case "ARGOCD_APP_NAME" -> instanceName();
       case "ARGOCD_APP_NAMESPACE" -> destination();
-      case "ARGOCD_APP_PROJECT_NAME" -> Manifests.text(object.at("/spec/project"), "default");
+      case "ARGOCD_APP_PROJECT_NAME" -> JsonTrees.text(object.at("/spec/project"), "default");
       case "ARGOCD_APP_REVISION" -> revision;
       case "ARGOCD_APP_REVISION_SHORT" -> revision.substring(0, Math.min(7, revision.length()));
       case "ARGOCD_APP_REVISION_SHORT_8" -> revision.substring(0, Math.min(8, revision.length()));
       case "ARGOCD_APP_SOURCE_REPO_URL" -> source.path("repoURL").asText();
-      case "ARGOCD_APP_SOURCE_PATH" -> Manifests.text(source.path("path"));
+      case "ARGOCD_APP_SOURCE_PATH" -> JsonTrees.text(source.path("path"));
       case "ARGOCD_APP_SOURCE_TARGET_REVISION" -> target;
       default -> "";
     };
@@ -94,11 +90,11 @@ record Application(JsonNode object, Sources sources, ClusterFacts cluster) {
 
   /** An Application that its parent has rendered has no status to tell it. */
   private String controllerNamespace() {
-    String stated = Manifests.text(object.at("/status/controllerNamespace"));
+    String stated = JsonTrees.text(object.at("/status/controllerNamespace"));
     if (!stated.isEmpty()) {
       return stated;
     }
-    String own = Manifests.text(object.at("/metadata/namespace"), USUAL_NAMESPACE);
+    String own = JsonTrees.text(object.at("/metadata/namespace"), USUAL_NAMESPACE);
     return settingsIn(own).isMissingNode() && !settingsIn(USUAL_NAMESPACE).isMissingNode()
         ? USUAL_NAMESPACE
         : own;

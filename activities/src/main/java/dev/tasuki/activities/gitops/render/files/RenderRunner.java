@@ -24,12 +24,12 @@ import java.util.List;
 import java.util.Locale;
 
 /** Runs a program on a checkout, unless the result is known already. */
-public final class Runner {
+public final class RenderRunner {
   private final RenderPrograms programs;
   private final Charts charts;
   private final RenderCache cache;
 
-  public Runner(RenderPrograms programs, Charts charts, RenderCache cache) {
+  public RenderRunner(RenderPrograms programs, Charts charts, RenderCache cache) {
     this.programs = programs;
     this.charts = charts;
     this.cache = cache;
@@ -40,7 +40,7 @@ public final class Runner {
   }
 
   /** The objects that a program prints. Paths in the arguments are relative to the checkout. */
-  public List<JsonNode> run(Program program, List<String> arguments, Checkout checkout)
+  public List<JsonNode> run(Program program, List<String> arguments, StagedFiles checkout)
       throws NotRendered {
     Hasher key = Hashing.sha256().newHasher().putString(program + checkout.digest(), UTF_8);
     arguments.forEach(argument -> key.putInt(argument.length()).putString(argument, UTF_8));
@@ -52,10 +52,10 @@ public final class Runner {
     return cache.objects(files.digest(), () -> files.read(reader));
   }
 
-  private Result inNewFolder(Program program, List<String> arguments, Checkout checkout)
+  private Result inNewFolder(Program program, List<String> arguments, StagedFiles checkout)
       throws NotRendered {
     if (arguments.stream().anyMatch(argument -> argument.contains("\0"))) {
-      throw Refusal.of("render.bad-setting", "NUL");
+      throw WhyNot.of("render.bad-setting", "NUL");
     }
     try {
       Path folder = Files.createTempDirectory("tasuki-render-").toRealPath();
@@ -75,12 +75,14 @@ public final class Runner {
     try {
       output = programs.run(program, arguments, folder, folder);
     } catch (NotRendered e) {
-      if (e.getCause() == null && e.why().argumentOf("render-program.failed", 0).isPresent()) {
+      // A limit, a missing program or a failure of this machine may pass.
+      if (e.getSuppressed().length == 0
+          && e.why().argumentOf("render-program.failed", 0).isPresent()) {
         return new Failed(e.why());
       }
       throw e;
     }
     String name = program.name().toLowerCase(Locale.ROOT);
-    return new Rendered(Manifests.objects(KubernetesYaml.documents(output, name)), output.length());
+    return new Rendered(JsonTrees.objects(KubernetesYaml.documents(output, name)), output.length());
   }
 }
