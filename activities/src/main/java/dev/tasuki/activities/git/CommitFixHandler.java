@@ -79,8 +79,8 @@ public record CommitFixHandler(GitRepositories repositories, InstantSource clock
             repository.work(
                 _ -> {
                   checkApproved(input, repository, attempt);
-                  copy.push(input.branch(), ObjectId.zeroId(), commit, attempt);
-                  return output;
+                  return new CommitFix.Output(
+                      repository.publish(copy, input.branch(), commit, attempt), output.subject());
                 }));
   }
 

@@ -31,6 +31,10 @@ public final class FixCommits {
   public static boolean isFix(RepositoryCopy copy, RevCommit commit) throws IOException {
     Optional<RevCommit> merged =
         commit.getParentCount() == 2 ? copy.commit(commit.getParent(1).name()) : Optional.empty();
+    // Its branch may have been updated from the base.
+    while (merged.isPresent() && merged.get().getParentCount() == 2) {
+      merged = copy.parent(merged.get());
+    }
     return merged.orElse(commit).getFullMessage().contains(RUN + ": ");
   }
 

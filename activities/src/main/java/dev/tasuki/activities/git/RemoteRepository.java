@@ -5,6 +5,8 @@ import dev.tasuki.activities.dispatch.TargetFailure;
 import dev.tasuki.activities.outbound.OutsideText;
 import dev.tasuki.activities.outbound.SystemClient;
 import dev.tasuki.activities.outbound.SystemFailure;
+import dev.tasuki.activities.systems.github.GithubRepository;
+import dev.tasuki.activity.Attempt;
 import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.configuration.systems.DeclaredRepository;
 import dev.tasuki.configuration.systems.FollowedBranch;
@@ -16,6 +18,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import org.eclipse.jgit.lib.ObjectId;
 import org.jspecify.annotations.Nullable;
 
 /** A declared repository on its server. Its copy in memory serves one piece of work at a time. */
@@ -72,6 +75,21 @@ public final class RemoteRepository {
     return work(RepositoryCopy::defaultBranch);
   }
 
+  /**
+   * Creates a branch with a commit that was prepared in a copy. Call it within {@link #work}.
+   *
+   * @return the hash that the commit has on the server
+   */
+  String publish(RepositoryCopy from, String branch, ObjectId commit, Attempt attempt)
+      throws IOException {
+    if (client.isGithubApp()) {
+      return new GithubCommits(new GithubRepository(client, declared.project()), from, attempt)
+          .publish(branch, from.git().parseCommit(commit));
+    }
+    from.push(branch, ObjectId.zeroId(), commit, attempt);
+    return commit.name();
+  }
+
   public <T> T work(Work<T> work) {
     lock();
     try {
@@ -109,9 +127,7 @@ public final class RemoteRepository {
     }
     String said =
         OutsideText.line(
-            Masks.over(
-                String.valueOf(thrown.getMessage()).replace(client.secret("token"), Masks.MARK)),
-            300);
+            Masks.over(client.withoutSecrets(String.valueOf(thrown.getMessage()))), 300);
     return new SystemFailure(
         new TargetFailure.Unanswered(Text.of("git.failed", declared.project(), said)));
   }

@@ -2,6 +2,7 @@ package dev.tasuki.activities.git;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.base.Throwables;
 import com.google.common.base.Utf8;
 import dev.tasuki.activities.outbound.OutsideText;
 import dev.tasuki.activity.Attempt;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.eclipse.jgit.diff.DiffEntry;
 import org.eclipse.jgit.diff.RawText;
+import org.eclipse.jgit.errors.TransportException;
 import org.eclipse.jgit.internal.storage.dfs.DfsRepositoryDescription;
 import org.eclipse.jgit.internal.storage.dfs.InMemoryRepository;
 import org.eclipse.jgit.lib.AbbreviatedObjectId;
@@ -246,8 +248,9 @@ public final class RepositoryCopy {
             true,
             null,
             from);
+    String messages;
     try (Transport transport = http.open(git, Optional.of(attempt))) {
-      transport.push(NullProgressMonitor.INSTANCE, List.of(update));
+      messages = transport.push(NullProgressMonitor.INSTANCE, List.of(update)).getMessages();
     }
     if (EnumSet.of(
             RemoteRefUpdate.Status.OK,
@@ -256,15 +259,36 @@ public final class RepositoryCopy {
         .contains(update.getStatus())) {
       return;
     }
-    // Each server has its own words for a branch that moved while the push was on its way.
+    // Only the messages of the server's hooks name the rule.
+    String status = Objects.requireNonNullElse(update.getMessage(), update.getStatus().name());
+    throw refusal(branch, from, messages.isBlank() ? status : messages);
+  }
+
+  /** Each server has its own words for a branch that moved while the push was on its way. */
+  RunbookException refusal(String branch, ObjectId from, String said) throws IOException {
     if (!find(branch).map(RevCommit::name).orElse(ObjectId.zeroId().name()).equals(from.name())) {
-      throw new RunbookException(
+      return new RunbookException(
           RunbookError.TARGET_TRANSIENT, Text.of("git.moved", declared.project(), branch));
     }
-    String said = Objects.requireNonNullElse(update.getMessage(), update.getStatus().name());
-    throw new RunbookException(
-        RunbookError.TARGET_DENIED,
-        Text.of(
-            "git.rejected", declared.project(), branch, OutsideText.line(Masks.over(said), 300)));
+    String line = OutsideText.line(Masks.over(http.withoutSecrets(said)), 500);
+    return new RunbookException(
+        RunbookError.TARGET_DENIED, Text.of("git.push-refused", declared.project(), branch, line));
+  }
+
+  /** A commit that may be on no branch any more; absent if the server no longer has it. */
+  public Optional<RevCommit> fetchCommit(String hash) throws IOException {
+    if (ObjectId.isId(hash) && commit(hash).isEmpty()) {
+      try (Transport transport = http.open(git, Optional.empty())) {
+        transport.setDepth(DEPTH);
+        transport.setTagOpt(TagOpt.NO_TAGS);
+        transport.fetch(NullProgressMonitor.INSTANCE, List.of(new RefSpec(hash)));
+      } catch (TransportException e) {
+        // Only a failure of the request itself has such a cause.
+        if (Throwables.getCausalChain(e).stream().anyMatch(RuntimeException.class::isInstance)) {
+          throw e;
+        }
+      }
+    }
+    return commit(hash);
   }
 }

@@ -49,6 +49,10 @@ final class SmartHttp {
     return bytes;
   }
 
+  String withoutSecrets(String text) {
+    return client.withoutSecrets(text);
+  }
+
   /** For a push, the attempt is fenced directly before the request that changes the repository. */
   Transport open(Repository copy, Optional<Attempt> pushing) throws IOException {
     try {
@@ -77,7 +81,7 @@ final class SmartHttp {
             .requestAt(sent.getRequestMethod(), sent.getURL().toString())
             .header(
                 "Authorization",
-                Credentials.basic(declared.gitUser(), client.secret("token"), UTF_8))
+                Credentials.basic(declared.gitUser(), client.tokenFor(declared.project()), UTF_8))
             .bytes(sent.body());
     PASSED_ON.forEach(
         name -> sent.requestHeader(name).ifPresent(value -> request.header(name, value)));

@@ -62,15 +62,29 @@ final class HttpFailures {
               : Text.of("http.redirect", system, status));
     }
     return switch (status) {
-      case 401, 403 -> refused(RunbookError.TARGET_DENIED, Text.of("http.denied", system, said));
+      case 401, 403 ->
+          forbidden(RunbookError.TARGET_DENIED, Text.of("http.denied", system, said), status, body);
       case 404, 410 ->
           refused(RunbookError.TARGET_NOT_FOUND, Text.of("http.missing", system, said));
       case 408 -> refused(RunbookError.TARGET_TRANSIENT, Text.of("http.trouble", system, said));
       default ->
-          refused(
+          forbidden(
               status == 409 ? RunbookError.TARGET_CONFLICT : RunbookError.TARGET_INVALID,
-              Text.of("http.invalid", system, said));
+              Text.of("http.invalid", system, said),
+              status,
+              body);
     };
+  }
+
+  private static SystemFailure forbidden(RunbookError code, Text message, int status, String body) {
+    String said =
+        SystemRequest.parsed(body)
+            .map(json -> json.path("message").asText())
+            .filter(text -> !text.isBlank())
+            .orElse(status + " " + body);
+    return new SystemFailure(
+        new TargetFailure.Refused(code, message, Optional.empty()),
+        OutsideText.line(Masks.over(said), QUOTED));
   }
 
   static SystemFailure unexpected(String system, String where) {

@@ -51,6 +51,16 @@ public final class SystemAnswer {
     return has(pointer) ? OutsideText.line(Masks.over(text(pointer)), most) : "";
   }
 
+  /** False if it is absent. */
+  public boolean isTrue(String pointer) {
+    return has(pointer) && text(pointer).equals("true");
+  }
+
+  /** Also false if it is absent. */
+  public boolean isFalse(String pointer) {
+    return has(pointer) && text(pointer).equals("false");
+  }
+
   /** An id, which is fit to be kept and put into a path. */
   public String id(String pointer) {
     String id = text(pointer);

@@ -9,6 +9,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,6 +38,7 @@ public final class SystemClient {
   private final Duration limit;
   private final Semaphore turns = new Semaphore(AT_ONCE, true);
   private final Map<String, String> used = new ConcurrentHashMap<>();
+  private final GithubApp app = new GithubApp(this, InstantSource.system());
 
   SystemClient(
       NamedSystem system,
@@ -71,8 +73,26 @@ public final class SystemClient {
   /** A secret that the system has. From now on it is removed from the system's answers. */
   public String secret(String key) {
     String secret = secrets.apply(Objects.requireNonNull(system.secrets().get(key)));
-    used.put(key, secret);
+    keepSecret(key, secret);
     return secret;
+  }
+
+  /** The token for a repository of a Git server: the system's, or one of its GitHub App. */
+  public String tokenFor(String repository) {
+    return isGithubApp() ? app.token(repository) : secret("token");
+  }
+
+  public boolean isGithubApp() {
+    return system.has("app-id");
+  }
+
+  /** The text without the secrets that requests have used. */
+  public String withoutSecrets(String text) {
+    return secretsWith(Headers.of()).removedFrom(text);
+  }
+
+  void keepSecret(String key, String secret) {
+    used.put(key, secret);
   }
 
   /**

@@ -19,9 +19,21 @@ public final class SystemFailure extends RuntimeException {
 
   private final transient TargetFailure how;
 
+  private final String reason;
+
   public SystemFailure(TargetFailure how) {
+    this(how, "");
+  }
+
+  public SystemFailure(TargetFailure how, String reason) {
     super(how.message());
     this.how = how;
+    this.reason = reason;
+  }
+
+  /** Why the system forbids the request, in its own words; empty for any other failure. */
+  public Optional<String> reason() {
+    return Optional.of(reason).filter(said -> !said.isEmpty());
   }
 
   public TargetFailure how() {

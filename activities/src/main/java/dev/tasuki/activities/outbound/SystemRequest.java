@@ -354,7 +354,7 @@ public final class SystemRequest {
         || (!login.contains("OK") && "anonymous".equals(headers.get("X-AUSERNAME")));
   }
 
-  private static Optional<JsonNode> parsed(String text) {
+  static Optional<JsonNode> parsed(String text) {
     try {
       return Optional.of(
           Json.mapper()

@@ -10,8 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.eclipse.jgit.dircache.DirCache;
 import org.eclipse.jgit.dircache.DirCacheBuilder;
@@ -36,6 +38,8 @@ import org.eclipse.jgit.treewalk.TreeWalk;
 /** The commits and references of one repository, in memory. All of its files are text. */
 public final class CommitStore {
   private final Repository git = new InMemoryRepository(new DfsRepositoryDescription("fake"));
+
+  private final Set<String> signed = ConcurrentHashMap.newKeySet();
 
   /** What a commit says of itself. */
   public record Commit(String id, String author, String message, List<String> parents) {}
@@ -106,6 +110,43 @@ public final class CommitStore {
     return history(commit).stream().anyMatch(each -> each.id().equals(ancestor));
   }
 
+  /** Whether the server has made and signed it. */
+  public boolean isSigned(String commit) {
+    return signed.contains(commit);
+  }
+
+  /** Notes that the server has signed a commit, and returns it. */
+  String signed(String commit) {
+    signed.add(commit);
+    return commit;
+  }
+
+  /** The commits that one has and the other lacks, newest first. */
+  List<Commit> beyond(String commit, String base) {
+    Set<Commit> known = Set.copyOf(history(base));
+    return history(commit).stream().filter(each -> !known.contains(each)).toList();
+  }
+
+  /** Makes each commit again on top of the base, with its author and message. */
+  String rebased(String head, String base) {
+    String tip = base;
+    for (Commit each : beyond(head, base).reversed()) {
+      if (each.parents().size() == 1) {
+        String onto = tip;
+        tip = unchecked(() -> picked(parse(each.id()), onto));
+      }
+    }
+    return tip;
+  }
+
+  private String picked(RevCommit commit, String onto) throws IOException {
+    ThreeWayMerger merger = MergeStrategy.RECURSIVE.newMerger(git, true);
+    merger.setBase(commit.getParent(0));
+    ForgeCall.check(merger.merge(ObjectId.fromString(onto), commit), 409, "Rebase failed");
+    return write(
+        merger.getResultTreeId(), List.of(onto), commit.getAuthorIdent(), commit.getFullMessage());
+  }
+
   /** Stores a commit that has these files and no others. */
   String write(Map<String, String> files, List<String> parents, String author, String message) {
     ObjectId tree =
@@ -133,12 +174,16 @@ public final class CommitStore {
   String write(ObjectId tree, List<String> parents, String author, String message) {
     PersonIdent person =
         new PersonIdent(author, author + "@example.com", Instant.now(), ZoneOffset.UTC);
+    return write(tree, parents, person, message + "\n");
+  }
+
+  private String write(ObjectId tree, List<String> parents, PersonIdent person, String message) {
     CommitBuilder commit = new CommitBuilder();
     commit.setTreeId(tree);
     commit.setParentIds(parents.stream().map(ObjectId::fromString).toList());
     commit.setAuthor(person);
     commit.setCommitter(person);
-    commit.setMessage(message + "\n");
+    commit.setMessage(message);
     return unchecked(
         () -> {
           try (ObjectInserter inserter = git.newObjectInserter()) {
@@ -174,11 +219,11 @@ public final class CommitStore {
     return git.parseCommit(ObjectId.fromString(commit));
   }
 
-  private interface Access<T> {
+  interface Access<T> {
     T get() throws IOException;
   }
 
-  private static <T> T unchecked(Access<T> access) {
+  static <T> T unchecked(Access<T> access) {
     try {
       return access.get();
     } catch (IOException e) {

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** A GitHub Enterprise Server or a GitLab, with Git itself and the API. Thread-safe. */
 public final class FakeGitServer implements AutoCloseable {
@@ -36,6 +37,7 @@ public final class FakeGitServer implements AutoCloseable {
   private final Map<String, HostedProject> projects = new ConcurrentHashMap<>();
   private final EffectLog effects = new EffectLog();
   private final Barriers<Request> barriers = new Barriers<>();
+  private final FakeGithubApp app = new FakeGithubApp();
   private final LoopbackHttp http;
 
   /** Starts serving, on a free port. */
@@ -57,6 +59,11 @@ public final class FakeGitServer implements AutoCloseable {
   /** The API takes it as a bearer token, and Git as the password. */
   public String token() {
     return token;
+  }
+
+  /** GitHub also takes the tokens of this App. */
+  public FakeGithubApp app() {
+    return app;
   }
 
   /** The project of this name, such as {@code acme/deploy}, which is created if there is none. */
@@ -81,6 +88,25 @@ public final class FakeGitServer implements AutoCloseable {
     }
     if (request.path().endsWith("/git-receive-pack")) {
       return Optional.of(HostedGit.deletes(request) ? "delete branches" : "create branches");
+    }
+    if (request.path().endsWith("/graphql")) {
+      return Stream.of("enqueue", "dequeue")
+          .filter(verb -> request.body().text().contains(verb + "PullRequest"))
+          .map(verb -> verb + " pull-requests")
+          .findFirst();
+    }
+    if (request.path().matches(".*/(access_tokens|git/(blobs|trees|commits))")) {
+      return Optional.empty();
+    }
+    if (request.path().endsWith("/git/refs")) {
+      return Optional.of("create branches");
+    }
+    if (request.path().matches(".*/(update-branch|update|rebase)")) {
+      return Optional.of("update branches");
+    }
+    if (request.path().matches(".*/(merge_trains/.*|cancel_merge_when_pipeline_succeeds)")) {
+      return Optional.of(
+          request.path().endsWith("succeeds") ? "dequeue pull-requests" : "enqueue pull-requests");
     }
     if (request.path().endsWith("/merge")) {
       return Optional.of("merge pull-requests");
@@ -121,17 +147,29 @@ public final class FakeGitServer implements AutoCloseable {
     }
     String login =
         new String(Base64.getDecoder().decode(authorization.substring("Basic ".length())), UTF_8);
-    return login.matches("[^:]+:" + token);
+    return login.matches("[^:]+:" + token)
+        || app.tokens().stream().anyMatch(one -> login.equals("x-access-token:" + one));
   }
 
   /** Its refusal repeats the credential that it got, as a careless proxy does. */
-  private Response api(ForgeCall call) {
+  private Response api(ForgeCall call) throws IOException {
+    Optional<Response> ofApp = app.answer(call);
+    if (ofApp.isPresent()) {
+      return ofApp.get();
+    }
     String authorization = call.http().header("authorization");
+    boolean byApp = app.tokens().stream().anyMatch(one -> authorization.equals("Bearer " + one));
     ForgeCall.check(
-        authorization.equals("Bearer " + token), 401, "Bad credentials: " + authorization);
+        byApp || authorization.equals("Bearer " + token), 401, "Bad credentials: " + authorization);
+    if (product == Product.GITHUB && call.is("POST /api/graphql")) {
+      return FakeGithubGraph.answer(call, projects.values());
+    }
     HostedProject project =
         named(call, "\\w+ /api/(?:v3/repos|v4/projects)/" + PROJECT + "(?:/.*)?");
     synchronized (project) {
+      if (call.is("POST /api/v3/.*/git/(blobs|trees|commits|refs)")) {
+        return new FakeGithubObjects(project, call, byApp).create(call.captured());
+      }
       return switch (product) {
         case GITHUB -> new FakeGithubPulls(project, call, site()).answer();
         case GITLAB -> new FakeGitlabMerges(project, call, site()).answer();

@@ -57,6 +57,12 @@ final class FakeGithubPulls {
     if (call.is("PUT" + repository + "/pulls/(\\d+)/merge")) {
       return merge(call.numbered(project), call.body());
     }
+    if (call.is("PUT" + repository + "/pulls/(\\d+)/update-branch")) {
+      return update(call.numbered(project), call.body());
+    }
+    if (call.is("GET" + repository + "/rules/branches/(.+)")) {
+      return call.page(new FakeGithubRules(project).ofBranch(call.captured()).stream(), 30);
+    }
     check(call.is("GET" + repository + "/pulls/(\\d+)"), 404, "Not Found");
     HostedPullRequest request = call.numbered(project);
     Response answer = Response.json(200, shown(request));
@@ -165,10 +171,26 @@ final class FakeGithubPulls {
         fields.path("commit_title").asText(request.numberedTitle())
             + "\n\n"
             + fields.path("commit_message").asText();
+    new FakeGithubRules(project).checkMerge(request, method, message);
     String commit = project.merge(request.number, FakeGitServer.USER, method, message);
     call.effect("merge", project, request);
     return Response.json(
         200, Map.of("sha", commit, "merged", true, "message", "Pull Request successfully merged"));
+  }
+
+  private Response update(HostedPullRequest request, JsonNode fields) {
+    check(
+        fields.path("expected_head_sha").asText(request.head).equals(request.head),
+        422,
+        "expected head sha didn’t match current head ref.");
+    check(project.isBehind(request), 422, "There are no new commits on the base branch.");
+    check(
+        !project.obstacles(request).contains(Obstacle.CONFLICT),
+        422,
+        "merge conflict between base and head");
+    project.updateBranch(request.number, FakeGitServer.USER, false);
+    call.effect("update", "branches", project, request.branch);
+    return Response.json(202, Map.of("message", "Updating pull request branch."));
   }
 
   /** Lists say nothing of mergeability, and only {@code merged_at} tells a merge from a close. */
@@ -177,6 +199,7 @@ final class FakeGithubPulls {
         Json.mapper()
             .createObjectNode()
             .put("id", 1_000 + request.number)
+            .put("node_id", FakeGithubGraph.nodeId(project, request))
             .put("number", request.number)
             .put("html_url", site + "/" + project.name + "/pull/" + request.number)
             .put("state", request.isOpen() ? "open" : "closed")
@@ -239,7 +262,13 @@ final class FakeGithubPulls {
     if (obstacles.contains(Obstacle.DRAFT)) {
       return "draft";
     }
-    if (!obstacles.isEmpty() || project.restrictsMerging(request)) {
+    FakeGithubRules rules = new FakeGithubRules(project);
+    if (rules.isOutdated(request)) {
+      return "behind";
+    }
+    if (!obstacles.isEmpty()
+        || project.restrictsMerging(request)
+        || rules.blocking(request).isPresent()) {
       return "blocked";
     }
     return request.check == HostedPullRequest.Check.FAILED ? "unstable" : "clean";

@@ -32,6 +32,10 @@ final class FakeGitlabMerges {
 
   Response answer() {
     check(call.http().rawPath().contains(project.name.replace("/", "%2F")), 404, "404 Not Found");
+    Optional<Response> ofTrains = new FakeGitlabTrains(project, call).answer();
+    if (ofTrains.isPresent()) {
+      return ofTrains.get();
+    }
     if (call.is("GET" + path)) {
       return Response.json(200, settings());
     }
@@ -73,7 +77,11 @@ final class FakeGitlabMerges {
         "http_url_to_repo",
         site + "/" + project.name + ".git",
         "merge_method",
-        onlyFastForwards() ? "ff" : "merge",
+        onlyFastForwards() ? "ff" : project.has(BranchRule.UP_TO_DATE) ? "rebase_merge" : "merge",
+        "merge_pipelines_enabled",
+        project.has(BranchRule.MERGE_QUEUE),
+        "merge_trains_enabled",
+        project.has(BranchRule.MERGE_QUEUE),
         "squash_option",
         squashOption(),
         "only_allow_merge_if_pipeline_succeeds",
@@ -224,7 +232,8 @@ final class FakeGitlabMerges {
     }
     Set<Obstacle> obstacles = project.obstacles(request);
     if (obstacles.isEmpty()) {
-      return onlyFastForwards() && project.isBehind(request) ? "need_rebase" : "mergeable";
+      boolean linear = onlyFastForwards() || project.has(BranchRule.UP_TO_DATE);
+      return linear && project.isBehind(request) ? "need_rebase" : "mergeable";
     }
     return switch (obstacles.iterator().next()) {
       case NOT_OPEN -> "not_open";

@@ -11,8 +11,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 import org.eclipse.jgit.lib.Repository;
+import org.eclipse.jgit.revwalk.RevCommit;
 import org.eclipse.jgit.transport.PacketLineOut;
 import org.eclipse.jgit.transport.ReceiveCommand;
 import org.eclipse.jgit.transport.ReceivePack;
@@ -69,7 +71,7 @@ final class HostedGit {
   private UploadPack upload() {
     UploadPack upload = new UploadPack(project.commits().git());
     upload.setBiDirectionalPipe(false);
-    upload.setRequestPolicy(UploadPack.RequestPolicy.REACHABLE_COMMIT);
+    upload.setRequestPolicy(UploadPack.RequestPolicy.ANY);
     upload.setExtraParameters(List.of(call.http().header("git-protocol").split(":", -1)));
     return upload;
   }
@@ -78,7 +80,8 @@ final class HostedGit {
     ReceivePack receive = new ReceivePack(project.commits().git());
     receive.setBiDirectionalPipe(false);
     receive.setCheckReceivedObjects(true);
-    receive.setPreReceiveHook((_, commands) -> commands.forEach(this::judge));
+    receive.setPreReceiveHook(
+        (_, commands) -> commands.forEach(command -> judge(receive, command)));
     receive.setPostReceiveHook(
         (_, commands) -> {
           commands.forEach(this::record);
@@ -87,13 +90,25 @@ final class HostedGit {
     return receive;
   }
 
-  private void judge(ReceiveCommand command) {
+  private void judge(ReceivePack receive, ReceiveCommand command) {
     String reference = command.getRefName();
     if (reference.matches("refs/(pull|merge-requests)/.*")) {
       command.setResult(ReceiveCommand.Result.REJECTED_OTHER_REASON, "deny updating a hidden ref");
     } else if (project.protects(Repository.shortenRefName(reference))) {
       command.setResult(
           ReceiveCommand.Result.REJECTED_OTHER_REASON, "protected branch hook declined");
+    } else if (command.getType() == ReceiveCommand.Type.CREATE) {
+      RevCommit commit =
+          CommitStore.unchecked(() -> project.commits().git().parseCommit(command.getNewId()));
+      Optional<String> violation =
+          new FakeGithubRules(project).againstBranch(Repository.shortenRefName(reference), commit);
+      if (violation.isPresent()) {
+        receive.sendError("GH013: Repository rule violations found for " + reference + ".");
+        receive.sendMessage("- " + violation.get());
+        command.setResult(
+            ReceiveCommand.Result.REJECTED_OTHER_REASON,
+            "push declined due to repository rule violations");
+      }
     }
   }
 

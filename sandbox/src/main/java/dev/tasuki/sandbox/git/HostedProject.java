@@ -42,6 +42,7 @@ public final class HostedProject {
   private final CommitStore commits = new CommitStore(MAIN);
   private final List<HostedPullRequest> requests = new ArrayList<>();
   private Set<Method> methods = EnumSet.allOf(Method.class);
+  private final Set<BranchRule> rules = EnumSet.noneOf(BranchRule.class);
   private boolean guarded;
   private boolean restricted;
   private int reviews;
@@ -89,6 +90,52 @@ public final class HostedProject {
     needsCheck = requiredCheck;
   }
 
+  /** From now on main takes no pushes, and has these rules too. */
+  public synchronized void require(BranchRule... more) {
+    guarded = true;
+    rules.addAll(List.of(more));
+  }
+
+  /**
+   * Merges the base into the branch of a pull request, or rebases it, as the server's button does.
+   */
+  public synchronized void updateBranch(int number, String by, boolean rebase) {
+    HostedPullRequest request = numbered(number);
+    String base = tipOfBase(request);
+    String updated =
+        rebase
+            ? commits.rebased(request.head, base)
+            : commits.signed(
+                commits.write(
+                    commits.merged(request.head, base).orElseThrow(),
+                    List.of(request.head, base),
+                    by,
+                    "Merge branch '%s' into %s".formatted(request.base, request.branch)));
+    // An update that leaves the difference as it is dismisses no review.
+    List<String> approvers = List.copyOf(request.approvers);
+    commits.point(Constants.R_HEADS + request.branch, updated);
+    followBranches();
+    request.approvers.addAll(approvers);
+  }
+
+  /** Takes a pull request out of the merge queue, if it is there. */
+  public synchronized void dequeue(int number, String reason) {
+    HostedPullRequest request = numbered(number);
+    if (request.queued) {
+      request.queued = false;
+      request.removals.add(reason);
+    }
+  }
+
+  /** The checks of the merge queue pass, and it merges what it has. */
+  public synchronized void runQueue() {
+    for (HostedPullRequest request : requests) {
+      if (request.queued) {
+        var _ = merge(request.number, "merge-queue", Method.SQUASH);
+      }
+    }
+  }
+
   public synchronized void allowOnly(Method method) {
     methods = EnumSet.of(method);
   }
@@ -129,6 +176,7 @@ public final class HostedProject {
   }
 
   public synchronized void close(int number) {
+    dequeue(number, "closed");
     numbered(number).state = State.CLOSED;
   }
 
@@ -143,6 +191,7 @@ public final class HostedProject {
     String commit =
         mergeCommit(request, by, method, squashed.isEmpty() ? request.numberedTitle() : squashed);
     commits.point(Constants.R_HEADS + request.base, commit);
+    dequeue(number, "merged");
     request.state = State.MERGED;
     request.merge = Optional.of(new HostedPullRequest.Merge(commit, by, method, Instant.now()));
     if (deletesMergedBranches) {
@@ -180,6 +229,7 @@ public final class HostedProject {
       if (!request.isOpen() || tip.equals(Optional.of(request.head))) {
         continue;
       }
+      dequeue(request.number, "branch_changed");
       if (tip.isEmpty()) {
         request.state = State.CLOSED;
         continue;
@@ -253,6 +303,15 @@ public final class HostedProject {
 
   boolean restrictsMerging(HostedPullRequest request) {
     return restricted && protects(request.base);
+  }
+
+  boolean has(BranchRule rule) {
+    return rules.contains(rule);
+  }
+
+  /** The commits of a pull request that its base lacks. */
+  List<CommitStore.Commit> commitsOf(HostedPullRequest request) {
+    return commits.beyond(request.head, tipOfBase(request));
   }
 
   boolean allows(Method method) {

@@ -1,6 +1,7 @@
 package dev.tasuki.sandbox.git;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -38,6 +39,11 @@ public final class HostedPullRequest {
   String body;
   String head = "";
   boolean draft;
+  boolean queued;
+
+  /** Why it has left the merge queue, each time. */
+  final List<String> removals = new ArrayList<>();
+
   State state = State.OPEN;
   Optional<Merge> merge = Optional.empty();
 
@@ -81,6 +87,10 @@ public final class HostedPullRequest {
 
   public Optional<Merge> merge() {
     return merge;
+  }
+
+  public boolean isQueued() {
+    return queued;
   }
 
   String numberedTitle() {

@@ -3,8 +3,6 @@ package dev.tasuki.activities.git.pull;
 import dev.tasuki.activities.git.RemoteRepository;
 import dev.tasuki.activities.systems.github.GithubRepository;
 import dev.tasuki.activity.Attempt;
-import dev.tasuki.values.message.Text;
-import java.util.List;
 import java.util.Optional;
 
 /** The pull requests of one repository. */
@@ -26,15 +24,27 @@ interface Forge {
 
   void close(PullRequest request, Attempt attempt);
 
-  /** What the server's rules still ask for; none if it may be merged. */
-  List<Text> awaited(PullRequest request);
+  /** Reads the rules of the base branch, and judges an open pull request by them. */
+  MergePlan plan(PullRequest request, String base);
 
   /**
    * The server refuses unless this is the head.
    *
    * @param details of the head's message, which a squash would otherwise lose
    */
-  void merge(PullRequest request, String head, String details, Attempt attempt);
+  void merge(
+      PullRequest request, String head, MergePlan.Method method, String details, Attempt attempt);
+
+  /** Has the server bring the base into the branch, which it may do in the background. */
+  void update(PullRequest request, MergePlan.Method method, Attempt attempt);
+
+  /** Whether a merge was refused because the branch lacks commits of the base. */
+  default boolean meansOutdated(String refusal) {
+    return false;
+  }
+
+  /** Absent if the server has no queues. */
+  Optional<MergeQueue> queue(PullRequest request);
 
   /** The address of the one that brought a commit. */
   Optional<String> thatBrought(String commit);

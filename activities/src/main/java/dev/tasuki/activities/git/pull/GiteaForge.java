@@ -1,41 +1,14 @@
 package dev.tasuki.activities.git.pull;
 
-import com.google.common.collect.ImmutableMap;
-import dev.tasuki.activities.outbound.SystemAnswer;
 import dev.tasuki.activities.outbound.SystemClient;
 import dev.tasuki.activities.outbound.SystemRequest;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.catalogue.git.MergePullRequest;
-import dev.tasuki.values.message.ShortList;
-import dev.tasuki.values.message.Text;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.regex.Pattern;
 
-/**
- * Gitea has no verdict on a pull request, so its rules are read. It refuses a merge against them
- * unless that is forced.
- */
+/** The pull requests of a repository of Gitea. */
 record GiteaForge(SystemClient client, String project) implements Forge {
-  private static final int PAGE = 50;
-
-  /** The ways to merge, in the order of preference, with the settings that allow them. */
-  private static final Map<String, String> STYLES =
-      ImmutableMap.of(
-          "merge",
-          "/allow_merge_commits",
-          "squash",
-          "/allow_squash_merge",
-          "rebase",
-          "/allow_rebase",
-          "rebase-merge",
-          "/allow_rebase_explicit",
-          "fast-forward-only",
-          "/allow_fast_forward_only_merge");
-
   @Override
   public Optional<PullRequest> find(String base, String branch) {
     return request("GET", "/pulls/{}/{}", base, branch).find().map(PullRequest::likeGithub);
@@ -58,89 +31,39 @@ record GiteaForge(SystemClient client, String project) implements Forge {
   }
 
   @Override
-  public List<Text> awaited(PullRequest request) {
-    if (!isOn(request.answer(), "/mergeable")) {
-      return List.of(
-          isOn(request.answer(), "/draft")
-              ? Text.of("git.awaits-draft")
-              : Text.of("git.awaits-server"));
-    }
-    SystemAnswer base = request("GET", "/branches/{}", request.answer().text("/base/ref")).read();
-    if (!isOn(base, "/protected")) {
-      return List.of();
-    }
-    List<Text> awaited = new ArrayList<>();
-    long missing = base.number("/required_approvals") - approvals(request);
-    if (missing > 0) {
-      awaited.add(Text.of("git.awaits-reviews", missing));
-    }
-    if (isOn(base, "/enable_status_check")) {
-      awaited.addAll(checks(request, base));
-    }
-    if (!isOn(base, "/user_can_merge")) {
-      awaited.add(Text.of("git.awaits-merger"));
-    }
-    return awaited;
-  }
-
-  private long approvals(PullRequest request) {
-    return request("GET", "/pulls/{}/reviews", request.number())
-        .query("limit", PAGE)
-        .read()
-        .list("")
-        .stream()
-        .filter(
-            review ->
-                review.text("/state").equals("APPROVED")
-                    && isOn(review, "/official")
-                    && !isOn(review, "/dismissed"))
-        .count();
-  }
-
-  /** The names of required checks are patterns. */
-  private List<Text> checks(PullRequest request, SystemAnswer base) {
-    List<SystemAnswer> statuses =
-        request("GET", "/commits/{}/status", request.head())
-            .query("limit", PAGE)
-            .read()
-            .listOrEmpty("/statuses");
-    List<Text> awaited = new ArrayList<>();
-    for (SystemAnswer required : base.listOrEmpty("/status_check_contexts")) {
-      String pattern = Pattern.quote(required.text("")).replace("*", "\\E.*\\Q");
-      List<String> results =
-          statuses.stream()
-              .filter(one -> one.text("/context").matches(pattern))
-              .map(one -> one.text("/status"))
-              .toList();
-      if (results.isEmpty() || !Set.of("success", "skipped").containsAll(results)) {
-        awaited.add(Text.of("git.awaits-check", required.line("", 80)));
-      }
-    }
-    return ShortList.ofTexts(awaited, 3);
+  public MergePlan plan(PullRequest request, String base) {
+    return new GiteaRules(this, request).plan(base);
   }
 
   @Override
-  public void merge(PullRequest request, String head, String details, Attempt attempt) {
-    String style = style(request("GET", "").read());
+  public void merge(
+      PullRequest request, String head, MergePlan.Method method, String details, Attempt attempt) {
     var _ =
         request("POST", "/pulls/{}/merge", request.number())
-            .json(Map.of("Do", style, "head_commit_id", head, "MergeMessageField", details))
+            .json(Map.of("Do", method.word(), "head_commit_id", head, "MergeMessageField", details))
             .within(MergePullRequest.REQUEST)
             .change(attempt);
   }
 
-  /** The repository's default, unless that is no longer allowed. */
-  private static String style(SystemAnswer settings) {
-    String usual = settings.line("/default_merge_style", 20);
-    List<String> allowed =
-        STYLES.entrySet().stream()
-            .filter(style -> isOn(settings, style.getValue()))
-            .map(Map.Entry::getKey)
-            .toList();
-    if (allowed.contains(usual)) {
-      return usual;
-    }
-    return allowed.isEmpty() ? "merge" : allowed.getFirst();
+  /** A fast-forward would bring a merge into a history that is meant to be linear. */
+  @Override
+  public void update(PullRequest request, MergePlan.Method method, Attempt attempt) {
+    var _ =
+        request("POST", "/pulls/{}/update", request.number())
+            .query("style", method == MergePlan.Method.FAST_FORWARD_ONLY ? "rebase" : "merge")
+            .within(MergePullRequest.REQUEST)
+            .change(attempt);
+  }
+
+  /** Only this message tells the rule to a token that may not read it. */
+  @Override
+  public boolean meansOutdated(String refusal) {
+    return refusal.contains("is behind the base branch");
+  }
+
+  @Override
+  public Optional<MergeQueue> queue(PullRequest request) {
+    return Optional.empty();
   }
 
   @Override
@@ -148,11 +71,7 @@ record GiteaForge(SystemClient client, String project) implements Forge {
     return request("GET", "/commits/{}/pull", commit).find().map(one -> one.line("/html_url", 500));
   }
 
-  private static boolean isOn(SystemAnswer answer, String pointer) {
-    return answer.line(pointer, 5).equals("true");
-  }
-
-  private SystemRequest request(String method, String path, Object... values) {
+  SystemRequest request(String method, String path, Object... values) {
     return client.request(method, "/api/v1/repos/" + project + path, values);
   }
 }

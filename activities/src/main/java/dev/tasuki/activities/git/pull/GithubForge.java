@@ -1,11 +1,8 @@
 package dev.tasuki.activities.git.pull;
 
-import dev.tasuki.activities.outbound.SystemAnswer;
 import dev.tasuki.activities.systems.github.GithubRepository;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.catalogue.git.MergePullRequest;
-import dev.tasuki.values.message.Text;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -15,13 +12,12 @@ import java.util.Optional;
 record GithubForge(GithubRepository repository) implements Forge {
   @Override
   public Optional<PullRequest> find(String base, String branch) {
-    String owner = repository.name().substring(0, repository.name().indexOf('/'));
     // A list does not say whether they can be merged.
     return repository
         .request("GET", "/pulls")
         .query("state", "all")
         .query("base", base)
-        .query("head", owner + ":" + branch)
+        .query("head", repository.owner() + ":" + branch)
         .read()
         .list("")
         .stream()
@@ -50,40 +46,35 @@ record GithubForge(GithubRepository repository) implements Forge {
             .change(attempt);
   }
 
-  /** With {@code unstable}, only checks fail that are not required. */
   @Override
-  public List<Text> awaited(PullRequest request) {
-    if (request.answer().line("/draft", 5).equals("true")) {
-      return List.of(Text.of("git.awaits-draft"));
-    }
-    String state = request.answer().line("/mergeable_state", 40);
-    return switch (state) {
-      case "clean", "unstable", "has_hooks" -> List.of();
-      case "blocked" -> List.of(Text.of("git.awaits-protection"));
-      case "behind" -> List.of(Text.of("git.awaits-update"));
-      case "unknown", "" -> List.of(Text.of("git.awaits-server"));
-      default -> List.of(Text.of("git.awaits-other", state));
-    };
+  public MergePlan plan(PullRequest request, String base) {
+    return GithubRules.read(repository, request, base).plan();
   }
 
   @Override
-  public void merge(PullRequest request, String head, String details, Attempt attempt) {
-    SystemAnswer settings = repository.request("GET", "").read();
-    // Squashing also suits a branch that requires a linear history or signed commits.
-    String method =
-        !isOff(settings, "/allow_squash_merge")
-            ? "squash"
-            : !isOff(settings, "/allow_merge_commit") ? "merge" : "rebase";
+  public void merge(
+      PullRequest request, String head, MergePlan.Method method, String details, Attempt attempt) {
     var _ =
         repository
             .request("PUT", "/pulls/{}/merge", request.number())
-            .json(Map.of("sha", head, "merge_method", method, "commit_message", details))
+            .json(Map.of("sha", head, "merge_method", method.word(), "commit_message", details))
             .within(MergePullRequest.REQUEST)
             .change(attempt);
   }
 
-  private static boolean isOff(SystemAnswer settings, String pointer) {
-    return settings.line(pointer, 5).equals("false");
+  /** GitHub signs the merge that this makes, and would not sign a rebase. */
+  @Override
+  public void update(PullRequest request, MergePlan.Method method, Attempt attempt) {
+    var _ =
+        repository
+            .request("PUT", "/pulls/{}/update-branch", request.number())
+            .json(Map.of("expected_head_sha", request.head()))
+            .change(attempt);
+  }
+
+  @Override
+  public Optional<MergeQueue> queue(PullRequest request) {
+    return Optional.of(new GithubQueue(repository, request.answer().text("/node_id")));
   }
 
   @Override

@@ -55,37 +55,73 @@ record GitlabForge(SystemClient client, String project) implements Forge {
             .change(attempt);
   }
 
+  /** By default a Developer may push branches, and only a Maintainer may merge. */
   @Override
-  public List<Text> awaited(PullRequest request) {
-    String status = request.answer().line("/detailed_merge_status", 40);
+  public MergePlan plan(PullRequest request, String base) {
+    SystemAnswer settings = request("GET", "").read();
+    boolean train =
+        settings.isTrue("/merge_trains_enabled") && settings.isTrue("/merge_pipelines_enabled");
+    String method = settings.line("/merge_method", 20);
+    MergePlan.Method unsquashed =
+        method.equals("ff") ? MergePlan.Method.FAST_FORWARD_ONLY : MergePlan.Method.MERGE;
+    return new MergePlan(
+        settings.line("/squash_option", 20).matches("always|default_on")
+            ? MergePlan.Method.SQUASH
+            : unsquashed,
+        train,
+        status(request).equals("need_rebase") || (method.matches("ff|rebase_merge") && !train),
+        request.answer().isFalse("/user/can_merge")
+            ? Optional.of(Text.of("merge.person-forbidden"))
+            : Optional.empty(),
+        List.of(),
+        train && new GitlabTrain(this, request.number()).place().inside()
+            ? List.of(Text.of("merge.awaits-queue"))
+            : awaited(status(request)));
+  }
+
+  private static String status(PullRequest request) {
+    return request.answer().line("/detailed_merge_status", 40);
+  }
+
+  private static List<Text> awaited(String status) {
     return switch (status) {
-      case "mergeable" -> mayMerge(request) ? List.of() : List.of(Text.of("git.awaits-merger"));
+      case "mergeable", "need_rebase" -> List.of();
       case "not_approved", "requested_changes" -> List.of(Text.of("git.awaits-review"));
       case "ci_must_pass", "ci_still_running", "status_checks_must_pass" ->
           List.of(Text.of("git.awaits-pipeline"));
       case "draft_status" -> List.of(Text.of("git.awaits-draft"));
-      case "need_rebase" -> List.of(Text.of("git.awaits-update"));
       case "checking", "unchecked", "preparing", "approvals_syncing", "not_open" ->
           List.of(Text.of("git.awaits-server"));
       default -> List.of(Text.of("git.awaits-other", status));
     };
   }
 
-  /** By default a Developer may push branches, and only a Maintainer may merge. */
-  private static boolean mayMerge(PullRequest request) {
-    return !request.answer().line("/user/can_merge", 5).equals("false");
-  }
-
   @Override
-  public void merge(PullRequest request, String head, String details, Attempt attempt) {
-    boolean squash =
-        request("GET", "").read().line("/squash_option", 20).matches("always|default_on");
+  public void merge(
+      PullRequest request, String head, MergePlan.Method method, String details, Attempt attempt) {
     String message = request.answer().line("/title", 255) + "\n\n" + details;
     var _ =
         request("PUT", "/merge_requests/" + request.number() + "/merge")
-            .json(Map.of("sha", head, "squash", squash, "squash_commit_message", message))
+            .json(
+                Map.of(
+                    "sha",
+                    head,
+                    "squash",
+                    method == MergePlan.Method.SQUASH,
+                    "squash_commit_message",
+                    message))
             .within(MergePullRequest.REQUEST)
             .change(attempt);
+  }
+
+  @Override
+  public void update(PullRequest request, MergePlan.Method method, Attempt attempt) {
+    var _ = request("PUT", "/merge_requests/" + request.number() + "/rebase").change(attempt);
+  }
+
+  @Override
+  public Optional<MergeQueue> queue(PullRequest request) {
+    return Optional.of(new GitlabTrain(this, request.number()));
   }
 
   @Override
@@ -99,7 +135,7 @@ record GitlabForge(SystemClient client, String project) implements Forge {
         .findFirst();
   }
 
-  private SystemRequest request(String method, String path) {
+  SystemRequest request(String method, String path) {
     return client.request(method, "/api/v4/projects/{}" + path, project);
   }
 

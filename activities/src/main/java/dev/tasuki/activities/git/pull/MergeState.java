@@ -11,7 +11,6 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
 import org.eclipse.jgit.revwalk.RevCommit;
 
@@ -33,8 +32,23 @@ record MergeState(
     STUCK
   }
 
-  /** The files of the base before and after the merge. */
-  record Change(TreeDifference difference, SourceTree base, SourceTree merged) {}
+  /**
+   * What the merge would do.
+   *
+   * @param base the files of the base branch
+   * @param merged the same after the merge
+   * @param behind whether the branch lacks commits of the base
+   */
+  record Change(
+      TreeDifference difference,
+      SourceTree base,
+      SourceTree merged,
+      boolean behind,
+      MergePlan plan) {
+    boolean needsUpdate() {
+      return behind && plan.mustBeUpToDate();
+    }
+  }
 
   /** Throws {@code TARGET_NOT_FOUND} if the branch has no pull request. */
   static MergeState of(RemoteRepository repository, GitContracts.Branches branches) {
@@ -43,7 +57,11 @@ record MergeState(
     if (request.state() == PullRequest.State.MERGED) {
       return ended(request);
     }
-    MergeState state = repository.work(copy -> inGit(copy, request, branches));
+    Optional<MergePlan> plan =
+        request.state() == PullRequest.State.OPEN
+            ? Optional.of(forge.plan(request, branches.base()))
+            : Optional.empty();
+    MergeState state = repository.work(copy -> inGit(copy, request, branches, plan));
     if (request.state() == PullRequest.State.CLOSED) {
       return state.standing() == Standing.MERGED || state.standing() == Standing.NEEDLESS
           ? state
@@ -54,19 +72,29 @@ record MergeState(
       PullRequest again = find(forge, branches);
       return again.state() == PullRequest.State.MERGED ? ended(again) : state;
     }
+    return state.judged(state.change().orElseThrow());
+  }
+
+  private MergeState judged(Change merge) {
     // The server's verdict is on the head that its API knows.
-    List<Text> awaited =
-        state.head().equals(request.head())
-            ? forge.awaited(request)
-            : List.of(Text.of("git.awaits-server"));
-    return awaited.isEmpty()
-        ? state
-        : new MergeState(
-            request,
-            Standing.WAITING,
-            state.head(),
-            state.change(),
-            Text.of("git.waiting", request.url(), Text.join("; ", awaited)));
+    if (!head.equals(request.head())) {
+      return waiting(Text.of("git.waiting", request.url(), Text.of("git.awaits-server")));
+    }
+    MergePlan plan = merge.plan();
+    if (plan.onlyByPerson().isPresent()) {
+      return waiting(Text.of("merge.awaits-person", request.url(), plan.onlyByPerson().get()));
+    }
+    if (!plan.awaited().isEmpty()) {
+      return waiting(Text.of("git.waiting", request.url(), Text.join("; ", plan.awaited())));
+    }
+    return merge.needsUpdate()
+        ? new MergeState(
+            request, standing, head, change, Text.of("merge.ready-after-update", request.url()))
+        : this;
+  }
+
+  private MergeState waiting(Text why) {
+    return new MergeState(request, Standing.WAITING, head, change, why);
   }
 
   private static PullRequest find(Forge forge, GitContracts.Branches branches) {
@@ -96,7 +124,11 @@ record MergeState(
   }
 
   private static MergeState inGit(
-      RepositoryCopy copy, PullRequest request, GitContracts.Branches branches) throws IOException {
+      RepositoryCopy copy,
+      PullRequest request,
+      GitContracts.Branches branches,
+      Optional<MergePlan> plan)
+      throws IOException {
     RevCommit base = copy.head(branches.base());
     Optional<RevCommit> head = copy.find(branches.branch());
     if (head.isEmpty()) {
@@ -127,6 +159,9 @@ record MergeState(
               Text.of("git.stuck", request.url(), stuck.why()));
       case NewTree.Made made -> {
         TreeDifference difference = TreeDifference.between(copy, base.getTree(), made.tree());
+        SourceTree before = new SourceTree(copy.git(), base.getTree());
+        SourceTree after = new SourceTree(copy.git(), made.tree());
+        boolean behind = !copy.contains(head.get(), base);
         yield difference.isEmpty()
             ? new MergeState(
                 request,
@@ -138,11 +173,7 @@ record MergeState(
                 request,
                 Standing.READY,
                 hash,
-                Optional.of(
-                    new Change(
-                        difference,
-                        new SourceTree(copy.git(), base.getTree()),
-                        new SourceTree(copy.git(), made.tree()))),
+                plan.map(rules -> new Change(difference, before, after, behind, rules)),
                 Text.of("git.ready", request.url()));
       }
     };

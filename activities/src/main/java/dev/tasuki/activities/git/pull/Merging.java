@@ -1,10 +1,8 @@
 package dev.tasuki.activities.git.pull;
 
-import dev.tasuki.activities.git.FixCommits;
+import dev.tasuki.activities.git.BranchUpdates;
 import dev.tasuki.activities.git.GitRepositories;
 import dev.tasuki.activities.git.RemoteRepository;
-import dev.tasuki.activities.git.ShortHash;
-import dev.tasuki.activities.outbound.SystemFailure;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Hand.Outcome;
 import dev.tasuki.activity.Prepared;
@@ -12,11 +10,16 @@ import dev.tasuki.catalogue.git.GitContracts;
 import dev.tasuki.catalogue.git.MergePullRequest;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.eclipse.jgit.revwalk.RevCommit;
 
 /** Merges a pull request at the head, and with the difference, that were approved. */
 public record Merging(GitRepositories repositories) {
@@ -33,20 +36,82 @@ public record Merging(GitRepositories repositories) {
       return merged(repository, state, input, attempt);
     }
     repository.checkMayChange(input.base());
+    Function<Map<String, Object>, QueuedMerge> queued =
+        facts ->
+            new QueuedMerge(
+                repository,
+                input,
+                Forge.of(repository).queue(state.request()).orElseThrow(),
+                attempt,
+                now -> areSame(facts, preview(repository, now, input, attempt, proof).facts()));
+    Supplier<MergeProof.Shown> preview = () -> preview(repository, state, input, attempt, proof);
+    if (wasEnqueued(repository, state, attempt)) {
+      // The waiting compares the facts, because it has to leave the queue before anybody is asked.
+      MergeProof.Shown shown =
+          attempt
+              .call()
+              .approvedFacts()
+              .map(facts -> new MergeProof.Shown(facts, List.of()))
+              .orElseGet(preview);
+      return Prepared.change(
+          shown.facts(),
+          shown.effects(),
+          () -> queued.apply(shown.facts()).await(state.request().url()));
+    }
+    MergeProof.Shown shown = preview.get();
+    MergeSender sender = new MergeSender(repository, input, state, attempt);
+    return Prepared.change(
+        shown.facts(), shown.effects(), () -> sender.send(() -> queued.apply(shown.facts())));
+  }
+
+  private static boolean wasEnqueued(
+      RemoteRepository repository, MergeState state, Attempt attempt) {
+    MergeNotes notes = new MergeNotes(attempt);
+    return notes.mayHaveEnqueued()
+        && notes.hasEnqueued(Forge.of(repository).queue(state.request()).orElseThrow().place());
+  }
+
+  private static MergeProof.Shown preview(
+      RemoteRepository repository,
+      MergeState state,
+      GitContracts.Branches input,
+      Attempt attempt,
+      MergeProof proof) {
     MergeState.Change change =
         state
             .change()
             .orElseThrow(() -> new RunbookException(RunbookError.TARGET_INVALID, state.summary()));
     MergeProof.Shown shown = proof.of(repository, change.base(), change.merged());
     List<Text> effects = new ArrayList<>(shown.effects());
-    effects.addFirst(
-        Text.of("git.merges", state.request().url(), ShortHash.of(state.head()), input.base()));
+    effects.addFirst(change.plan().headline(state.request().url(), state.head(), input.base()));
+    effects.addAll(change.plan().notes(input.base()));
     effects.addAll(change.difference().shown(ROOM - effects.size()));
     Map<String, Object> facts = new TreeMap<>(shown.facts());
     facts.put(GitContracts.REPOSITORY, repository.identity());
-    facts.put(MergePullRequest.HEAD, state.head());
+    facts.put(MergePullRequest.HEAD, head(repository, state, input, attempt));
     facts.put(GitContracts.DIFFERENCE, change.difference().digest());
-    return Prepared.change(facts, effects, () -> merge(repository, state, input, attempt));
+    return new MergeProof.Shown(facts, effects);
+  }
+
+  /** The approved head stands for every head that only updates from the base have made of it. */
+  private static String head(
+      RemoteRepository repository, MergeState state, GitContracts.Branches input, Attempt attempt) {
+    String approved = new MergeNotes(attempt).approvedHead().orElse(state.head());
+    boolean stands =
+        approved.equals(state.head())
+            || repository.work(
+                copy -> {
+                  BranchUpdates updates = new BranchUpdates(copy, copy.head(input.base()));
+                  Optional<RevCommit> now = copy.fetchCommit(state.head());
+                  return now.isPresent() && updates.leadFrom(approved, now.get());
+                });
+    return stands ? approved : state.head();
+  }
+
+  private static boolean areSame(Map<String, Object> approved, Map<String, Object> found) {
+    Map<String, Object> bound = new TreeMap<>(found);
+    bound.keySet().retainAll(approved.keySet());
+    return Json.digest(new TreeMap<>(approved)).equals(Json.digest(bound));
   }
 
   /** No merge is sent any more, so nothing is left to approve. */
@@ -71,39 +136,6 @@ public record Merging(GitRepositories repositories) {
             Forge.of(repository).close(state.request(), attempt);
           }
           return new Outcome<>(output, ours);
-        });
-  }
-
-  private static MergePullRequest.Output merge(
-      RemoteRepository repository, MergeState state, GitContracts.Branches input, Attempt attempt) {
-    if (state.standing() == MergeState.Standing.WAITING) {
-      throw new RunbookException(RunbookError.TARGET_TRANSIENT, state.summary());
-    }
-    Forge forge = Forge.of(repository);
-    String details =
-        repository.work(copy -> copy.commit(state.head()).map(FixCommits::details).orElse(""));
-    attempt.sending();
-    try {
-      forge.merge(state.request(), state.head(), details, attempt);
-    } catch (SystemFailure e) {
-      // If a branch has just moved, the next attempt compares it with what was approved.
-      if (e.is(RunbookError.TARGET_CONFLICT)
-          || (e.is(RunbookError.TARGET_INVALID)
-              && e.how().message().matches("(?is).*\\btry\\b.*\\bagain\\b.*"))) {
-        throw new RunbookException(RunbookError.TARGET_TRANSIENT, e.how().text());
-      }
-      throw e;
-    }
-    return SystemFailure.afterChange(
-        () -> {
-          String commit =
-              forge.find(input.base(), input.branch()).map(PullRequest::mergeCommit).orElse("");
-          if (commit.isEmpty()) {
-            throw new RunbookException(
-                RunbookError.TARGET_TRANSIENT,
-                Text.of("git.waiting", state.request().url(), Text.of("git.awaits-server")));
-          }
-          return new MergePullRequest.Output(true, commit);
         });
   }
 }

@@ -19,7 +19,7 @@ record PullRequest(
 
   /** As GitHub and Gitea describe one. */
   static PullRequest likeGithub(SystemAnswer answer) {
-    boolean merged = answer.line("/merged", 5).equals("true");
+    boolean merged = answer.isTrue("/merged");
     State state =
         merged ? State.MERGED : answer.text("/state").equals("open") ? State.OPEN : State.CLOSED;
     return new PullRequest(

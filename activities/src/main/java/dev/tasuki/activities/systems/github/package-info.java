@@ -1,5 +1,5 @@
 /**
- * What tickets and pipelines share of GitHub's REST API. Enter by {@link
+ * What tickets, pipelines and pull requests share of GitHub's API. Enter by {@link
  * dev.tasuki.activities.systems.github.GithubRepository}.
  */
 @NullMarked

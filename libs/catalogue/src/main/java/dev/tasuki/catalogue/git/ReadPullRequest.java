@@ -36,7 +36,7 @@ public final class ReadPullRequest {
   public record Output(
       @Describe(
               value =
-                  "`ready`; `waiting` for reviews or checks; `merged`; `closed`; `needless` if it would change nothing; or `stuck` if it has a conflict or changes a path that is not declared.",
+                  "`ready`, also if `git.merge` first has to update its branch; `waiting` for reviews, checks, the merge queue or a person who has to merge it; `merged`; `closed`; `needless` if it would change nothing; or `stuck` if it has a conflict or changes a path that is not declared.",
               example = "waiting")
           @Bounds(max = "16")
           String state,

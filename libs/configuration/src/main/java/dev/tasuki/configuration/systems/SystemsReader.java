@@ -68,7 +68,7 @@ public final class SystemsReader {
     // A Git server without a token is declared only for the starter, and no step can use it.
     branch
         .map(it -> it.repository().system())
-        .filter(system -> !system.has("token"))
+        .filter(system -> !system.has("token") && !system.has("app-id"))
         .ifPresent(system -> all.remove(system.name()));
     return new NamedSystems(all, allowLoopback, branch);
   }
@@ -125,7 +125,7 @@ public final class SystemsReader {
                   settings);
       case GITHUB ->
           http("https://api.github.com")
-              .secret("token")
+              .githubLogin()
               .setting("default-type", TICKET_TYPE)
               .setting("site-url", SystemsReader::address)
               .mapping("projects", REPOSITORY, settings)
@@ -175,7 +175,23 @@ public final class SystemsReader {
             && settings.getOrDefault("paths." + followed.get(), "").isEmpty()
             && settings.getOrDefault("read-paths." + followed.get(), "").isEmpty()
             && settings.keySet().stream().noneMatch(key -> key.startsWith("projects."));
-    return onlyFollowed ? this : require("token");
+    return onlyFollowed || isGithubApp() ? this : require("token");
+  }
+
+  /** A token, or a GitHub App, which goes by its id or its client id. */
+  private SystemsReader githubLogin() {
+    secret("token")
+        .setting("app-id", ValueForms.like("[0-9]{1,18}|Iv[\\w.]{1,60}", "123456"))
+        .setting("installation-id", ValueForms.like("[0-9]{1,18}", "7654321"))
+        .secret("private-key");
+    if (isGithubApp() && in.has("token")) {
+      in.refuse("token", Text.of("system.app-and-token"), Text.of("hint.remove-it"));
+    }
+    return isGithubApp() ? require("app-id", "private-key") : this;
+  }
+
+  private boolean isGithubApp() {
+    return Stream.of("app-id", "installation-id", "private-key").anyMatch(in::has);
   }
 
   /** A registry is kept under the address at which it is asked. */

@@ -99,6 +99,7 @@ final class Bundles {
           "plugin-code",
           "pinned",
           "render",
+          "pull-requests",
           "render-programs",
           "script-pods",
           "script-output",

@@ -330,8 +330,7 @@ final class GitActionsIT {
   void whereOnlyOthersMayMergeItWaitsForThem(GitFixture on) {
     on.team.restrictMerging();
     var merge = on.approvedMerge();
-    assertWaits(
-        on, merge, on.team.kind().equals("github") ? "protection" : "somebody who may merge");
+    assertWaits(on, merge, on.team.kind().equals("github") ? "protection" : "a person to merge");
 
     on.team.merge(1);
     assertThat(merge.act().changed()).isFalse();

@@ -27,6 +27,8 @@ import dev.tasuki.configuration.Loaded;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.sandbox.git.FakeGitServer;
+import dev.tasuki.sandbox.git.FakeGithubApp;
+import dev.tasuki.sandbox.git.HostedProject;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
@@ -77,6 +79,7 @@ final class GitFixture implements AutoCloseable {
   /** The branch that is deployed. */
   String base = "main";
 
+  private String login = "token: \"env:TOKEN\"";
   private String token;
   private String project;
   private String moreSystems = "";
@@ -107,6 +110,17 @@ final class GitFixture implements AutoCloseable {
   void useToken(String other) {
     token = other;
     restartWorker();
+  }
+
+  /** From now on the worker logs in as a GitHub App with this key. */
+  void useApp(String privateKey) {
+    login = "app-id: %s, private-key: \"env:TOKEN\"".formatted(FakeGithubApp.ID);
+    useToken(privateKey);
+  }
+
+  /** The project on a fake server. */
+  HostedProject hosted() {
+    return ((RepositoryOnFake) team).hosted();
   }
 
   /** From now on runbooks come from the base branch, under another name and spelling. */
@@ -230,9 +244,9 @@ final class GitFixture implements AutoCloseable {
         """
       outbound: { allow-loopback: true }
       systems:
-        git: { kind: %s, url: "%s", token: "env:TOKEN", repositories: { deploy: { project: %s, paths: [apps/shop], read-paths: [infra], ungated-paths: [apps/shop/flags] } } }
+        git: { kind: %s, url: "%s", %s, repositories: { deploy: { project: %s, paths: [apps/shop], read-paths: [infra], ungated-paths: [apps/shop/flags] } } }
       """
-            .formatted(team.kind(), url, project);
+            .formatted(team.kind(), url, login, project);
     Systems systems =
         new Systems(
             read(configuration + moreSystems).systems(), Secrets.of(Map.of("TOKEN", token))::find);

@@ -7,6 +7,7 @@ import com.google.common.io.RecursiveDeleteOption;
 import dev.tasuki.harness.GiteaServer;
 import dev.tasuki.harness.TestTools;
 import dev.tasuki.sandbox.git.FakeGitServer;
+import dev.tasuki.sandbox.git.FakeGithubApp;
 import dev.tasuki.sandbox.tools.NeededTool;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -37,6 +38,10 @@ final class GitHosts implements AutoCloseable {
           case "gitlab" -> new RepositoryOnFake(kind, gitlab, "acme/" + name);
           default -> new RepositoryOnGitea(gitea.get(), hanako.get(), name);
         });
+  }
+
+  FakeGithubApp app() {
+    return github.app();
   }
 
   private GiteaServer startGitea() {

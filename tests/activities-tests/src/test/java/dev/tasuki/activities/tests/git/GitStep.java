@@ -1,6 +1,7 @@
 package dev.tasuki.activities.tests.git;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tasuki.activity.Attempt;
@@ -20,7 +21,9 @@ import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.values.json.Json;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +31,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * One step of a run. Of an attempt that fails, the next knows only what it noted before a fence.
+ * One step of a run. Of a lost attempt, the next knows only what it noted before a fence. One that
+ * fails after a fence reports all its notes.
  */
 final class GitStep<I extends Record, O> implements Attempt {
   private final GitFixture on;
@@ -39,6 +43,8 @@ final class GitStep<I extends Record, O> implements Attempt {
   private SortedMap<String, Object> noted = new TreeMap<>();
   private SortedMap<String, Object> fenced = new TreeMap<>();
   private SortedMap<String, Object> hint = new TreeMap<>();
+  private final Deque<Runnable> whileWaiting = new ArrayDeque<>();
+  private boolean hasFenced;
   private int attempt = 1;
 
   GitStep(GitFixture on, ActionContract<I, O> contract, I input, String run) {
@@ -50,16 +56,27 @@ final class GitStep<I extends Record, O> implements Attempt {
 
   /** Approves what a preview shows now, and returns its lines. */
   List<String> approve() {
+    // A preview is not given what was approved before.
+    approved = Optional.empty();
     Look look = on.handlers().of(contract).look(input, this);
     assertThat(look.facts()).containsOnlyKeys(contract.approvalFacts());
     approved = Optional.of(Json.tree(look.facts()));
     return look.effects();
   }
 
+  /** Each of these happens in one of the next pauses of an attempt. */
+  void whileWaiting(Runnable... happenings) {
+    whileWaiting.addAll(List.of(happenings));
+  }
+
   /** One attempt. */
   Outcome<O> act() {
+    hasFenced = false;
     try {
       return on.handlers().of(contract).act(input, this);
+    } catch (RunbookException e) {
+      fenced = hasFenced ? noted : fenced;
+      throw e;
     } finally {
       attempt++;
       noted = fenced;
@@ -87,6 +104,16 @@ final class GitStep<I extends Record, O> implements Attempt {
             });
     assertThat(ended).as("%s", waits).isTrue();
     return done.getFirst();
+  }
+
+  /** The failure of the first attempt that does more than wait for the server to check. */
+  Throwable failure() {
+    List<Throwable> seen = new ArrayList<>();
+    var _ =
+        Await.until(
+            GitFixture.PATIENCE,
+            () -> seen.add(catchThrowable(this::act)) && !String.valueOf(seen.getLast()).contains("finish checking"));
+    return seen.getLast();
   }
 
   void assertFails(RunbookError error, String... words) {
@@ -121,6 +148,7 @@ final class GitStep<I extends Record, O> implements Attempt {
   @Override
   public void fence() {
     fenced = noted;
+    hasFenced = true;
   }
 
   @Override
@@ -134,7 +162,12 @@ final class GitStep<I extends Record, O> implements Attempt {
   }
 
   @Override
-  public void pause(Duration duration) {}
+  public void pause(Duration duration) {
+    assertThat(whileWaiting).as("what happens while the step waits").isNotEmpty();
+    // A heartbeat carries the notes.
+    fenced = noted;
+    whileWaiting.remove().run();
+  }
 
   @Override
   public String toString() {

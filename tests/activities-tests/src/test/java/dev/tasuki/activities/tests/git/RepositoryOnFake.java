@@ -1,5 +1,6 @@
 package dev.tasuki.activities.tests.git;
 
+import dev.tasuki.sandbox.git.BranchRule;
 import dev.tasuki.sandbox.git.FakeGitServer;
 import dev.tasuki.sandbox.git.HostedProject;
 import dev.tasuki.sandbox.git.HostedPullRequest;
@@ -70,6 +71,17 @@ record RepositoryOnFake(String kind, FakeGitServer server, String project)
   @Override
   public void restrictMerging() {
     hosted().restrictMerging();
+  }
+
+  @Override
+  public void requireUpToDate() {
+    hosted().protect(1, true);
+    hosted().require(BranchRule.UP_TO_DATE);
+  }
+
+  @Override
+  public void updateBranch(int number, boolean rebase) {
+    hosted().updateBranch(number, "hanako", rebase);
   }
 
   @Override

@@ -184,6 +184,36 @@ final class RepositoryOnGitea implements RepositoryUnderTest {
   }
 
   @Override
+  public void requireUpToDate() {
+    requireCheck();
+    send(
+        "PATCH",
+        "/branch_protections/main",
+        Map.of("required_approvals", 1, "block_on_outdated_branch", true, "enable_push", true));
+  }
+
+  @Override
+  public void updateBranch(int number, boolean rebase) {
+    gitea.callAs(
+        hanako,
+        "POST /repos/%s/pulls/%d/update?style=%s"
+            .formatted(project, number, rebase ? "rebase" : "merge"),
+        Map.of());
+  }
+
+  void requireSignedCommits() {
+    send(
+        "POST", "/branch_protections", Map.of("rule_name", "main", "require_signed_commits", true));
+  }
+
+  /** Gives a user who is no administrator the right to write, and returns the token. */
+  String addWriter(String name) {
+    String token = gitea.addUser(name);
+    send("PUT", "/collaborators/" + name, Map.of("permission", "write"));
+    return token;
+  }
+
+  @Override
   public void allowOnlySquash() {
     allowOnly("allow_squash_merge");
   }

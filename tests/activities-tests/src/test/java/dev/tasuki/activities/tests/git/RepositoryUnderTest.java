@@ -43,6 +43,12 @@ interface RepositoryUnderTest {
   /** Only hanako may merge into main. */
   void restrictMerging();
 
+  /** A merge needs a review, the check, and a branch that has every commit of main. */
+  void requireUpToDate();
+
+  /** As hanako. */
+  void updateBranch(int number, boolean rebase);
+
   void allowOnlySquash();
 
   void allowOnlyRebase();
