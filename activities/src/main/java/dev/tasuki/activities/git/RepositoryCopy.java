@@ -141,7 +141,7 @@ public final class RepositoryCopy {
     }
     try (ObjectReader reader = git.newObjectReader()) {
       for (ObjectId id : reader.resolve(AbbreviatedObjectId.fromString(hash))) {
-        if (reader.open(id).getType() == Constants.OBJ_COMMIT) {
+        if (reader.has(id) && reader.open(id).getType() == Constants.OBJ_COMMIT) {
           return Optional.of(git.parseCommit(id));
         }
       }

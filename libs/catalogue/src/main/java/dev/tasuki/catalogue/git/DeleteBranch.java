@@ -4,7 +4,10 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 
-/** {@code git.delete-branch}: a branch whose last commit, apart from updates from the base, this run has not made is left. */
+/**
+ * {@code git.delete-branch}: a branch whose last commit, apart from updates from the base, this run
+ * has not made is left.
+ */
 public final class DeleteBranch {
   public static final ActionContract<GitContracts.Branches, GitContracts.Changed> CONTRACT =
       ActionContract.change(

@@ -23,8 +23,7 @@ public final class MergePullRequest {
 
   public static final ActionContract<GitContracts.Branches, Output> CONTRACT =
       ActionContract.change("git.merge", GitContracts.Branches.class, Output.class)
-          .summary(
-              "Merges the pull request of a branch, exactly as it was approved.")
+          .summary("Merges the pull request of a branch, exactly as it was approved.")
           .risk(Risk.DISRUPTIVE)
           .repeat(Repeat.SAFE)
           .timing(

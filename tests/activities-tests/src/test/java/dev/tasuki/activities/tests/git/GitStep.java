@@ -1,8 +1,8 @@
 package dev.tasuki.activities.tests.git;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Hand.Outcome;
@@ -112,7 +112,9 @@ final class GitStep<I extends Record, O> implements Attempt {
     var _ =
         Await.until(
             GitFixture.PATIENCE,
-            () -> seen.add(catchThrowable(this::act)) && !String.valueOf(seen.getLast()).contains("finish checking"));
+            () ->
+                seen.add(catchThrowable(this::act))
+                    && !String.valueOf(seen.getLast()).contains("finish checking"));
     return seen.getLast();
   }
 

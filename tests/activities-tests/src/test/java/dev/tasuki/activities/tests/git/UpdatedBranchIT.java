@@ -5,7 +5,6 @@ import static dev.tasuki.activities.tests.git.GitFixture.BRANCH;
 import static dev.tasuki.activities.tests.git.GitFixture.FIXED;
 import static dev.tasuki.activities.tests.git.GitFixture.LATER;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tasuki.activities.outbound.SystemFailure;
 import dev.tasuki.problem.RunbookError;
@@ -26,13 +25,7 @@ final class UpdatedBranchIT {
   private static final String NOTES = "apps/shop/notes";
 
   @ParameterizedTest
-  @CsvSource({
-    "github, false",
-    "gitlab, false",
-    "github, true",
-    "gitlab, true",
-    "gitea, true"
-  })
+  @CsvSource({"github, false", "gitlab, false", "github, true", "gitlab, true", "gitea, true"})
   void theMergeUpdatesTheBranchOnceAndWaitsForItsCheckAgain(String kind, boolean answerIsLost) {
     try (GitFixture on = HOSTS.on(kind)) {
       on.team.requireUpToDate();
