@@ -111,7 +111,7 @@ final class GithubRulesIT {
     var commit =
         on.edit(
             Map.of("file", API, "op", "delete-file"),
-            Map.of("file", "apps/shop/新/メモ", "op", "create-file", "content", "メモ\r\n"));
+            Map.of("file", "apps/shop/新/メモ", "op", "create-file", "text", "メモ\r\n"));
     commit.approve();
     commit.act();
 
