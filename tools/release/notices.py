@@ -16,6 +16,8 @@ OWN_GROUP = "dev.tasuki"
 HEAD = """Tasuki bundles the libraries below in the folder lib, each as a jar of its own whose code is unchanged. You may replace
 any of them. The small archive has only some of them, and a Java runtime whose licences are in runtime/legal.
 Tasuki's own jars contain a font and models of AWS; their notices follow too.
+The image also has the unchanged programs lib/helm (Copyright The Helm Authors, https://github.com/helm/helm) and
+lib/kustomize (Copyright The Kubernetes Authors, https://github.com/kubernetes-sigs/kustomize), both under Apache-2.0.
 """
 
 

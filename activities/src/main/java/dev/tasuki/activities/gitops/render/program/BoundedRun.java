@@ -74,12 +74,14 @@ final class BoundedRun {
       throws NotRendered, IOException {
     long own = ResidentMemory.kibibytesOf(process);
     HELD.put(process, own);
-    if (own > limits.memoryKibibytes()) {
-      throw outOfMemory(name, limits);
-    }
     LongSummaryStatistics all = HELD.values().stream().mapToLong(one -> one).summaryStatistics();
-    if (all.getSum() > KIBIBYTES_OF_ALL && own == all.getMax()) {
-      throw new NotRendered(Text.of("render-program.busy", name));
+    boolean tooLarge = own > limits.memoryKibibytes();
+    if (tooLarge || (all.getSum() > KIBIBYTES_OF_ALL && own == all.getMax())) {
+      // It would grow on while a message is made, or its children are looked for.
+      process.destroyForcibly();
+      throw tooLarge
+          ? outOfMemory(name, limits)
+          : new NotRendered(Text.of("render-program.busy", name));
     }
   }
 
