@@ -10,7 +10,7 @@ import dev.tasuki.activities.gitops.render.files.UsedSources;
 import dev.tasuki.activities.gitops.render.files.WhyNot;
 import dev.tasuki.activities.gitops.render.flux.KustomizationRendering;
 import dev.tasuki.activities.gitops.render.flux.ReleaseRendering;
-import dev.tasuki.activities.gitops.render.program.Charts;
+import dev.tasuki.activities.gitops.render.program.ChartArchives;
 import dev.tasuki.activities.gitops.render.program.RenderPrograms;
 import java.util.List;
 
@@ -31,7 +31,7 @@ public final class Renderer {
    * @throws NotRendered if it is of a form that is not supported, or names a file that is missing
    */
   public Recipe recipe(
-      JsonNode deployer, Repositories repositories, ClusterFacts cluster, Charts charts)
+      JsonNode deployer, Repositories repositories, ClusterFacts cluster, ChartArchives charts)
       throws NotRendered {
     UsedSources sources = new UsedSources(repositories);
     String kind = deployer.path("kind").asText();

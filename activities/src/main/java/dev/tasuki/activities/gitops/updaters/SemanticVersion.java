@@ -17,18 +17,18 @@ import org.jspecify.annotations.Nullable;
  *
  * @param numbers those that are written, which are fewer than three in {@code 1.2} or {@code 1.x}
  */
-record SemanticVersion(List<Long> numbers, String prerelease)
+public record SemanticVersion(List<Long> numbers, String prerelease)
     implements Comparable<SemanticVersion> {
   static final String SYNTAX =
       "v?((?:\\d{1,18}|[xX*])(?:\\.(?:\\d{1,18}|[xX*])){0,2})(?:-([-\\w.]+))?(?:\\+[-\\w.]+)?";
 
   private static final Pattern WHOLE = Pattern.compile(SYNTAX);
 
-  SemanticVersion {
+  public SemanticVersion {
     numbers = List.copyOf(numbers);
   }
 
-  static Optional<SemanticVersion> of(String tag) {
+  public static Optional<SemanticVersion> of(String tag) {
     Matcher parts = WHOLE.matcher(tag);
     return parts.matches() && parts.group(1).matches("[\\d.]+")
         ? Optional.of(of(parts.group(1), parts.group(2)))

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A range of versions in the syntax of Masterminds/semver, such as {@code >=1.0 <2 || ^3.1}. */
-record VersionRange(String text) {
+public record VersionRange(String text) {
   /** The library refuses a longer range. */
   static final int LONGEST = 512;
 
@@ -20,7 +20,7 @@ record VersionRange(String text) {
   private static final Pattern FROM_TO = Pattern.compile("([^\\s,]++)\\s++-\\s++([^\\s,]++)");
 
   /** Absent if it is malformed, as it is with a variable that is substituted later. */
-  static Optional<VersionRange> of(String text) {
+  public static Optional<VersionRange> of(String text) {
     VersionRange range = new VersionRange(text);
     return text.length() <= LONGEST
             && range.alternatives().allMatch(one -> TERMS.matcher(spelledOut(one)).matches())
@@ -28,7 +28,7 @@ record VersionRange(String text) {
         : Optional.empty();
   }
 
-  boolean includes(SemanticVersion version) {
+  public boolean includes(SemanticVersion version) {
     return alternatives().anyMatch(alternative -> includes(alternative, version));
   }
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.tasuki.activities.git.SourceTree;
-import dev.tasuki.activities.gitops.render.program.Charts;
+import dev.tasuki.activities.gitops.render.program.ChartArchives;
 import dev.tasuki.values.message.Text;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -34,7 +34,7 @@ import org.eclipse.jgit.lib.Repository;
  * address and revision, the files of {@code charts} by address and version, and the objects of the
  * {@code cluster}.
  */
-record Layout(JsonNode table) implements Repositories, ClusterFacts, Charts {
+record Layout(JsonNode table) implements Repositories, ClusterFacts, ChartArchives {
   static final String URL = "https://git.example.com/shop/deploy.git";
 
   Recipe recipe(Renderer renderer) throws NotRendered {

@@ -12,7 +12,7 @@ import dev.tasuki.activities.gitops.render.NotRendered;
 import dev.tasuki.activities.gitops.render.files.JsonTrees;
 import dev.tasuki.activities.gitops.render.files.RenderRunner;
 import dev.tasuki.activities.gitops.render.files.StagedFiles;
-import dev.tasuki.activities.gitops.render.program.Program;
+import dev.tasuki.activities.gitops.render.program.RenderProgram;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -84,7 +84,7 @@ record SetTemplates(boolean go, RenderRunner runner) {
         "Chart.yaml", "{apiVersion: v2, name: ApplicationSet, version: 1.0.0}".getBytes(UTF_8));
     chart.write("templates/template.yaml", EVALUATOR.getBytes(UTF_8));
     chart.write("fillings.json", work);
-    return runner.run(Program.HELM, List.of("template", "."), chart).getFirst().path("texts");
+    return runner.run(RenderProgram.HELM, List.of("template", "."), chart).getFirst().path("texts");
   }
 
   private static String forHelm(String text) {

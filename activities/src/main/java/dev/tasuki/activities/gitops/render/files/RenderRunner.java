@@ -11,8 +11,8 @@ import dev.tasuki.activities.gitops.render.NotRendered;
 import dev.tasuki.activities.gitops.render.files.RenderCache.Failed;
 import dev.tasuki.activities.gitops.render.files.RenderCache.Rendered;
 import dev.tasuki.activities.gitops.render.files.RenderCache.Result;
-import dev.tasuki.activities.gitops.render.program.Charts;
-import dev.tasuki.activities.gitops.render.program.Program;
+import dev.tasuki.activities.gitops.render.program.ChartArchives;
+import dev.tasuki.activities.gitops.render.program.RenderProgram;
 import dev.tasuki.activities.gitops.render.program.RenderPrograms;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
@@ -26,21 +26,21 @@ import java.util.Locale;
 /** Runs a program on a checkout, unless the result is known already. */
 public final class RenderRunner {
   private final RenderPrograms programs;
-  private final Charts charts;
+  private final ChartArchives charts;
   private final RenderCache cache;
 
-  public RenderRunner(RenderPrograms programs, Charts charts, RenderCache cache) {
+  public RenderRunner(RenderPrograms programs, ChartArchives charts, RenderCache cache) {
     this.programs = programs;
     this.charts = charts;
     this.cache = cache;
   }
 
-  public Charts charts() {
+  public ChartArchives charts() {
     return charts;
   }
 
   /** The objects that a program prints. Paths in the arguments are relative to the checkout. */
-  public List<JsonNode> run(Program program, List<String> arguments, StagedFiles checkout)
+  public List<JsonNode> run(RenderProgram program, List<String> arguments, StagedFiles checkout)
       throws NotRendered {
     Hasher key = Hashing.sha256().newHasher().putString(program + checkout.digest(), UTF_8);
     arguments.forEach(argument -> key.putInt(argument.length()).putString(argument, UTF_8));
@@ -52,7 +52,7 @@ public final class RenderRunner {
     return cache.objects(files.digest(), () -> files.read(reader));
   }
 
-  private Result inNewFolder(Program program, List<String> arguments, StagedFiles checkout)
+  private Result inNewFolder(RenderProgram program, List<String> arguments, StagedFiles checkout)
       throws NotRendered {
     if (arguments.stream().anyMatch(argument -> argument.contains("\0"))) {
       throw WhyNot.of("render.bad-setting", "NUL");
@@ -70,7 +70,8 @@ public final class RenderRunner {
     }
   }
 
-  private Result resultOf(Program program, List<String> arguments, Path folder) throws NotRendered {
+  private Result resultOf(RenderProgram program, List<String> arguments, Path folder)
+      throws NotRendered {
     String output;
     try {
       output = programs.run(program, arguments, folder, folder);

@@ -10,7 +10,7 @@ import dev.tasuki.activities.gitops.render.files.Rendering;
 import dev.tasuki.activities.gitops.render.files.StagedFiles;
 import dev.tasuki.activities.gitops.render.files.TreePaths;
 import dev.tasuki.activities.gitops.render.files.WhyNot;
-import dev.tasuki.activities.gitops.render.program.Program;
+import dev.tasuki.activities.gitops.render.program.RenderProgram;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -81,6 +81,6 @@ public final class HelmTemplate implements Rendering {
         arguments.add(file.option() + path);
       }
     }
-    return runner.run(Program.HELM, arguments, checkout);
+    return runner.run(RenderProgram.HELM, arguments, checkout);
   }
 }

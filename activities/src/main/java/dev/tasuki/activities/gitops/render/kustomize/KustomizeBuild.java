@@ -12,7 +12,7 @@ import dev.tasuki.activities.gitops.render.files.StagedFiles;
 import dev.tasuki.activities.gitops.render.files.TreePaths;
 import dev.tasuki.activities.gitops.render.files.UsedSources;
 import dev.tasuki.activities.gitops.render.files.WhyNot;
-import dev.tasuki.activities.gitops.render.program.Program;
+import dev.tasuki.activities.gitops.render.program.RenderProgram;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -68,11 +68,11 @@ public final class KustomizeBuild implements Rendering {
     StagedFiles checkout = new StagedFiles();
     checkout.write("kustomization.yaml", complete);
     checkout.write("objects.yaml", objects);
-    return runner.run(Program.KUSTOMIZE, List.of("build", "."), checkout);
+    return runner.run(RenderProgram.KUSTOMIZE, List.of("build", "."), checkout);
   }
 
   @Override
   public List<JsonNode> objects(RenderRunner runner) throws NotRendered {
-    return runner.run(Program.KUSTOMIZE, arguments, files.checkout(runner));
+    return runner.run(RenderProgram.KUSTOMIZE, arguments, files.checkout(runner));
   }
 }

@@ -34,7 +34,7 @@ final class BoundedRun {
 
   private BoundedRun() {}
 
-  static Ended of(String name, ProcessBuilder command, Limits limits)
+  static Ended of(String name, ProcessBuilder command, RunLimits limits)
       throws NotRendered, IOException, InterruptedException {
     long deadline = System.nanoTime() + limits.time().toNanos();
     Process process = command.start();
@@ -70,7 +70,7 @@ final class BoundedRun {
   }
 
   /** If all together hold too much, the largest one ends. */
-  private static void requireRoom(String name, Process process, Limits limits)
+  private static void requireRoom(String name, Process process, RunLimits limits)
       throws NotRendered, IOException {
     long own = ResidentMemory.kibibytesOf(process);
     HELD.put(process, own);
@@ -95,17 +95,18 @@ final class BoundedRun {
     }
   }
 
-  private static void requireWhole(String name, byte[] printed, Limits limits) throws NotRendered {
+  private static void requireWhole(String name, byte[] printed, RunLimits limits)
+      throws NotRendered {
     if (printed.length > limits.outputBytes()) {
       throw new NotRendered(Text.of("render-program.output", name, limits.outputMebibytes()));
     }
   }
 
-  private static NotRendered outOfMemory(String name, Limits limits) {
+  private static NotRendered outOfMemory(String name, RunLimits limits) {
     return new NotRendered(Text.of("render-program.memory", name, limits.memoryMebibytes()));
   }
 
-  private static NotRendered late(String name, Limits limits) {
+  private static NotRendered late(String name, RunLimits limits) {
     return new NotRendered(Text.of("render-program.time", name, limits.time().toSeconds()));
   }
 

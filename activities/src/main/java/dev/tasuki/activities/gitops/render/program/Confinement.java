@@ -42,7 +42,7 @@ record Confinement(Supplier<List<String>> namespace) {
           "GOMAXPROCS", "2",
           "GOTRACEBACK", "none");
 
-  ProcessBuilder command(Path program, List<String> arguments, Limits limits) {
+  ProcessBuilder command(Path program, List<String> arguments, RunLimits limits) {
     List<String> words = new ArrayList<>();
     if (Files.isExecutable(SHELL)) {
       // These end a program whose worker has died. An image without a shell ends with its worker.

@@ -26,7 +26,7 @@ import okio.ByteString;
  * The charts below the systems of the kind {@code helm} that serve a target. Make one for each
  * attempt: it reads each list of versions once, so that a range means one version throughout.
  */
-public final class DeclaredCharts implements Charts {
+public final class DeclaredCharts implements ChartArchives {
   private record Key(ChartServer server, ChartAddress chart, String versionOrDigest) {}
 
   /** Of the whole worker. A version may be published again, so an archive is not kept for long. */
@@ -131,7 +131,7 @@ public final class DeclaredCharts implements Charts {
   private ByteString fromRegistry(ChartServer server, ChartAddress chart, String range)
       throws NotRendered {
     ChartRegistry registry = new ChartRegistry(server, chart);
-    boolean exact = ChartRegistry.DIGEST.matcher(range).matches() || VersionRange.isExact(range);
+    boolean exact = ChartRegistry.DIGEST.matcher(range).matches() || ChartVersions.isExact(range);
     if (!exact && !tags.containsKey(chart)) {
       tags.put(chart, registry.versions());
     }
@@ -141,7 +141,7 @@ public final class DeclaredCharts implements Charts {
 
   private static String choose(ChartAddress chart, String range, List<String> versions)
       throws NotRendered {
-    Optional<String> chosen = VersionRange.highest(range, versions);
+    Optional<String> chosen = ChartVersions.highest(range, versions);
     if (chosen.isEmpty()) {
       String shown = range.isEmpty() ? "*" : ChartAddress.shown(range);
       throw new NotRendered(Text.of("charts.no-version", chart.name(), chart.shown(), shown));

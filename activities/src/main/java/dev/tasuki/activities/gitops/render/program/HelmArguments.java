@@ -42,7 +42,7 @@ final class HelmArguments {
 
   private HelmArguments() {}
 
-  static List<String> checked(List<String> words, Checkout checkout, Path folder)
+  static List<String> checked(List<String> words, CheckoutBorder checkout, Path folder)
       throws NotRendered, IOException {
     Arguments arguments = Arguments.of(words, "template", VALUED, SWITCHES);
     String chart = arguments.operands().getLast();
@@ -66,14 +66,14 @@ final class HelmArguments {
   }
 
   /** Helm would take a chart that is no file for the name of one in a repository. */
-  private static void requireFile(String name, Checkout checkout, Path folder)
+  private static void requireFile(String name, CheckoutBorder checkout, Path folder)
       throws NotRendered, IOException {
     if (!Files.exists(checkout.resolve(folder, name))) {
       throw new NotRendered(Text.of("render-program.no-file", checkout.shown(name)));
     }
   }
 
-  private static NotRendered unusable(String name, Checkout checkout) {
+  private static NotRendered unusable(String name, CheckoutBorder checkout) {
     return new NotRendered(Text.of("render-program.name", checkout.shown(name)));
   }
 }

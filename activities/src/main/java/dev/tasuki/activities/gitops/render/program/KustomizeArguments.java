@@ -22,14 +22,14 @@ final class KustomizeArguments {
 
   private record Visit(Path path, Path base, boolean ofPlugins) {}
 
-  private final Checkout checkout;
+  private final CheckoutBorder checkout;
   private final Set<Visit> visited = new HashSet<>();
 
-  private KustomizeArguments(Checkout checkout) {
+  private KustomizeArguments(CheckoutBorder checkout) {
     this.checkout = checkout;
   }
 
-  static List<String> checked(List<String> words, Checkout checkout, Path folder)
+  static List<String> checked(List<String> words, CheckoutBorder checkout, Path folder)
       throws NotRendered, IOException {
     List<String> operands = Arguments.of(words, "build", VALUED, Set.of()).operands();
     Path root = checkout.resolve(folder, operands.isEmpty() ? "." : operands.getFirst());

@@ -29,10 +29,10 @@ public final class RenderPrograms {
           "(?s)(literal sources) \\[.*|(trouble configuring builtin \\w+) with config: `.*`");
 
   private final Map<String, String> environment;
-  private final Limits limits;
+  private final RunLimits limits;
   private final Confinement confinement;
 
-  RenderPrograms(Map<String, String> environment, Limits limits, Confinement confinement) {
+  RenderPrograms(Map<String, String> environment, RunLimits limits, Confinement confinement) {
     this.environment = Map.copyOf(environment);
     this.limits = limits;
     this.confinement = confinement;
@@ -40,7 +40,7 @@ public final class RenderPrograms {
 
   /** The programs are looked for at each use, so one that is fetched later is found. */
   public static RenderPrograms find(Map<String, String> environment) {
-    return new RenderPrograms(environment, Limits.STANDARD, Confinement.OF_THIS_SYSTEM);
+    return new RenderPrograms(environment, RunLimits.STANDARD, Confinement.OF_THIS_SYSTEM);
   }
 
   /**
@@ -50,7 +50,8 @@ public final class RenderPrograms {
    * @param checkout holds all that the program may read
    * @param workingFolder within the checkout
    */
-  public String run(Program program, List<String> arguments, Path checkout, Path workingFolder)
+  public String run(
+      RenderProgram program, List<String> arguments, Path checkout, Path workingFolder)
       throws NotRendered {
     String name = program.tool().name();
     Path file =
@@ -59,7 +60,7 @@ public final class RenderPrograms {
             .find(environment)
             .orElseThrow(() -> new NotRendered(Text.of("render-program.missing", name)));
     try {
-      Checkout files = new Checkout(checkout.toRealPath());
+      CheckoutBorder files = new CheckoutBorder(checkout.toRealPath());
       Path folder = workingFolder.toRealPath();
       List<String> checked =
           switch (program) {
@@ -85,7 +86,7 @@ public final class RenderPrograms {
 
   private BoundedRun.Ended inTurn(String name, ProcessBuilder command)
       throws NotRendered, IOException, InterruptedException {
-    if (!TURNS.tryAcquire(2 * Limits.STANDARD.time().toSeconds(), TimeUnit.SECONDS)) {
+    if (!TURNS.tryAcquire(2 * RunLimits.STANDARD.time().toSeconds(), TimeUnit.SECONDS)) {
       throw new NotRendered(Text.of("render-program.busy", name));
     }
     try {

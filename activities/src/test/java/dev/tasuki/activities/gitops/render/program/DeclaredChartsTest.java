@@ -44,7 +44,7 @@ final class DeclaredChartsTest {
     index("shop-1.10.0.tgz", DIGEST);
     served.put("/team/shop-1.10.0.tgz", "archive");
     HandlersOfYaml installation = installation("");
-    Charts charts = new DeclaredCharts(installation.systems(), Target.none());
+    ChartArchives charts = new DeclaredCharts(installation.systems(), Target.none());
 
     assertThat(charts.fetch(home + "/team/", "shop", "^1.2")).asString(UTF_8).isEqualTo("archive");
     assertThat(charts.fetch(home + "/team", "shop", "1.10.0")).asString(UTF_8).isEqualTo("archive");
@@ -65,7 +65,7 @@ final class DeclaredChartsTest {
     }
     assertThatThrownBy(() -> charts("").fetch(registry(), "../other/shop", "1.0.0"))
         .hasMessageContaining("has no address");
-    assertThatThrownBy(() -> Charts.NONE.fetch("ci:hunter2@registry.test/acme", "shop", ""))
+    assertThatThrownBy(() -> ChartArchives.NONE.fetch("ci:hunter2@registry.test/acme", "shop", ""))
         .hasMessageContaining("\"url: oci://registry.test/acme\"");
     assertThat(asked).isEmpty();
   }
@@ -108,7 +108,7 @@ final class DeclaredChartsTest {
   @Test
   void aRegistryGivesAChartByARangeOverItsPagesOfTagsOrByDigest() throws NotRendered {
     String manifest = publishInRegistry();
-    Charts charts = charts("other-hosts: ['*." + cdnHost.substring("cdn.".length()) + "']");
+    ChartArchives charts = charts("other-hosts: ['*." + cdnHost.substring("cdn.".length()) + "']");
 
     assertThat(charts.fetch("oci://" + registry(), "shop", "1.x")).hasSize(7);
     assertThat(asked).contains("charts.test /token " + LOGIN, "cdn.test /blob null");
@@ -185,7 +185,7 @@ final class DeclaredChartsTest {
             .formatted(digest, url));
   }
 
-  private Charts charts(String more) {
+  private ChartArchives charts(String more) {
     return new DeclaredCharts(installation(more).systems(), Target.none());
   }
 

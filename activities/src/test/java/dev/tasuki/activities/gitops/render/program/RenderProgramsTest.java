@@ -35,7 +35,7 @@ final class RenderProgramsTest {
             requests.incrementAndGet();
             LoopbackServer.answer(exchange, 200, "text/plain", MAP.formatted("remote"));
           });
-  private Limits limits = Limits.STANDARD;
+  private RunLimits limits = RunLimits.STANDARD;
 
   @TempDir Path machine;
 
@@ -62,7 +62,7 @@ final class RenderProgramsTest {
 
     assertThat(
             RenderPrograms.find(RenderTools.fetch())
-                .run(Program.HELM, arguments, checkout(), checkout()))
+                .run(RenderProgram.HELM, arguments, checkout(), checkout()))
         .contains("a: 本番 2 three");
   }
 
@@ -73,20 +73,21 @@ final class RenderProgramsTest {
     List<String> arguments = List.of("template", ".");
     write("templates/a.yaml", "a: b");
 
-    assertThatThrownBy(() -> programs.run(Program.HELM, arguments, checkout(), checkout()))
+    assertThatThrownBy(() -> programs.run(RenderProgram.HELM, arguments, checkout(), checkout()))
         .hasMessageContainingAll("\"helm\"", "tasuki tools");
     Path cached = RenderTool.HELM.inCache(environment);
     Files.createDirectories(cached.resolveSibling(""));
     Files.createSymbolicLink(cached, RenderTool.HELM.inCache(RenderTools.fetch()));
 
-    assertThat(programs.run(Program.HELM, arguments, checkout(), checkout())).contains("a: b");
+    assertThat(programs.run(RenderProgram.HELM, arguments, checkout(), checkout()))
+        .contains("a: b");
     assertThat(new RenderProgramsCheckup(environment, Locale.ENGLISH).look().getFirst().line())
         .contains("lacks kustomize,", "tasuki tools");
   }
 
   @Test
   void aTemplateThatLoopsIsKilled() throws IOException {
-    limits = new Limits(Duration.ofSeconds(1), 384, 16);
+    limits = new RunLimits(Duration.ofSeconds(1), 384, 16);
     write(
         "templates/a.yaml",
         "{{ $l := until 9999 }}" + "{{ range $l }}".repeat(3) + "{{ end }}".repeat(3));
@@ -103,7 +104,7 @@ final class RenderProgramsTest {
         "{{ $l := list }}{{ range until 2000 }}{{ $l = append $l (repeat 1000000 \"x\") }}{{ end }}"
       })
   void aTemplateThatAllocatesIsKilled(String template) throws IOException {
-    limits = new Limits(Duration.ofMinutes(1), 96, 16);
+    limits = new RunLimits(Duration.ofMinutes(1), 96, 16);
     write("templates/a.yaml", template);
 
     assertThatThrownBy(this::helm).hasMessageContaining("more than 96 MiB of memory");
@@ -111,7 +112,7 @@ final class RenderProgramsTest {
 
   @Test
   void aLongOutputIsRefusedAndNotCut() throws IOException {
-    limits = new Limits(Duration.ofMinutes(1), 384, 1);
+    limits = new RunLimits(Duration.ofMinutes(1), 384, 1);
     write("templates/a.yaml", "a: {{ repeat 1300000 \"x\" }}");
 
     assertThatThrownBy(this::helm).hasMessageContaining("prints more than 1 MiB");
@@ -283,14 +284,15 @@ final class RenderProgramsTest {
   private String helm(String... more) throws NotRendered {
     List<String> arguments = new ArrayList<>(List.of("template", "."));
     arguments.addAll(List.of(more));
-    return run(Program.HELM, arguments);
+    return run(RenderProgram.HELM, arguments);
   }
 
   private String kustomize() throws NotRendered {
-    return run(Program.KUSTOMIZE, List.of("build", ".", "--load-restrictor=LoadRestrictionsNone"));
+    return run(
+        RenderProgram.KUSTOMIZE, List.of("build", ".", "--load-restrictor=LoadRestrictionsNone"));
   }
 
-  private String run(Program program, List<String> arguments) throws NotRendered {
+  private String run(RenderProgram program, List<String> arguments) throws NotRendered {
     return new RenderPrograms(RenderTools.fetch(), limits, NO_NAMESPACE)
         .run(program, arguments, checkout(), checkout());
   }

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  *
  * @param root with no link in its path
  */
-record Checkout(Path root) {
+record CheckoutBorder(Path root) {
   /** What Helm or Kustomize would download or clone. */
   private static final Pattern ADDRESS =
       Pattern.compile("(?i)(https?|oci|ssh|file|git):|[a-z][-a-z0-9]*@[-\\w.]+:|github\\.com[/:]");

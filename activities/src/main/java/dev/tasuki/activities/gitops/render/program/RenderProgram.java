@@ -3,7 +3,7 @@ package dev.tasuki.activities.gitops.render.program;
 import dev.tasuki.configuration.installation.RenderTool;
 
 /** What renders. */
-public enum Program {
+public enum RenderProgram {
   HELM,
   KUSTOMIZE;
 

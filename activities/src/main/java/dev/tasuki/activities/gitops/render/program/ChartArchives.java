@@ -4,9 +4,9 @@ import dev.tasuki.activities.gitops.render.NotRendered;
 
 /** The charts of Helm repositories and OCI registries. */
 @FunctionalInterface
-public interface Charts {
+public interface ChartArchives {
   /** For a target that declares no address. */
-  Charts NONE =
+  ChartArchives NONE =
       (repositoryUrl, name, _) -> {
         throw ChartAddress.of(repositoryUrl, name).undeclared();
       };

@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-final class VersionRangeTest {
+final class ChartVersionsTest {
   private static final List<String> VERSIONS =
       List.of(
           "0.0.3",
@@ -79,7 +79,7 @@ final class VersionRangeTest {
       for (String version : VERSIONS) {
         String line = "# " + range + " of " + version + " is ";
         asked.append(line + "{{ semverCompare \"" + range + "\" \"" + version + "\" }}\n");
-        expected.append(line + VersionRange.highest(range, List.of(version)).isPresent() + "\n");
+        expected.append(line + ChartVersions.highest(range, List.of(version)).isPresent() + "\n");
       }
     }
     Files.writeString(chart.resolve("Chart.yaml"), "{apiVersion: v2, name: a, version: 1.0.0}");
@@ -87,17 +87,17 @@ final class VersionRangeTest {
 
     String answers =
         RenderPrograms.find(RenderTools.fetch())
-            .run(Program.HELM, List.of("template", "."), chart, chart);
+            .run(RenderProgram.HELM, List.of("template", "."), chart, chart);
 
     assertThat(expected.toString().lines()).isSubsetOf(answers.lines().toList());
   }
 
   @Test
   void theHighestVersionIsChosenUnlessOneIsWrittenExactlySo() {
-    assertThat(VersionRange.highest("^1", VERSIONS)).contains("1.10.0");
-    assertThat(VersionRange.highest("", VERSIONS)).contains("2.4");
-    assertThat(VersionRange.highest(">=1.2.3-0 <1.2.3", VERSIONS)).contains("1.2.3-rc.10");
-    assertThat(VersionRange.highest("1.2", List.of("1.2", "1.2.5"))).contains("1.2");
-    assertThat(VersionRange.highest("newest!", VERSIONS)).isEqualTo(Optional.empty());
+    assertThat(ChartVersions.highest("^1", VERSIONS)).contains("1.10.0");
+    assertThat(ChartVersions.highest("", VERSIONS)).contains("2.4");
+    assertThat(ChartVersions.highest(">=1.2.3-0 <1.2.3", VERSIONS)).contains("1.2.3-rc.10");
+    assertThat(ChartVersions.highest("1.2", List.of("1.2", "1.2.5"))).contains("1.2");
+    assertThat(ChartVersions.highest("newest!", VERSIONS)).isEqualTo(Optional.empty());
   }
 }
