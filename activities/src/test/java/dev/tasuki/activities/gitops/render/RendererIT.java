@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.tasuki.activities.gitops.render.files.JsonTrees;
 import dev.tasuki.activities.gitops.render.files.KubernetesYaml;
+import dev.tasuki.activities.gitops.render.files.ObjectTrees;
 import dev.tasuki.activities.gitops.render.program.RenderPrograms;
 import dev.tasuki.testing.RenderTools;
 import java.io.InputStream;
@@ -39,7 +39,7 @@ class RendererIT {
 
   @Test
   void aRenderingIsRepeatedOnlyOnRequestOrIfAnInputChanges() throws Exception {
-    ObjectNode table = JsonTrees.newObject();
+    ObjectNode table = ObjectTrees.newObject();
     table
         .putObject("deployer")
         .put("kind", "Application")
@@ -92,7 +92,7 @@ class RendererIT {
       return;
     }
     Recipe recipe = layout.recipe(renderer);
-    ObjectNode found = JsonTrees.newObject();
+    ObjectNode found = ObjectTrees.newObject();
     for (JsonNode object : recipe.render()) {
       String key = object.path("kind").asText() + "/" + object.at("/metadata/name").asText();
       assertThat(found.has(key)).as("%s: %s twice", name, key).isFalse();
@@ -104,10 +104,10 @@ class RendererIT {
               (at, _) -> fields.set(at, object.at(at).isMissingNode() ? null : object.at(at)));
     }
     assertThat((Object) found).as(name).isEqualTo(expected.path("objects"));
-    for (String path : JsonTrees.texts(expected.path("inputs"))) {
+    for (String path : ObjectTrees.texts(expected.path("inputs"))) {
       assertThat(recipe.inputs()).as("%s: %s", name, path).anyMatch(input -> input.covers(path));
     }
-    for (String path : JsonTrees.texts(expected.path("unrelated"))) {
+    for (String path : ObjectTrees.texts(expected.path("unrelated"))) {
       assertThat(recipe.inputs()).as("%s: %s", name, path).noneMatch(input -> input.covers(path));
     }
   }

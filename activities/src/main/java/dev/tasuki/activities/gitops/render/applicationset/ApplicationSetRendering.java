@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.activities.gitops.render.ClusterFacts;
 import dev.tasuki.activities.gitops.render.NotRendered;
 import dev.tasuki.activities.gitops.render.applicationset.SetTemplates.Filling;
-import dev.tasuki.activities.gitops.render.files.JsonTrees;
 import dev.tasuki.activities.gitops.render.files.KubernetesYaml;
+import dev.tasuki.activities.gitops.render.files.ObjectTrees;
 import dev.tasuki.activities.gitops.render.files.Rendering;
 import dev.tasuki.activities.gitops.render.files.UsedSources;
 import java.util.ArrayList;
@@ -20,7 +20,7 @@ public final class ApplicationSetRendering {
   public static Rendering of(JsonNode set, UsedSources sources, ClusterFacts cluster)
       throws NotRendered {
     JsonNode spec = set.path("spec");
-    String namespace = JsonTrees.text(set.at("/metadata/namespace"));
+    String namespace = ObjectTrees.text(set.at("/metadata/namespace"));
     boolean bySegment =
         cluster
             .get("ConfigMap", namespace, "argocd-cmd-params-cm")
@@ -33,10 +33,10 @@ public final class ApplicationSetRendering {
       Generators generators = new Generators(git, templates);
       List<Filling> fillings = new ArrayList<>();
       for (JsonNode generator : spec.path("generators")) {
-        ObjectNode template = JsonTrees.newObject();
+        ObjectNode template = ObjectTrees.newObject();
         JsonNode own = generator.path(Generators.typeOf(generator)).path("template");
-        template.set("application", JsonTrees.merged(spec.path("template"), stated(own)));
-        template.put("patch", JsonTrees.text(spec.path("templatePatch")));
+        template.set("application", ObjectTrees.merged(spec.path("template"), stated(own)));
+        template.put("patch", ObjectTrees.text(spec.path("templatePatch")));
         generators.parameters(generator).forEach(one -> fillings.add(new Filling(template, one)));
       }
       List<JsonNode> applications = new ArrayList<>();
@@ -49,10 +49,10 @@ public final class ApplicationSetRendering {
 
   private static JsonNode application(JsonNode filled, String namespace) throws NotRendered {
     JsonNode patch = KubernetesYaml.document(filled.path("patch").asText(), "templatePatch");
-    ObjectNode application = JsonTrees.merged(filled.path("application"), patch);
+    ObjectNode application = ObjectTrees.merged(filled.path("application"), patch);
     application.put("apiVersion", "argoproj.io/v1alpha1").put("kind", "Application");
-    JsonTrees.mappingIn(application, "metadata").put("namespace", namespace);
-    JsonTrees.mappingIn(application, "spec")
+    ObjectTrees.mappingIn(application, "metadata").put("namespace", namespace);
+    ObjectTrees.mappingIn(application, "spec")
         .put("project", filled.at("/application/spec/project").asText())
         .removeNulls();
     return application;
@@ -60,10 +60,10 @@ public final class ApplicationSetRendering {
 
   /** The empty fields of a generator's own template override nothing. */
   private static JsonNode stated(JsonNode template) {
-    ObjectNode stated = JsonTrees.newObject();
+    ObjectNode stated = ObjectTrees.newObject();
     for (Map.Entry<String, JsonNode> field : template.properties()) {
       JsonNode value = field.getValue().isObject() ? stated(field.getValue()) : field.getValue();
-      if (!value.isEmpty() || !JsonTrees.text(value).isEmpty()) {
+      if (!value.isEmpty() || !ObjectTrees.text(value).isEmpty()) {
         stated.set(field.getKey(), value);
       }
     }

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.activities.gitops.render.NotRendered;
 import dev.tasuki.activities.gitops.render.applicationset.SetTemplates.Filling;
-import dev.tasuki.activities.gitops.render.files.JsonTrees;
 import dev.tasuki.activities.gitops.render.files.KubernetesYaml;
+import dev.tasuki.activities.gitops.render.files.ObjectTrees;
 import dev.tasuki.activities.gitops.render.files.WhyNot;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -58,19 +58,19 @@ record Generators(GitGenerator git, SetTemplates templates) {
 
   private List<ObjectNode> list(JsonNode settings) throws NotRendered {
     JsonNode more =
-        KubernetesYaml.document(JsonTrees.text(settings.path("elementsYaml")), "elementsYaml");
+        KubernetesYaml.document(ObjectTrees.text(settings.path("elementsYaml")), "elementsYaml");
     return Stream.concat(settings.path("elements").valueStream(), more.valueStream())
-        .map(element -> templates.parameters(JsonTrees.copyOf(element)))
+        .map(element -> templates.parameters(ObjectTrees.copyOf(element)))
         .toList();
   }
 
   private List<ObjectNode> withValues(List<ObjectNode> found, JsonNode values) throws NotRendered {
     List<ObjectNode> all = found.stream().map(templates::parameters).toList();
     if (!values.isEmpty()) {
-      JsonNode template = JsonTrees.newObject().set("values", values);
+      JsonNode template = ObjectTrees.newObject().set("values", values);
       List<JsonNode> filled = templates.fill(Filling.each(template, all));
       for (int i = 0; i < all.size(); i++) {
-        all.get(i).setAll(templates.parameters(JsonTrees.copyOf(filled.get(i))));
+        all.get(i).setAll(templates.parameters(ObjectTrees.copyOf(filled.get(i))));
       }
     }
     return all;
@@ -79,7 +79,7 @@ record Generators(GitGenerator git, SetTemplates templates) {
   /** The second generator may use the parameters of the first, which also take precedence. */
   private List<ObjectNode> matrix(JsonNode pair) throws NotRendered {
     List<ObjectNode> firsts = parameters(pair.path(0));
-    ObjectNode second = JsonTrees.copyOf(pair.path(1));
+    ObjectNode second = ObjectTrees.copyOf(pair.path(1));
     // The values of a Git generator refer to its own parameters, so they are filled in last.
     JsonNode values = second.path("git").path("values");
     if (second.path("git") instanceof ObjectNode settings) {
@@ -89,21 +89,21 @@ record Generators(GitGenerator git, SetTemplates templates) {
     List<ObjectNode> combined = new ArrayList<>();
     for (int i = 0; i < firsts.size(); i++) {
       for (ObjectNode other : parameters(seconds.get(i))) {
-        bounded(combined).add(JsonTrees.merged(other, firsts.get(i)));
+        bounded(combined).add(ObjectTrees.merged(other, firsts.get(i)));
       }
     }
     return withValues(combined, values);
   }
 
   private List<ObjectNode> merge(JsonNode settings) throws NotRendered {
-    List<String> keys = JsonTrees.texts(settings.path("mergeKeys"));
+    List<String> keys = ObjectTrees.texts(settings.path("mergeKeys"));
     Function<ObjectNode, List<JsonNode>> key = one -> keys.stream().map(one::path).toList();
     Map<List<JsonNode>, ObjectNode> merged = new LinkedHashMap<>();
     JsonNode generators = settings.path("generators");
     parameters(generators.path(0)).forEach(base -> merged.put(key.apply(base), base));
     for (int i = 1; i < generators.size(); i++) {
       for (ObjectNode over : parameters(generators.get(i))) {
-        merged.computeIfPresent(key.apply(over), (_, base) -> JsonTrees.merged(base, over));
+        merged.computeIfPresent(key.apply(over), (_, base) -> ObjectTrees.merged(base, over));
       }
     }
     return List.copyOf(merged.values());

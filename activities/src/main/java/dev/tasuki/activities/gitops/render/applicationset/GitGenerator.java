@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.activities.git.SourceTree.Kind;
 import dev.tasuki.activities.gitops.render.NotRendered;
 import dev.tasuki.activities.gitops.render.files.Glob;
-import dev.tasuki.activities.gitops.render.files.JsonTrees;
+import dev.tasuki.activities.gitops.render.files.ObjectTrees;
 import dev.tasuki.activities.gitops.render.files.Source;
 import dev.tasuki.activities.gitops.render.files.TreePaths;
 import dev.tasuki.activities.gitops.render.files.UsedSources;
@@ -65,12 +65,12 @@ final class GitGenerator {
           .addAll(folders ? folders(source, patternOf(entry)) : files(source, patternOf(entry)));
     }
     included.removeAll(excluded);
-    String prefix = JsonTrees.text(settings.path("pathParamPrefix"));
+    String prefix = ObjectTrees.text(settings.path("pathParamPrefix"));
     List<ObjectNode> all = new ArrayList<>();
     for (String path : included) {
       JsonNode content = folders ? MissingNode.getInstance() : source.document(path);
       for (JsonNode item : content.isArray() ? content : List.of(content)) {
-        ObjectNode parameters = JsonTrees.copyOf(item);
+        ObjectNode parameters = ObjectTrees.copyOf(item);
         (prefix.isEmpty() ? parameters : parameters.putObject(prefix))
             .set("path", folders ? Parameters.ofFolder(path) : Parameters.ofFile(path));
         all.add(parameters);
@@ -104,6 +104,6 @@ final class GitGenerator {
   }
 
   private static List<String> placeOf(JsonNode settings) {
-    return List.of(settings.path("repoURL").asText(), JsonTrees.text(settings.path("revision")));
+    return List.of(settings.path("repoURL").asText(), ObjectTrees.text(settings.path("revision")));
   }
 }

@@ -2,7 +2,7 @@ package dev.tasuki.activities.gitops.render.applicationset;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.tasuki.activities.gitops.render.files.JsonTrees;
+import dev.tasuki.activities.gitops.render.files.ObjectTrees;
 import dev.tasuki.activities.gitops.render.files.TreePaths;
 import java.util.Locale;
 
@@ -13,7 +13,7 @@ final class Parameters {
   private Parameters() {}
 
   static ObjectNode ofFolder(String folder) {
-    ObjectNode path = JsonTrees.newObject().put("path", folder);
+    ObjectNode path = ObjectTrees.newObject().put("path", folder);
     path.put("basename", TreePaths.name(folder));
     path.put("basenameNormalized", normalized(TreePaths.name(folder)));
     TreePaths.segments(folder).forEach(path.putArray("segments")::add);
@@ -28,7 +28,7 @@ final class Parameters {
 
   /** Texts by names with dots, with a path also as {@code path} and {@code path[0]}. */
   static ObjectNode flat(JsonNode parameters) {
-    ObjectNode flat = JsonTrees.newObject();
+    ObjectNode flat = ObjectTrees.newObject();
     parameters.forEachEntry((name, value) -> flatten(name, value, flat));
     return flat;
   }

@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.tasuki.activities.gitops.render.NotRendered;
-import dev.tasuki.activities.gitops.render.files.JsonTrees;
+import dev.tasuki.activities.gitops.render.files.ObjectTrees;
 import dev.tasuki.activities.gitops.render.files.RenderRunner;
 import dev.tasuki.activities.gitops.render.files.StagedFiles;
 import dev.tasuki.activities.gitops.render.program.RenderProgram;
@@ -109,7 +109,7 @@ record SetTemplates(boolean go, RenderRunner runner) {
   private static JsonNode mapped(JsonNode value, UnaryOperator<String> change) {
     UnaryOperator<String> text = one -> one.contains("{{") ? change.apply(one) : one;
     if (value.isObject()) {
-      ObjectNode fields = JsonTrees.newObject();
+      ObjectNode fields = ObjectTrees.newObject();
       value.forEachEntry((key, inner) -> fields.set(text.apply(key), mapped(inner, change)));
       return fields;
     }

@@ -3,7 +3,7 @@ package dev.tasuki.activities.gitops.render.argocd;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.activities.gitops.render.ClusterFacts;
 import dev.tasuki.activities.gitops.render.NotRendered;
-import dev.tasuki.activities.gitops.render.files.JsonTrees;
+import dev.tasuki.activities.gitops.render.files.ObjectTrees;
 import dev.tasuki.activities.gitops.render.files.Source;
 import dev.tasuki.activities.gitops.render.files.UsedSources;
 import dev.tasuki.activities.gitops.render.helm.Capabilities;
@@ -26,12 +26,12 @@ record ApplicationFacts(JsonNode object, UsedSources sources, ClusterFacts clust
   }
 
   String destination() {
-    return JsonTrees.text(object.at("/spec/destination/namespace"));
+    return ObjectTrees.text(object.at("/spec/destination/namespace"));
   }
 
   /** An Application outside Argo CD's own namespace has its namespace before its name. */
   String instanceName() {
-    String namespace = JsonTrees.text(object.at("/metadata/namespace"), controllerNamespace());
+    String namespace = ObjectTrees.text(object.at("/metadata/namespace"), controllerNamespace());
     return namespace.equals(controllerNamespace()) ? name() : namespace + "_" + name();
   }
 
@@ -52,7 +52,7 @@ record ApplicationFacts(JsonNode object, UsedSources sources, ClusterFacts clust
 
   Source repositoryOf(JsonNode source) throws NotRendered {
     return sources.at(
-        source.path("repoURL").asText(), JsonTrees.text(source.path("targetRevision")));
+        source.path("repoURL").asText(), ObjectTrees.text(source.path("targetRevision")));
   }
 
   /** Those of the cluster, unless the settings of a tool name others. */
@@ -71,18 +71,18 @@ record ApplicationFacts(JsonNode object, UsedSources sources, ClusterFacts clust
   }
 
   private String variable(String name, JsonNode source) {
-    String target = JsonTrees.text(source.path("targetRevision"));
-    String revision = JsonTrees.text(source.path("chart")).isEmpty() ? ANY_COMMIT : target;
+    String target = ObjectTrees.text(source.path("targetRevision"));
+    String revision = ObjectTrees.text(source.path("chart")).isEmpty() ? ANY_COMMIT : target;
     return switch (name) {
       case "$" -> "$";
       case "ARGOCD_APP_NAME" -> instanceName();
       case "ARGOCD_APP_NAMESPACE" -> destination();
-      case "ARGOCD_APP_PROJECT_NAME" -> JsonTrees.text(object.at("/spec/project"), "default");
+      case "ARGOCD_APP_PROJECT_NAME" -> ObjectTrees.text(object.at("/spec/project"), "default");
       case "ARGOCD_APP_REVISION" -> revision;
       case "ARGOCD_APP_REVISION_SHORT" -> revision.substring(0, Math.min(7, revision.length()));
       case "ARGOCD_APP_REVISION_SHORT_8" -> revision.substring(0, Math.min(8, revision.length()));
       case "ARGOCD_APP_SOURCE_REPO_URL" -> source.path("repoURL").asText();
-      case "ARGOCD_APP_SOURCE_PATH" -> JsonTrees.text(source.path("path"));
+      case "ARGOCD_APP_SOURCE_PATH" -> ObjectTrees.text(source.path("path"));
       case "ARGOCD_APP_SOURCE_TARGET_REVISION" -> target;
       default -> "";
     };
@@ -90,11 +90,11 @@ record ApplicationFacts(JsonNode object, UsedSources sources, ClusterFacts clust
 
   /** An Application that its parent has rendered has no status to tell it. */
   private String controllerNamespace() {
-    String stated = JsonTrees.text(object.at("/status/controllerNamespace"));
+    String stated = ObjectTrees.text(object.at("/status/controllerNamespace"));
     if (!stated.isEmpty()) {
       return stated;
     }
-    String own = JsonTrees.text(object.at("/metadata/namespace"), USUAL_NAMESPACE);
+    String own = ObjectTrees.text(object.at("/metadata/namespace"), USUAL_NAMESPACE);
     return settingsIn(own).isMissingNode() && !settingsIn(USUAL_NAMESPACE).isMissingNode()
         ? USUAL_NAMESPACE
         : own;

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.activities.git.SourceTree.Kind;
 import dev.tasuki.activities.gitops.render.ClusterFacts;
 import dev.tasuki.activities.gitops.render.NotRendered;
-import dev.tasuki.activities.gitops.render.files.JsonTrees;
+import dev.tasuki.activities.gitops.render.files.ObjectTrees;
 import dev.tasuki.activities.gitops.render.files.Rendering;
 import dev.tasuki.activities.gitops.render.files.Source;
 import dev.tasuki.activities.gitops.render.files.TreePaths;
@@ -33,9 +33,9 @@ public final class ApplicationRendering {
     ApplicationFacts application = new ApplicationFacts(object, sources, cluster);
     List<Rendering> parts = new ArrayList<>();
     for (JsonNode source : application.sourceList()) {
-      String url = JsonTrees.text(source.path("repoURL"));
-      String chart = JsonTrees.text(source.path("chart"));
-      String revision = JsonTrees.text(source.path("targetRevision"));
+      String url = ObjectTrees.text(source.path("repoURL"));
+      String chart = ObjectTrees.text(source.path("chart"));
+      String revision = ObjectTrees.text(source.path("targetRevision"));
       if (url.isEmpty()) {
         throw WhyNot.of("render.no-source", application.name());
       } else if (source.hasNonNull("plugin")) {
@@ -44,7 +44,7 @@ public final class ApplicationRendering {
         parts.add(HelmSource.remote(application, source, RemoteChart.at(url, revision)));
       } else if (!chart.isEmpty()) {
         parts.add(HelmSource.remote(application, source, new RemoteChart(url, chart, revision)));
-      } else if (!JsonTrees.text(source.path("path")).isEmpty()
+      } else if (!ObjectTrees.text(source.path("path")).isEmpty()
           || object.at("/spec/sources").isEmpty()) {
         parts.add(inGit(application, source));
       }
@@ -60,20 +60,20 @@ public final class ApplicationRendering {
 
   /** Of two objects with the same identity, the later one is applied. */
   private static Object identity(JsonNode object, ApplicationFacts application) {
-    String name = JsonTrees.text(object.at("/metadata/name"));
+    String name = ObjectTrees.text(object.at("/metadata/name"));
     return name.isEmpty()
         ? new Object()
         : List.of(
             TreePaths.parent(object.path("apiVersion").asText()),
             object.path("kind").asText(),
-            JsonTrees.text(object.at("/metadata/namespace"), application.destination()),
+            ObjectTrees.text(object.at("/metadata/namespace"), application.destination()),
             name);
   }
 
   private static Rendering inGit(ApplicationFacts application, JsonNode declared)
       throws NotRendered {
     Source files = application.repositoryOf(declared);
-    String folder = files.real(TreePaths.join("", JsonTrees.text(declared.path("path"))));
+    String folder = files.real(TreePaths.join("", ObjectTrees.text(declared.path("path"))));
     if (files.kind(folder) != Kind.FOLDER) {
       throw WhyNot.of("render.missing", folder);
     }
@@ -90,7 +90,7 @@ public final class ApplicationRendering {
   private static JsonNode overridden(
       ApplicationFacts application, JsonNode declared, Source files, String folder)
       throws NotRendered {
-    ObjectNode source = JsonTrees.copyOf(declared);
+    ObjectNode source = ObjectTrees.copyOf(declared);
     for (String tool : List.of("helm", "kustomize", "directory")) {
       if (saysNothing(source.path(tool))) {
         source.remove(tool);
@@ -98,7 +98,7 @@ public final class ApplicationRendering {
     }
     for (String suffix : List.of("", "-" + application.instanceName())) {
       String file = TreePaths.join(folder, ".argocd-source" + suffix + ".yaml");
-      source = JsonTrees.merged(source, JsonTrees.copyOf(files.document(file)).remove(PLACE));
+      source = ObjectTrees.merged(source, ObjectTrees.copyOf(files.document(file)).remove(PLACE));
     }
     return source;
   }
@@ -110,7 +110,7 @@ public final class ApplicationRendering {
     }
     return settings.isBoolean()
         ? !settings.asBoolean()
-        : settings.isEmpty() && JsonTrees.text(settings).isEmpty();
+        : settings.isEmpty() && ObjectTrees.text(settings).isEmpty();
   }
 
   private static String toolOf(
@@ -132,6 +132,6 @@ public final class ApplicationRendering {
   }
 
   private static NotRendered plugin(JsonNode source) {
-    return WhyNot.of("render.plugin", JsonTrees.text(source.at("/plugin/name"), "plugin"));
+    return WhyNot.of("render.plugin", ObjectTrees.text(source.at("/plugin/name"), "plugin"));
   }
 }

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.activities.git.SourceTree.Kind;
 import dev.tasuki.activities.gitops.render.NotRendered;
 import dev.tasuki.activities.gitops.render.files.Glob;
-import dev.tasuki.activities.gitops.render.files.JsonTrees;
 import dev.tasuki.activities.gitops.render.files.KubernetesYaml;
+import dev.tasuki.activities.gitops.render.files.ObjectTrees;
 import dev.tasuki.activities.gitops.render.files.PlainFiles;
 import dev.tasuki.activities.gitops.render.files.Rendering;
 import dev.tasuki.activities.gitops.render.files.Source;
@@ -24,8 +24,8 @@ final class DirectorySource {
   private DirectorySource() {}
 
   static Rendering of(JsonNode settings, Source source, String folder) throws NotRendered {
-    Glob include = Glob.ofText(JsonTrees.text(settings.path("include"), "*"));
-    Glob exclude = Glob.ofText(JsonTrees.text(settings.path("exclude")));
+    Glob include = Glob.ofText(ObjectTrees.text(settings.path("include"), "*"));
+    Glob exclude = Glob.ofText(ObjectTrees.text(settings.path("exclude")));
     boolean recurse = settings.path("recurse").asBoolean();
     PlainFiles files = new PlainFiles("directory");
     for (Map.Entry<String, Kind> file : source.files(folder).entrySet()) {

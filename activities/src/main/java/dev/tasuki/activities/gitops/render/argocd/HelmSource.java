@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.activities.git.SourceTree.Kind;
 import dev.tasuki.activities.gitops.render.NotRendered;
 import dev.tasuki.activities.gitops.render.files.Glob;
-import dev.tasuki.activities.gitops.render.files.JsonTrees;
+import dev.tasuki.activities.gitops.render.files.ObjectTrees;
 import dev.tasuki.activities.gitops.render.files.Rendering;
 import dev.tasuki.activities.gitops.render.files.Source;
 import dev.tasuki.activities.gitops.render.files.TreePaths;
@@ -61,10 +61,10 @@ final class HelmSource {
     HelmTemplate template =
         new HelmTemplate(
             chart,
-            JsonTrees.text(helm.path("releaseName"), application.name()),
-            JsonTrees.text(helm.path("namespace"), application.destination()));
+            ObjectTrees.text(helm.path("releaseName"), application.name()),
+            ObjectTrees.text(helm.path("namespace"), application.destination()));
     template.capabilities(application.capabilities(helm));
-    for (String file : JsonTrees.texts(helm.path("valueFiles"))) {
+    for (String file : ObjectTrees.texts(helm.path("valueFiles"))) {
       for (Content content : files(file, helm.path("ignoreMissingValueFiles").asBoolean())) {
         template.values(file, content);
       }
@@ -73,10 +73,10 @@ final class HelmSource {
         "values",
         helm.hasNonNull("valuesObject")
             ? Content.of(helm.path("valuesObject"))
-            : Content.of(JsonTrees.text(helm.path("values")).getBytes(UTF_8)));
+            : Content.of(ObjectTrees.text(helm.path("values")).getBytes(UTF_8)));
     for (JsonNode parameter : helm.path("parameters")) {
       String option = parameter.path("forceString").asBoolean() ? "--set-string=" : "--set=";
-      String value = application.expanded(JsonTrees.text(parameter.path("value")), source);
+      String value = application.expanded(ObjectTrees.text(parameter.path("value")), source);
       template.option(option + parameter.path("name").asText() + "=" + escaped(value));
     }
     for (JsonNode parameter : helm.path("fileParameters")) {
@@ -100,7 +100,7 @@ final class HelmSource {
 
   private List<Content> files(String named, boolean optional) throws NotRendered {
     for (JsonNode other : application.sourceList()) {
-      String reference = "$" + JsonTrees.text(other.path("ref")) + "/";
+      String reference = "$" + ObjectTrees.text(other.path("ref")) + "/";
       if (other.hasNonNull("ref") && named.startsWith(reference)) {
         String path = application.expanded(named.substring(reference.length()), source);
         return read(application.repositoryOf(other), TreePaths.join("", path), optional);

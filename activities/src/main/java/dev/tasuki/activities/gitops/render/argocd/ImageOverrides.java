@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.activities.gitops.render.NotRendered;
-import dev.tasuki.activities.gitops.render.files.JsonTrees;
+import dev.tasuki.activities.gitops.render.files.ObjectTrees;
 import dev.tasuki.activities.gitops.render.files.WhyNot;
 import java.util.List;
 import java.util.Objects;
@@ -37,7 +37,7 @@ final class ImageOverrides {
       }
       String name = Objects.toString(parts.group(1), parts.group(2));
       JsonNode old = before.getOrDefault(name, MissingNode.getInstance());
-      ObjectNode image = JsonTrees.newObject().put("name", name);
+      ObjectNode image = ObjectTrees.newObject().put("name", name);
       put(image, "newName", parts.group(1) == null ? "" : parts.group(2), old);
       put(image, "newTag", Objects.toString(parts.group(3), ""), old);
       put(image, "digest", Objects.toString(parts.group(4), ""), old);
@@ -47,7 +47,7 @@ final class ImageOverrides {
   }
 
   private static void put(ObjectNode image, String field, String given, JsonNode old) {
-    String value = given.equals(KEEP) ? JsonTrees.text(old.path(field)) : given;
+    String value = given.equals(KEEP) ? ObjectTrees.text(old.path(field)) : given;
     if (!value.isEmpty()) {
       image.put(field, value);
     }

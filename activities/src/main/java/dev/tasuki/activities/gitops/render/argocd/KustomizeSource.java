@@ -3,7 +3,7 @@ package dev.tasuki.activities.gitops.render.argocd;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.activities.gitops.render.NotRendered;
-import dev.tasuki.activities.gitops.render.files.JsonTrees;
+import dev.tasuki.activities.gitops.render.files.ObjectTrees;
 import dev.tasuki.activities.gitops.render.files.Rendering;
 import dev.tasuki.activities.gitops.render.files.Source;
 import dev.tasuki.activities.gitops.render.files.TreePaths;
@@ -40,7 +40,7 @@ final class KustomizeSource {
     edits.setFields();
     edits.addLabelsAndAnnotations();
     edits.addComponents(files, folder);
-    String version = JsonTrees.text(source.at("/kustomize/version"));
+    String version = ObjectTrees.text(source.at("/kustomize/version"));
     String options =
         application.setting("kustomize.buildOptions" + (version.isEmpty() ? "" : "." + version));
     Optional<Capabilities> helm =
@@ -57,15 +57,15 @@ final class KustomizeSource {
 
   private void setFields() throws NotRendered {
     for (String field : List.of("namePrefix", "nameSuffix", "namespace")) {
-      if (!JsonTrees.text(settings.path(field)).isEmpty()) {
+      if (!ObjectTrees.text(settings.path(field)).isEmpty()) {
         kustomization.set(field, settings.path(field));
       }
     }
-    List<String> images = JsonTrees.texts(settings.path("images"));
+    List<String> images = ObjectTrees.texts(settings.path("images"));
     ImageOverrides.set(
         kustomization, images.stream().map(image -> application.expanded(image, source)).toList());
     for (JsonNode replica : settings.path("replicas")) {
-      JsonTrees.listIn(kustomization, "replicas")
+      ObjectTrees.listIn(kustomization, "replicas")
           .removeIf(other -> other.path("name").equals(replica.path("name")))
           .addObject()
           .put("name", replica.path("name").asText())
@@ -73,42 +73,42 @@ final class KustomizeSource {
     }
     settings
         .path("patches")
-        .forEach(patch -> JsonTrees.listIn(kustomization, "patches").add(patch));
+        .forEach(patch -> ObjectTrees.listIn(kustomization, "patches").add(patch));
   }
 
   private void addLabelsAndAnnotations() {
     ObjectNode labels = entries("commonLabels", true);
     if (!labels.isEmpty() && settings.path("labelWithoutSelector").asBoolean()) {
-      JsonTrees.listIn(kustomization, "labels")
+      ObjectTrees.listIn(kustomization, "labels")
           .addObject()
           .put("includeTemplates", settings.path("labelIncludeTemplates").asBoolean())
           .set("pairs", labels);
     } else if (!labels.isEmpty()) {
-      JsonTrees.mappingIn(kustomization, "commonLabels").setAll(labels);
+      ObjectTrees.mappingIn(kustomization, "commonLabels").setAll(labels);
     }
     ObjectNode annotations =
         entries("commonAnnotations", settings.path("commonAnnotationsEnvsubst").asBoolean());
     if (!annotations.isEmpty()) {
-      JsonTrees.mappingIn(kustomization, "commonAnnotations").setAll(annotations);
+      ObjectTrees.mappingIn(kustomization, "commonAnnotations").setAll(annotations);
     }
   }
 
   private ObjectNode entries(String field, boolean expand) {
-    ObjectNode entries = JsonTrees.newObject();
+    ObjectNode entries = ObjectTrees.newObject();
     for (Map.Entry<String, JsonNode> entry : settings.path(field).properties()) {
-      String value = JsonTrees.text(entry.getValue());
+      String value = ObjectTrees.text(entry.getValue());
       entries.put(entry.getKey(), expand ? application.expanded(value, source) : value);
     }
     return entries;
   }
 
   private void addComponents(Source files, String folder) throws NotRendered {
-    for (String component : JsonTrees.texts(settings.path("components"))) {
+    for (String component : ObjectTrees.texts(settings.path("components"))) {
       boolean skipped =
           settings.path("ignoreMissingComponents").asBoolean()
               && KustomizeBuild.kustomizationIn(files, TreePaths.join(folder, component)).isEmpty();
-      if (!skipped && !JsonTrees.texts(kustomization.path("components")).contains(component)) {
-        JsonTrees.listIn(kustomization, "components").add(component);
+      if (!skipped && !ObjectTrees.texts(kustomization.path("components")).contains(component)) {
+        ObjectTrees.listIn(kustomization, "components").add(component);
       }
     }
   }

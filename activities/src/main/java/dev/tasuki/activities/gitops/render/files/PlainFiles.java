@@ -54,6 +54,6 @@ public final class PlainFiles {
       }
       documents.addAll(reading.documents(text, file.path()));
     }
-    return new Rendered(JsonTrees.objects(documents), characters);
+    return new Rendered(ObjectTrees.objects(documents), characters);
   }
 }

@@ -84,6 +84,7 @@ public final class RenderRunner {
       throw e;
     }
     String name = program.name().toLowerCase(Locale.ROOT);
-    return new Rendered(JsonTrees.objects(KubernetesYaml.documents(output, name)), output.length());
+    return new Rendered(
+        ObjectTrees.objects(KubernetesYaml.documents(output, name)), output.length());
   }
 }

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.activities.gitops.render.ClusterFacts;
 import dev.tasuki.activities.gitops.render.NotRendered;
-import dev.tasuki.activities.gitops.render.files.JsonTrees;
+import dev.tasuki.activities.gitops.render.files.ObjectTrees;
 import dev.tasuki.activities.gitops.render.files.WhyNot;
 import java.util.List;
 
@@ -24,19 +24,19 @@ record FluxObject(JsonNode object, ClusterFacts cluster) {
   }
 
   String namespace() {
-    return JsonTrees.text(object.at("/metadata/namespace"));
+    return ObjectTrees.text(object.at("/metadata/namespace"));
   }
 
   FluxObject follow(JsonNode reference) throws NotRendered {
     String kind = reference.path("kind").asText();
-    String namespace = JsonTrees.text(reference.path("namespace"), namespace());
+    String namespace = ObjectTrees.text(reference.path("namespace"), namespace());
     String name = reference.path("name").asText();
     JsonNode found = cluster.get(kind, namespace, name);
     if (found.isMissingNode()) {
       throw WhyNot.of("render.unread", kind, namespace + "/" + name);
     }
-    ObjectNode placed = JsonTrees.copyOf(found);
-    JsonTrees.mappingIn(placed, "metadata").put("namespace", namespace);
+    ObjectNode placed = ObjectTrees.copyOf(found);
+    ObjectTrees.mappingIn(placed, "metadata").put("namespace", namespace);
     return new FluxObject(placed, cluster);
   }
 
@@ -52,10 +52,11 @@ record FluxObject(JsonNode object, ClusterFacts cluster) {
 
   /** Copies of some objects with the labels and annotations of {@code commonMetadata}. */
   List<JsonNode> withCommonMetadata(List<JsonNode> objects) {
-    ObjectNode common = JsonTrees.copyOf(spec().path("commonMetadata")).removeIf(JsonNode::isEmpty);
-    JsonNode patch = JsonTrees.newObject().set("metadata", common);
+    ObjectNode common =
+        ObjectTrees.copyOf(spec().path("commonMetadata")).removeIf(JsonNode::isEmpty);
+    JsonNode patch = ObjectTrees.newObject().set("metadata", common);
     return common.isEmpty()
         ? objects
-        : objects.stream().<JsonNode>map(one -> JsonTrees.merged(one, patch)).toList();
+        : objects.stream().<JsonNode>map(one -> ObjectTrees.merged(one, patch)).toList();
   }
 }

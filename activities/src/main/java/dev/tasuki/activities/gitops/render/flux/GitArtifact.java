@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.activities.git.SourceTree.Kind;
 import dev.tasuki.activities.gitops.render.NotRendered;
-import dev.tasuki.activities.gitops.render.files.JsonTrees;
+import dev.tasuki.activities.gitops.render.files.ObjectTrees;
 import dev.tasuki.activities.gitops.render.files.Source;
 import dev.tasuki.activities.gitops.render.files.TreePaths;
 import dev.tasuki.activities.gitops.render.files.UsedSources;
@@ -35,7 +35,7 @@ final class GitArtifact implements Source.Filter {
   private GitArtifact(Source repository, JsonNode spec) {
     this.repository = repository;
     this.spec = spec;
-    this.declared = rules(JsonTrees.text(spec.path("ignore")));
+    this.declared = rules(ObjectTrees.text(spec.path("ignore")));
   }
 
   static Source of(FluxObject source, UsedSources sources) throws NotRendered {
@@ -53,7 +53,7 @@ final class GitArtifact implements Source.Filter {
   /** The fields of the reference take precedence in this order. */
   private static String revision(FluxObject source) throws NotRendered {
     for (String field : List.of("commit", "name", "semver", "tag", "branch")) {
-      String revision = JsonTrees.text(source.spec().path("ref").path(field));
+      String revision = ObjectTrees.text(source.spec().path("ref").path(field));
       if (!revision.isEmpty() && field.equals("semver")) {
         throw WhyNot.of("render.unsupported", "spec.ref.semver", source.kind(), source.name());
       } else if (!revision.isEmpty()) {
@@ -74,7 +74,7 @@ final class GitArtifact implements Source.Filter {
   }
 
   private boolean isCheckedOut(String file) throws NotRendered {
-    for (String folder : JsonTrees.texts(spec.path("sparseCheckout"))) {
+    for (String folder : ObjectTrees.texts(spec.path("sparseCheckout"))) {
       if (file.startsWith(TreePaths.join("", folder))) {
         return true;
       }

@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.activities.git.SourceTree.Kind;
 import dev.tasuki.activities.gitops.render.ClusterFacts;
 import dev.tasuki.activities.gitops.render.NotRendered;
-import dev.tasuki.activities.gitops.render.files.JsonTrees;
 import dev.tasuki.activities.gitops.render.files.KubernetesYaml;
+import dev.tasuki.activities.gitops.render.files.ObjectTrees;
 import dev.tasuki.activities.gitops.render.files.PlainFiles;
 import dev.tasuki.activities.gitops.render.files.Rendering;
 import dev.tasuki.activities.gitops.render.files.Source;
@@ -45,12 +45,12 @@ public final class KustomizationRendering {
 
   private static Rendering build(JsonNode spec, UsedSources sources, Source source)
       throws NotRendered {
-    String folder = TreePaths.join("", JsonTrees.text(spec.path("path")));
+    String folder = TreePaths.join("", ObjectTrees.text(spec.path("path")));
     if (source.kind(folder) != Kind.FOLDER) {
       throw WhyNot.of("render.missing", folder);
     }
     Optional<ObjectNode> own = KustomizeBuild.kustomizationIn(source, folder);
-    ObjectNode kustomization = own.orElseGet(JsonTrees::newObject);
+    ObjectNode kustomization = own.orElseGet(ObjectTrees::newObject);
     edit(kustomization, spec, source, folder);
     if (own.isEmpty()) {
       SortedMap<String, Kind> resources = resourcesIn(source, folder);
@@ -104,11 +104,11 @@ public final class KustomizationRendering {
         kustomization.set(field.getValue(), spec.path(field.getKey()));
       }
     }
-    for (String component : JsonTrees.texts(spec.path("components"))) {
+    for (String component : ObjectTrees.texts(spec.path("components"))) {
       if (!spec.path("ignoreMissingComponents").asBoolean()
           || KustomizeBuild.kustomizationIn(source, TreePaths.join(folder, component))
               .isPresent()) {
-        JsonTrees.listIn(kustomization, "components").add(component);
+        ObjectTrees.listIn(kustomization, "components").add(component);
       }
     }
     Overlay.add(kustomization, spec);

@@ -3,7 +3,7 @@ package dev.tasuki.activities.gitops.render.flux;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.tasuki.activities.gitops.render.files.JsonTrees;
+import dev.tasuki.activities.gitops.render.files.ObjectTrees;
 import java.util.List;
 
 /** The patches and images that a Kustomization, or a post-renderer of a HelmRelease, adds. */
@@ -12,8 +12,8 @@ final class Overlay {
 
   static void add(ObjectNode kustomization, JsonNode settings) {
     for (JsonNode patch : settings.path("patches")) {
-      JsonTrees.listIn(kustomization, "patches")
-          .add(JsonTrees.copyOf(patch).retain("patch", "target"));
+      ObjectTrees.listIn(kustomization, "patches")
+          .add(ObjectTrees.copyOf(patch).retain("patch", "target"));
     }
     settings.path("images").forEach(image -> setImage(kustomization, image));
     for (JsonNode image : kustomization.path("images")) {
@@ -25,16 +25,16 @@ final class Overlay {
   }
 
   private static void setImage(ObjectNode kustomization, JsonNode image) {
-    ArrayNode images = JsonTrees.listIn(kustomization, "images");
+    ArrayNode images = ObjectTrees.listIn(kustomization, "images");
     for (JsonNode other : images) {
       if (other instanceof ObjectNode entry && other.path("name").equals(image.path("name"))) {
         if (image.hasNonNull("newTag") || image.hasNonNull("digest")) {
           entry.remove(List.of("newTag", "digest"));
         }
-        entry.setAll(JsonTrees.copyOf(image));
+        entry.setAll(ObjectTrees.copyOf(image));
         return;
       }
     }
-    images.add(JsonTrees.copyOf(image));
+    images.add(ObjectTrees.copyOf(image));
   }
 }

@@ -3,7 +3,7 @@ package dev.tasuki.activities.gitops.render.flux;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.activities.git.SourceTree.Kind;
 import dev.tasuki.activities.gitops.render.NotRendered;
-import dev.tasuki.activities.gitops.render.files.JsonTrees;
+import dev.tasuki.activities.gitops.render.files.ObjectTrees;
 import dev.tasuki.activities.gitops.render.files.Source;
 import dev.tasuki.activities.gitops.render.files.TreePaths;
 import dev.tasuki.activities.gitops.render.files.UsedSources;
@@ -36,7 +36,7 @@ final class ReleaseChart {
   /** The fields of the reference take precedence in this order. */
   private static String version(FluxObject registry) {
     return Stream.of("digest", "semver", "tag")
-        .map(field -> JsonTrees.text(registry.spec().path("ref").path(field)))
+        .map(field -> ObjectTrees.text(registry.spec().path("ref").path(field)))
         .filter(version -> !version.isEmpty())
         .findFirst()
         .orElse("latest");
@@ -46,13 +46,13 @@ final class ReleaseChart {
       throws NotRendered {
     FluxObject source = owner.follow(spec.path("sourceRef"));
     String name = spec.path("chart").asText();
-    List<String> valuesFiles = JsonTrees.texts(spec.path("valuesFiles"));
+    List<String> valuesFiles = ObjectTrees.texts(spec.path("valuesFiles"));
     boolean optional = spec.path("ignoreMissingValuesFiles").asBoolean();
     List<Content> defaults = new ArrayList<>();
     if (source.kind().equals("HelmRepository")) {
       RemoteChart chart =
           new RemoteChart(
-              source.spec().path("url").asText(), name, JsonTrees.text(spec.path("version")));
+              source.spec().path("url").asText(), name, ObjectTrees.text(spec.path("version")));
       for (String file : valuesFiles) {
         defaults.add(chart.file(file, optional));
       }

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.hash.Hashing;
 import dev.tasuki.activities.gitops.render.ClusterFacts;
 import dev.tasuki.activities.gitops.render.NotRendered;
-import dev.tasuki.activities.gitops.render.files.JsonTrees;
+import dev.tasuki.activities.gitops.render.files.ObjectTrees;
 import dev.tasuki.activities.gitops.render.files.RenderRunner;
 import dev.tasuki.activities.gitops.render.files.Rendering;
 import dev.tasuki.activities.gitops.render.files.UsedSources;
@@ -37,14 +37,14 @@ public final class ReleaseRendering {
         new HelmTemplate(
             ReleaseChart.of(release, sources),
             nameOf(release),
-            JsonTrees.text(spec.path("targetNamespace"), release.namespace()));
+            ObjectTrees.text(spec.path("targetNamespace"), release.namespace()));
     template.capabilities(new Capabilities(cluster.kubernetesVersion(), cluster.apiVersions()));
 
     for (JsonNode reference : spec.path("valuesFrom")) {
 
       addValues(template, release, reference);
     }
-    template.values("values", Content.of(JsonTrees.copyOf(spec.path("values"))));
+    template.values("values", Content.of(ObjectTrees.copyOf(spec.path("values"))));
     if (!spec.at("/install/crds").asText().equals("Skip")) {
       template.option("--include-crds");
     }
@@ -59,9 +59,9 @@ public final class ReleaseRendering {
   }
 
   private static String nameOf(FluxObject release) {
-    String target = JsonTrees.text(release.spec().path("targetNamespace"));
+    String target = ObjectTrees.text(release.spec().path("targetNamespace"));
     String name =
-        JsonTrees.text(
+        ObjectTrees.text(
             release.spec().path("releaseName"),
             (target.isEmpty() ? "" : target + "-") + release.name());
     if (name.length() <= LONGEST_NAME) {
@@ -73,9 +73,9 @@ public final class ReleaseRendering {
 
   private static void addValues(HelmTemplate template, FluxObject release, JsonNode reference)
       throws NotRendered {
-    String key = JsonTrees.text(reference.path("valuesKey"), "values.yaml");
+    String key = ObjectTrees.text(reference.path("valuesKey"), "values.yaml");
     String name = reference.path("name").asText();
-    String path = JsonTrees.text(reference.path("targetPath"));
+    String path = ObjectTrees.text(reference.path("targetPath"));
     JsonNode entry = release.dataOf(reference).path(key);
     String text = entry.asText();
     if (entry.isMissingNode()) {
@@ -98,7 +98,7 @@ public final class ReleaseRendering {
   private static List<JsonNode> postRendered(
       List<JsonNode> objects, JsonNode settings, RenderRunner runner) throws NotRendered {
     Predicate<JsonNode> isHook = one -> one.at("/metadata/annotations").has("helm.sh/hook");
-    ObjectNode kustomization = JsonTrees.newObject();
+    ObjectNode kustomization = ObjectTrees.newObject();
     Overlay.add(kustomization, settings);
     List<JsonNode> changed =
         KustomizeBuild.over(

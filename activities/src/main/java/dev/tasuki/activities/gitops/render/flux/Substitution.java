@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.tasuki.activities.gitops.render.NotRendered;
-import dev.tasuki.activities.gitops.render.files.JsonTrees;
 import dev.tasuki.activities.gitops.render.files.KubernetesYaml;
+import dev.tasuki.activities.gitops.render.files.ObjectTrees;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -32,7 +32,7 @@ final class Substitution {
     JsonNode postBuild = kustomization.spec().path("postBuild");
     Map<String, String> values = new HashMap<>();
     BiConsumer<String, JsonNode> put =
-        (name, value) -> values.put(name, JsonTrees.text(value).replace("\n", ""));
+        (name, value) -> values.put(name, ObjectTrees.text(value).replace("\n", ""));
     boolean hasSecrets = false;
     for (JsonNode reference : postBuild.path("substituteFrom")) {
       hasSecrets |= reference.path("kind").asText().equals("Secret");
@@ -60,7 +60,7 @@ final class Substitution {
 
   private JsonNode replaced(JsonNode value, String object) throws NotRendered {
     if (value.isObject()) {
-      ObjectNode fields = JsonTrees.newObject();
+      ObjectNode fields = ObjectTrees.newObject();
       for (Map.Entry<String, JsonNode> field : value.properties()) {
         fields.set(scalar(field.getKey(), object).asText(), replaced(field.getValue(), object));
       }

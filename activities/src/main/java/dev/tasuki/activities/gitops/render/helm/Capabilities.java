@@ -1,7 +1,7 @@
 package dev.tasuki.activities.gitops.render.helm;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.activities.gitops.render.files.JsonTrees;
+import dev.tasuki.activities.gitops.render.files.ObjectTrees;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -15,8 +15,8 @@ public record Capabilities(String kubernetesVersion, List<String> apiVersions) {
   public Capabilities overriddenBy(JsonNode settings) {
     JsonNode named = settings.path("apiVersions");
     return new Capabilities(
-        JsonTrees.text(settings.path("kubeVersion"), kubernetesVersion),
-        named.isEmpty() ? apiVersions : JsonTrees.texts(named));
+        ObjectTrees.text(settings.path("kubeVersion"), kubernetesVersion),
+        named.isEmpty() ? apiVersions : ObjectTrees.texts(named));
   }
 
   /** A vendor's suffix of the version is dropped. */

@@ -2,8 +2,8 @@ package dev.tasuki.activities.gitops.render.helm;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.activities.gitops.render.NotRendered;
-import dev.tasuki.activities.gitops.render.files.JsonTrees;
 import dev.tasuki.activities.gitops.render.files.KubernetesYaml;
+import dev.tasuki.activities.gitops.render.files.ObjectTrees;
 import dev.tasuki.activities.gitops.render.files.RenderRunner;
 import dev.tasuki.activities.gitops.render.files.StagedFiles;
 import dev.tasuki.activities.gitops.render.helm.HelmTemplate.Content;
@@ -51,10 +51,10 @@ public record Chart(String path, Layout layout) {
     return new Chart(
         path,
         runner -> {
-          ObjectNode values = JsonTrees.newObject();
+          ObjectNode values = ObjectTrees.newObject();
           for (Content file : files) {
             String text = file.read(runner).map(KubernetesYaml::decoded).orElse("");
-            values = JsonTrees.merged(values, KubernetesYaml.document(text, "valuesFiles"));
+            values = ObjectTrees.merged(values, KubernetesYaml.document(text, "valuesFiles"));
           }
           StagedFiles checkout = layout.checkout(runner);
           checkout.write(path + "/values.yaml", values);

@@ -3,7 +3,7 @@ package dev.tasuki.activities.gitops.render.helm;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.activities.git.SourceTree.Kind;
 import dev.tasuki.activities.gitops.render.NotRendered;
-import dev.tasuki.activities.gitops.render.files.JsonTrees;
+import dev.tasuki.activities.gitops.render.files.ObjectTrees;
 import dev.tasuki.activities.gitops.render.files.Source;
 import dev.tasuki.activities.gitops.render.files.StagedFiles;
 import dev.tasuki.activities.gitops.render.files.TreePaths;
@@ -70,7 +70,7 @@ public final class LocalChart {
     Set<String> linked = new HashSet<>();
     for (JsonNode dependency : dependencies) {
       String name = dependency.path("name").asText();
-      String repository = JsonTrees.text(dependency.path("repository"));
+      String repository = ObjectTrees.text(dependency.path("repository"));
       if (repository.startsWith(LOCAL + "/")) {
         throw WhyNot.of("render.outside", repository);
       } else if (repository.startsWith(LOCAL)) {
@@ -82,7 +82,8 @@ public final class LocalChart {
       } else if (repository.startsWith("@") || repository.startsWith("alias:")) {
         throw WhyNot.of("render.repository-alias", name, repository);
       } else if (!repository.isEmpty()) {
-        fetched.add(new RemoteChart(repository, name, JsonTrees.text(dependency.path("version"))));
+        fetched.add(
+            new RemoteChart(repository, name, ObjectTrees.text(dependency.path("version"))));
       }
     }
     return new Chart(

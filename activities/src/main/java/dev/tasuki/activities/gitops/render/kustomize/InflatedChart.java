@@ -3,7 +3,7 @@ package dev.tasuki.activities.gitops.render.kustomize;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.activities.git.SourceTree.Kind;
 import dev.tasuki.activities.gitops.render.NotRendered;
-import dev.tasuki.activities.gitops.render.files.JsonTrees;
+import dev.tasuki.activities.gitops.render.files.ObjectTrees;
 import dev.tasuki.activities.gitops.render.files.Rendering;
 import dev.tasuki.activities.gitops.render.files.Source;
 import dev.tasuki.activities.gitops.render.helm.Capabilities;
@@ -25,8 +25,8 @@ final class InflatedChart {
   static Rendering of(JsonNode entry, String home, Folder folder, Capabilities capabilities)
       throws NotRendered {
     String name = entry.path("name").asText();
-    String repository = JsonTrees.text(entry.path("repo"));
-    String version = JsonTrees.text(entry.path("version"));
+    String repository = ObjectTrees.text(entry.path("repo"));
+    String version = ObjectTrees.text(entry.path("version"));
     String versioned = repository.isEmpty() || version.isEmpty() ? "" : name + "-" + version;
     String local = folder.resolve(home + "/" + versioned + "/" + name);
     Source source = folder.source();
@@ -35,10 +35,10 @@ final class InflatedChart {
     HelmTemplate template =
         new HelmTemplate(
             isLocal ? LocalChart.withMissingDependencies(source, local) : Chart.of(remote),
-            JsonTrees.text(
+            ObjectTrees.text(
                 entry.path("nameTemplate"),
-                JsonTrees.text(entry.path("releaseName"), "release-name")),
-            JsonTrees.text(entry.path("namespace")));
+                ObjectTrees.text(entry.path("releaseName"), "release-name")),
+            ObjectTrees.text(entry.path("namespace")));
     template.capabilities(capabilities);
     if (entry.path("includeCRDs").asBoolean()) {
       template.option("--include-crds");
@@ -46,14 +46,14 @@ final class InflatedChart {
     if (entry.path("skipHooks").asBoolean()) {
       template.option("--no-hooks");
     }
-    String file = JsonTrees.text(entry.path("valuesFile"));
+    String file = ObjectTrees.text(entry.path("valuesFile"));
     Content base = remote.file("values.yaml", true);
     if (!file.isEmpty()) {
       base = Content.of(source.bytes(folder.resolve(file)));
     } else if (isLocal) {
-      base = Content.of(JsonTrees.copyOf(source.document(local + "/values.yaml")));
+      base = Content.of(ObjectTrees.copyOf(source.document(local + "/values.yaml")));
     }
-    Content inline = Content.of(JsonTrees.copyOf(entry.path("valuesInline")));
+    Content inline = Content.of(ObjectTrees.copyOf(entry.path("valuesInline")));
     List<Content> values =
         switch (entry.path("valuesInline").isEmpty() ? "" : entry.path("valuesMerge").asText()) {
           case "replace" -> List.of(inline);
@@ -61,7 +61,7 @@ final class InflatedChart {
           default -> List.of(base, inline);
         };
     values.forEach(content -> template.values("values", content));
-    for (String more : JsonTrees.texts(entry.path("additionalValuesFiles"))) {
+    for (String more : ObjectTrees.texts(entry.path("additionalValuesFiles"))) {
       template.values(more, Content.of(source.bytes(folder.resolve(more))));
     }
     return template;

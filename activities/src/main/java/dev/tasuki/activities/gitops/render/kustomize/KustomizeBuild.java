@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.activities.git.SourceTree.Kind;
 import dev.tasuki.activities.gitops.render.NotRendered;
-import dev.tasuki.activities.gitops.render.files.JsonTrees;
+import dev.tasuki.activities.gitops.render.files.ObjectTrees;
 import dev.tasuki.activities.gitops.render.files.RenderRunner;
 import dev.tasuki.activities.gitops.render.files.Rendering;
 import dev.tasuki.activities.gitops.render.files.Source;
@@ -47,7 +47,7 @@ public final class KustomizeBuild implements Rendering {
     for (String name : NAMES) {
       String file = TreePaths.join(folder, name);
       if (source.kind(file) == Kind.FILE) {
-        found.add(JsonTrees.copyOf(source.document(file)));
+        found.add(ObjectTrees.copyOf(source.document(file)));
       }
     }
     if (found.size() > 1) {
@@ -63,7 +63,7 @@ public final class KustomizeBuild implements Rendering {
   /** Applies a kustomization that names no files to some objects. */
   public static List<JsonNode> over(
       List<JsonNode> objects, JsonNode kustomization, RenderRunner runner) throws NotRendered {
-    ObjectNode complete = JsonTrees.copyOf(kustomization);
+    ObjectNode complete = ObjectTrees.copyOf(kustomization);
     complete.putArray("resources").add("objects.yaml");
     StagedFiles checkout = new StagedFiles();
     checkout.write("kustomization.yaml", complete);

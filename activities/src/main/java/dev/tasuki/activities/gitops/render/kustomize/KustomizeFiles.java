@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.activities.git.SourceTree.Kind;
 import dev.tasuki.activities.gitops.render.NotRendered;
-import dev.tasuki.activities.gitops.render.files.JsonTrees;
 import dev.tasuki.activities.gitops.render.files.KubernetesYaml;
+import dev.tasuki.activities.gitops.render.files.ObjectTrees;
 import dev.tasuki.activities.gitops.render.files.RenderRunner;
 import dev.tasuki.activities.gitops.render.files.Rendering;
 import dev.tasuki.activities.gitops.render.files.Source;
@@ -58,7 +58,7 @@ final class KustomizeFiles {
       throw WhyNot.of("render.too-large", folder.path());
     }
 
-    ObjectNode written = JsonTrees.copyOf(kustomization);
+    ObjectNode written = ObjectTrees.copyOf(kustomization);
     for (Named named : NamedPaths.in(kustomization)) {
       Optional<Folder> nextUser = named.use() == Use.PLUGIN ? Optional.of(folder) : user;
       if (named.use() == Use.PLUGIN && NamedPaths.isInline(named.path())) {
@@ -91,12 +91,12 @@ final class KustomizeFiles {
 
   private void inflateCharts(Folder folder, ObjectNode kustomization, Capabilities capabilities)
       throws NotRendered {
-    String home = JsonTrees.text(kustomization.at("/helmGlobals/chartHome"), "charts");
+    String home = ObjectTrees.text(kustomization.at("/helmGlobals/chartHome"), "charts");
     for (JsonNode chart : kustomization.path("helmCharts")) {
       String file = ".inflated-chart-" + charts.size() + ".yaml";
       charts.put(
           folder.inCheckout() + "/" + file, InflatedChart.of(chart, home, folder, capabilities));
-      JsonTrees.listIn(kustomization, "resources").add(file);
+      ObjectTrees.listIn(kustomization, "resources").add(file);
     }
     kustomization.remove(List.of("helmCharts", "helmGlobals"));
   }
@@ -122,7 +122,7 @@ final class KustomizeFiles {
   }
 
   private void addPlugins(List<JsonNode> documents, Folder user) throws NotRendered {
-    for (JsonNode plugin : JsonTrees.objects(documents)) {
+    for (JsonNode plugin : ObjectTrees.objects(documents)) {
       String kind = plugin.path("kind").asText();
       if (!plugin.path("apiVersion").asText().equals("builtin") || kind.startsWith("Helm")) {
         throw WhyNot.of("render.plugin", kind);

@@ -1,7 +1,7 @@
 package dev.tasuki.activities.gitops.render.kustomize;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.activities.gitops.render.files.JsonTrees;
+import dev.tasuki.activities.gitops.render.files.ObjectTrees;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -56,7 +56,7 @@ final class NamedPaths {
       String key = field.getKey().toLowerCase(Locale.ROOT);
       JsonNode value = field.getValue();
       for (JsonNode item : value.isArray() ? value : List.of(value)) {
-        String path = JsonTrees.text(item);
+        String path = ObjectTrees.text(item);
         if (item.isObject() && NESTING.contains(key)) {
           named.addAll(in(item));
         } else if (path.isEmpty()) {

@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Kubernetes objects as JSON trees. */
-public final class JsonTrees {
-  private JsonTrees() {}
+public final class ObjectTrees {
+  private ObjectTrees() {}
 
   /** The objects among some documents, with the items of each list in its place. */
   public static List<JsonNode> objects(List<JsonNode> documents) {
@@ -36,7 +36,7 @@ public final class JsonTrees {
   }
 
   public static List<String> texts(JsonNode list) {
-    return list.valueStream().map(JsonTrees::text).toList();
+    return list.valueStream().map(ObjectTrees::text).toList();
   }
 
   public static ObjectNode newObject() {
