@@ -3,6 +3,7 @@ package dev.tasuki.runbook.pinned;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.Inverse;
+import dev.tasuki.catalogue.Notifications;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.values.json.LeavesOutEmpty;
@@ -83,6 +84,11 @@ public record ActionFacts(
   /** See {@link ContractFacts#boundByApproval}. */
   public boolean boundByApproval() {
     return risk.changes() || !approvalFacts.isEmpty() || repeat == Repeat.ATTACH;
+  }
+
+  /** Whether it is one of the shipped {@link Notifications}. */
+  public boolean onlyNotifies() {
+    return declared.isEmpty() && Notifications.include(name);
   }
 
   /** What a run keeps of a contract. */

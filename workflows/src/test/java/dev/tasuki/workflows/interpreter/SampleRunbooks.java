@@ -80,6 +80,16 @@ public final class SampleRunbooks {
     return new PinnedRunbook(of(steps).definition(), all);
   }
 
+  /** A runbook whose catalogue has the shipped notifications too. */
+  static PinnedRunbook withNotifications(Step... steps) {
+    SortedMap<String, ActionFacts> all = catalogue();
+    Inverse none = new Inverse.NotNeeded("it changes no system");
+    put(all, facts("people.notify", Risk.REVERSIBLE, Repeat.PROBE, none));
+    put(all, facts("mail.send", Risk.REVERSIBLE, Repeat.ASK, none));
+    put(all, facts("pager.event", Risk.REVERSIBLE, Repeat.SAFE, none));
+    return new PinnedRunbook(of(steps).definition(), all);
+  }
+
   /** A runbook whose catalogue has a diagnosis too. */
   static PinnedRunbook withDiagnosis(Step... steps) {
     SortedMap<String, ActionFacts> all = catalogue();

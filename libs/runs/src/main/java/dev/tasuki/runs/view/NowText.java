@@ -114,7 +114,8 @@ public final class NowText {
 
   private static boolean underWay(StepView step) {
     return switch (step.state()) {
-      case RUNNING, WAITING, UNKNOWN -> true;
+      case RUNNING, WAITING -> true;
+      case UNKNOWN -> step.ended().isEmpty();
       case PENDING, DONE, SKIPPED, FAILED, TIMED_OUT, DENIED, HELD, NOT_RUN -> false;
     };
   }

@@ -127,7 +127,7 @@ final class Standstills {
     StepMemory step = run.step(node);
     if (step.unknown && run.facts(node).repeat() != Repeat.SAFE) {
       run.ends.holdUnknown(node, Text.of("run.lost.switch", run.templates.label(node)));
-      return false;
+      return step.over();
     }
     step.comeToRest();
     return true;

@@ -213,8 +213,38 @@ public final class StepEnds {
     return run.step(node).late || node.around().map(this::timeIsUp).orElse(false);
   }
 
+  /** Asks whether a change happened. An optional notification ends as unknown instead. */
   public void holdUnknown(Node node, Text why) {
-    hold(node, Hold.Kind.UNKNOWN, RunbookError.OUTCOME_UNKNOWN, why, true);
+    if (isOptionalNotification(node)) {
+      leaveUnknown(node);
+    } else {
+      hold(node, Hold.Kind.UNKNOWN, RunbookError.OUTCOME_UNKNOWN, why, true);
+    }
+  }
+
+  private boolean isOptionalNotification(Node node) {
+    return run.memory.follows(RuleChange.UNKNOWN_NOTIFICATION_HOLDS_NOTHING)
+        && node.step instanceof Step.Action
+        && node.step.head().onFailure() == OnFailure.CONTINUE
+        && run.facts(node).onlyNotifies();
+  }
+
+  /**
+   * Only the code of the last failure is shown. Its sentence may say that nothing was done, which
+   * is not true of the lost attempt.
+   */
+  private void leaveUnknown(Node node) {
+    StepMemory step = run.step(node);
+    Text unknown =
+        Text.of(
+            "notification.unknown",
+            run.templates.label(node),
+            step.failure.orElse(RunbookError.OUTCOME_UNKNOWN).id());
+    step.unknown = false;
+    step.began = true;
+    step.code = Optional.of(RunbookError.OUTCOME_UNKNOWN);
+    run.note(unknown);
+    run.over(node, StepState.UNKNOWN, unknown);
   }
 
   public void askWhatHappened(Node node, Text because) {

@@ -57,7 +57,9 @@ public enum RuleChange {
   /** Before, a retry could replace an input that was approved as an expression without asking. */
   REPLACED_EXPRESSION_IS_APPROVED_AGAIN(9),
   /** Before, a shipped action could lose its unknown outcome while its repeat was waiting. */
-  DELAYED_REPEAT_STAYS_IN_DOUBT(9);
+  DELAYED_REPEAT_STAYS_IN_DOUBT(9),
+  /** Before, an optional notification whose outcome was unknown held the run like any change. */
+  UNKNOWN_NOTIFICATION_HOLDS_NOTHING(9);
 
   /** The rules of the first release, which have none of these changes. */
   public static final int FIRST = 1;

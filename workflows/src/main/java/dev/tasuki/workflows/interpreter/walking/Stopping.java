@@ -140,6 +140,9 @@ final class Stopping {
 
   /** Only a change whose outcome nobody knows keeps the run from going on. */
   private boolean held(Node node, StepMemory step) {
+    if (step.over()) {
+      return true;
+    }
     boolean undoing = run.memory.ending.map(RunMemory.Ending::undo).orElse(true);
     if (!step.unknown || !undoing) {
       step.hold = Optional.empty();
