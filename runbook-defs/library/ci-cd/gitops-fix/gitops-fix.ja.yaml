@@ -25,6 +25,8 @@ form.text: ${vars.edit.file} の ${vars.edit.field} の値は候補であり、�
 form.fields.value: 設定する値
 commit.title: 修正を新しいブランチにコミット
 request.title: プルリクエストを作成
+running.title: 実行中の同期が修正を妨げないか確認
+unblock.title: 実行中の同期が修正を妨げる
 fix.title: 修正をマージ
 fix.gate: プルリクエスト ${steps.request.url} を ${vars.edit.base} にマージし、${vars.deployer.kind} ${vars.deployer.name} にデプロイさせますか？${vars.reasons.ja}${vars.valueChange}
 soon.title: プルリクエストをマージできるか確認

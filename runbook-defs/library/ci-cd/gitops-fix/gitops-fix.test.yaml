@@ -150,6 +150,44 @@ cases:
     responders: []
     expect: { outcome: refused, message: no longer in ECR, ran: [] }
 
+  - name: the approval of the merge covers the sync that is running at that time
+    answers:
+      running: { blocking: [argocd/shop/old] }
+      turn: { seen: true, blocking: [argocd/shop/old], due: [argocd/shop/old] }
+      fetch: {}
+      argocd.terminate: {}
+    expect:
+      outcome: done
+      asked: [fix]
+      ran: [commit, request, merge, unblock/fetch, unblock/each.0/terminate, refresh]
+      inputs: { unblock/each.0/terminate: { namespace: argocd, application: shop, only: argocd/shop/old } }
+
+  - name: a sync that began later is terminated only after an approval of its own
+    answers:
+      running: { blocking: [argocd/shop/old] }
+      turn: { seen: true, blocking: [argocd/shop/new], due: [argocd/shop/new] }
+      fetched: { seen: true, stuck: true, blocking: [argocd/shop/new], due: [argocd/shop/new] }
+      fetch: {}
+      argocd.terminate: {}
+    more-responders:
+      - { at: synced/blocked, by: hanako, approve: true }
+    expect:
+      outcome: done
+      asked: [fix, synced/blocked]
+      ran: [commit, request, merge, unblock/fetch, refresh, synced/blocked/fetch, synced/blocked/each.0/terminate]
+
+  - name: a sync that may not be terminated is waited for
+    answers:
+      trace:
+        { way: git, deployer: { kind: Application, namespace: argocd, name: shop }, fix: { repository: deploy, base: main, revert: 286a068c1f0e4d5b9a7c3e2f1d0b8a6c4e2f0a1b } }
+      fetched: { seen: true, stuck: true, blocking: [argocd/shop/new], due: [argocd/shop/new] }
+      fetch: {}
+      argocd.terminate: {}
+      app: { status: { sync: { status: Synced } } }
+    more-responders:
+      - { at: synced/blocked, by: hanako, approve: false, reason: it migrates the database }
+    expect: { outcome: done, ran: [commit, request, merge, refresh, synced/sync], states: { synced/idle: done } }
+
   - name: an Application without auto-sync is synced after an approval of its own
     answers:
       trace:

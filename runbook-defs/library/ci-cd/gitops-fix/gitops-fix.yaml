@@ -150,6 +150,12 @@ act:
             translated([vars.cause.summary.en, steps.trace.origin.en, steps.trace.note.en].filter(s, s != "").join(" "))
           valueChange: >-                 # the difference that approvers see hides the value of a variable
             vars.edit.revert == "" ? " (" + vars.edit.from + " → " + vars.newValue + ")" : ""
+      - id: running
+        title: Check whether a running sync would block the fix
+        action: gitops.status
+        with: { kind: "${vars.deployer.kind}", namespace: "${vars.deployer.namespace}", name: "${vars.deployer.name}",
+                repository: "${vars.edit.repository}", base: "${vars.edit.base}" }
+        on-failure: continue
       - id: fix
         title: Merge the fix
         gate: >-
@@ -194,6 +200,13 @@ act:
             with: { repository: "${vars.edit.repository}", base: "${vars.edit.base}", branch: "${vars.branch}" }
             timeout: 1d                   # a push after the approval starts the reviews again
             undo: { none: Reverting the fix would deploy the fault again. }
+          - id: unblock
+            title: A running sync would block the fix
+            when: size(steps.running.blocking.orValue([])) > 0
+            run: blocking-syncs-end
+            with: { syncs: "${steps.running.blocking.orValue([])}", kind: "${vars.deployer.kind}", namespace: "${vars.deployer.namespace}",
+                    name: "${vars.deployer.name}", repository: "${vars.edit.repository}", base: "${vars.edit.base}",
+                    commit: "${steps.merge.commit}" }
 
       # Deploy.
       - id: refresh
@@ -205,7 +218,7 @@ act:
         run: commit-deployed
         with: { kind: "${vars.deployer.kind}", namespace: "${vars.deployer.namespace}", name: "${vars.deployer.name}",
                 byItself: "${vars.deployer.syncsByItself}", repository: "${vars.edit.repository}",
-                base: "${vars.edit.base}", commit: "${steps.merge.commit}" }
+                base: "${vars.edit.base}", commit: "${steps.merge.commit}", object: "${vars.object}" }
   - id: pods
     title: Make sure that the pods have the fix
     when: vars.workload != ""

@@ -1,109 +1,102 @@
 package dev.tasuki.activities.gitops;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.activities.git.GitRepositories;
 import dev.tasuki.activities.git.RemoteRepository;
 import dev.tasuki.activities.git.RepositoryCopy;
-import dev.tasuki.activities.git.ShortHash;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.control.Controller;
 import dev.tasuki.activities.kubernetes.control.ControllerSearch;
 import dev.tasuki.activities.kubernetes.control.GitSource;
-import dev.tasuki.activities.outbound.OutsideText;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHandler;
-import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.catalogue.gitops.ReadSyncStatus;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
+import java.time.InstantSource;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.Set;
 import org.eclipse.jgit.revwalk.RevCommit;
 
 /** Compares what a controller has fetched and applied with a commit. */
-public record ReadSyncStatusHandler(KubernetesClients clients, GitRepositories repositories)
+public record ReadSyncStatusHandler(
+    KubernetesClients clients, GitRepositories repositories, InstantSource clock)
     implements ReadingHandler<ReadSyncStatus.Input, ReadSyncStatus.Output> {
   @Override
   public ReadSyncStatus.Output read(ReadSyncStatus.Input input, Attempt attempt) {
     RemoteRepository repository = repositories.named(input.repository(), attempt.call().target());
-    GitSource source =
-        new ControllerSearch(clients, attempt.call())
-            .sourcesOf(input.kind(), input.namespace(), input.name()).stream()
-                .filter(
-                    one ->
-                        repository.declared().hasAddress(one.url())
-                            && (one.branch().isEmpty() || one.branch().equals(input.base())))
-                .findFirst()
-                .orElseThrow(
-                    () ->
-                        new RunbookException(
-                            RunbookError.TARGET_NOT_FOUND,
-                            Text.of("gitops.no-source", input.kind(), input.name())));
+    ControllerSearch controllers = new ControllerSearch(clients, attempt.call());
+    List<Controller> chain = chainUpTo(input, controllers);
+    List<GitSource> sources =
+        (chain.isEmpty()
+                ? controllers.sourcesOf(input.kind(), input.namespace(), input.name())
+                : controllers.sourcesOf(chain.getLast()))
+            .stream()
+                .filter(one -> repository.declared().hasAddress(one.url()))
+                .filter(one -> one.branch().isEmpty() || one.branch().equals(input.base()))
+                .toList();
+    if (sources.isEmpty()) {
+      throw new RunbookException(
+          RunbookError.TARGET_NOT_FOUND, Text.of("gitops.no-source", input.kind(), input.name()));
+    }
+    List<Controller> below = chain.reversed().stream().skip(1).toList();
+    if (input.commit().isEmpty()) {
+      return new CommitArrival(sources, below, input.object(), _ -> false)
+          .status("", clock.instant());
+    }
     return repository.work(
         copy -> {
           var _ = copy.head(input.base());
-          boolean seen = contains(copy, source.seen(), input.commit());
-          boolean deployed = contains(copy, deployed(source), input.commit());
-          String hash = ShortHash.of(input.commit());
-          String controller = source.deployer().shown();
-          Text summary =
-              deployed
-                  ? Text.of("gitops.deployed", controller, hash)
-                  : seen
-                      ? Text.of("gitops.not-deployed", controller, hash, says(source.deployer()))
-                      : Text.of("gitops.not-seen", controller, hash, says(source.deployer()));
-          return new ReadSyncStatus.Output(seen, deployed, summary);
+          List<GitSource> following = following(sources, input.base(), copy);
+          Set<String> withCommit = withCommit(following, input.commit(), copy);
+          return new CommitArrival(following, below, input.object(), withCommit::contains)
+              .status(input.commit(), clock.instant());
         });
   }
 
-  /** The commit that the controller has fully deployed; empty if there is none. */
-  private static String deployed(GitSource source) {
-    JsonNode status = source.deployer().object().path("status");
-    if (source.deployer().tool() == Controller.Tool.ARGOCD) {
-      // Argo CD does not sync a commit that the cluster matches already.
-      return status.at("/sync/status").asText().equals("Synced")
-          ? source.seen()
-          : source.syncs().isEmpty() ? "" : source.syncs().getLast().commit();
+  /** From the Application below up to the named parent; empty if the input names no parent. */
+  private static List<Controller> chainUpTo(
+      ReadSyncStatus.Input input, ControllerSearch controllers) {
+    if (input.below().isEmpty()) {
+      return List.of();
     }
-    boolean ready =
-        status
-            .path("conditions")
-            .valueStream()
-            .anyMatch(
-                one ->
-                    one.path("type").asText().equals("Ready")
-                        && one.path("status").asText().equals("True"));
-    if (!ready) {
-      return "";
+    String[] below = input.below().split("/", 2);
+    List<Controller> chain =
+        controllers.ofDeployer(Controller.APPLICATION, below[0], below[1]).chain();
+    for (int i = 0; i < chain.size(); i++) {
+      if (chain.get(i).is(input.kind(), input.namespace(), input.name())) {
+        return chain.subList(0, i + 1);
+      }
     }
-    // The version of a chart need not name a commit; then its source has to do.
-    return source.applied().isEmpty() ? source.seen() : source.applied();
+    return List.of();
   }
 
-  private static boolean contains(RepositoryCopy copy, String later, String earlier)
+  /** Beside a source that names the branch, one that follows HEAD may follow another branch. */
+  private static List<GitSource> following(
+      List<GitSource> sources, String base, RepositoryCopy copy) throws IOException {
+    List<GitSource> named = sources.stream().filter(one -> !one.branch().isEmpty()).toList();
+    return named.isEmpty() || named.size() == sources.size() || copy.defaultBranch().equals(base)
+        ? sources
+        : named;
+  }
+
+  /** Those of the revisions in the controller's status that contain the commit. */
+  private static Set<String> withCommit(List<GitSource> sources, String commit, RepositoryCopy copy)
       throws IOException {
-    Optional<RevCommit> one = copy.commit(later);
-    Optional<RevCommit> other = copy.commit(earlier);
-    return one.isPresent() && other.isPresent() && copy.contains(one.get(), other.get());
-  }
-
-  private static Text says(Controller deployer) {
-    if (!deployer.syncsByItself()) {
-      return Text.of("gitops.not-automated");
+    Set<String> found = new HashSet<>();
+    Optional<RevCommit> wanted = copy.commit(commit);
+    for (GitSource source : sources) {
+      for (String revision :
+          List.of(source.seen(), source.applied(), CommitArrival.deployed(source))) {
+        Optional<RevCommit> known = copy.commit(revision);
+        if (wanted.isPresent() && known.isPresent() && copy.contains(known.get(), wanted.get())) {
+          found.add(revision);
+        }
+      }
     }
-    JsonNode status = deployer.object().path("status");
-    Stream<JsonNode> messages =
-        Stream.concat(
-            status.path("conditions").valueStream(),
-            Stream.of(status.path("operationState"))
-                .filter(state -> !state.path("phase").asText().equals("Succeeded")));
-    return messages
-        .map(one -> one.path("message").asText())
-        .filter(message -> !message.isEmpty())
-        .findFirst()
-        .map(message -> Text.of("gitops.says", OutsideText.line(Masks.over(message), 200)))
-        .orElse(Text.EMPTY);
+    return found;
   }
 }

@@ -35,7 +35,7 @@ public final class GitHandlers {
         new MergePullRequestHandler(repositories),
         new TraceFaultHandler(clusters, repositories, clock),
         new RefreshSourceHandler(clusters),
-        new ReadSyncStatusHandler(clusters, repositories),
+        new ReadSyncStatusHandler(clusters, repositories, clock),
         new ReadPauseStatusHandler(clusters, repositories),
         new EndPauseHandler(clusters),
         new RestoreAutosyncHandler(clusters));

@@ -77,7 +77,8 @@ public final class ControllerSearch {
     return sourcesOf(named(kind, namespace, name));
   }
 
-  private List<GitSource> sourcesOf(Controller deployer) {
+  /** The same of a controller that this search has found. */
+  public List<GitSource> sourcesOf(Controller deployer) {
     return GitSources.of(deployer, at(deployer).reads());
   }
 

@@ -3,6 +3,7 @@ package dev.tasuki.catalogue.argocd;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
+import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.SameAs;
@@ -25,7 +26,8 @@ public final class TerminateOperation {
           .onCluster()
           .risk(Risk.DISRUPTIVE)
           .repeat(Repeat.SAFE)
-          .permissions(Applications.PERMISSIONS)
+          .rbac("argoproj.io", "applications", "get", "list", "patch")
+          .rbac("argoproj.io", "applicationsets", "get")
           .approvalRestsOn(SyncApplication.UID, OPERATION, SyncApplication.CLUSTER)
           .manual("argocd app terminate-op ${input.namespace}/${input.application}")
           .build();
@@ -34,7 +36,14 @@ public final class TerminateOperation {
 
   public record Input(
       @SameAs(SyncApplication.Input.class) String application,
-      @SameAs(SyncApplication.Input.class) String namespace)
+      @SameAs(SyncApplication.Input.class) String namespace,
+      @Describe(
+              value =
+                  "Ends only this sync, as `gitops.status` lists it under `blocking`; empty for whichever is under way.",
+              example = "argocd/shop/2026-11-29T03:00:00Z/9f2c41d0")
+          @Preset("")
+          @Bounds(max = "600")
+          String only)
       implements NamedApplication {}
 
   @TypeName("argocd.TerminateOperation.Output")

@@ -55,6 +55,7 @@ public final class StepTitles {
           Map.entry("run.lost.switch", List.of(0)),
           Map.entry("run.undo-failed", List.of(0)),
           Map.entry("run.unknown", List.of(0)),
+          Map.entry("notification.unknown", List.of(0)),
           Map.entry("undo.may-harm", List.of(0, 1)),
           Map.entry("undo.values-unknown", List.of(0)),
           Map.entry("approval.repeat-in-doubt", List.of(0)),

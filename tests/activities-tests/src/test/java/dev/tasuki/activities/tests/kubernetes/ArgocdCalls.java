@@ -54,7 +54,7 @@ final class ArgocdCalls {
   }
 
   TerminateOperation.Input toTerminate() {
-    return new TerminateOperation.Input(APP, shop.namespace());
+    return new TerminateOperation.Input(APP, shop.namespace(), "");
   }
 
   PacedAttempt attempt() {

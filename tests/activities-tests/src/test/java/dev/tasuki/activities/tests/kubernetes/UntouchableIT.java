@@ -297,7 +297,7 @@ class UntouchableIT {
             (namespace, name) -> new RollBackApplication.Input(name, namespace, 4, false, WITHIN)),
         new Asked<>(
             TerminateOperation.CONTRACT,
-            (namespace, name) -> new TerminateOperation.Input(name, namespace)));
+            (namespace, name) -> new TerminateOperation.Input(name, namespace, "")));
   }
 
   private static PatchObject.Input patch(String namespace, String name) {
