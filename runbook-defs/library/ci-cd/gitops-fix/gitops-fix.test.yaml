@@ -186,7 +186,7 @@ cases:
       app: { status: { sync: { status: Synced } } }
     more-responders:
       - { at: synced/blocked, by: hanako, approve: false, reason: it migrates the database }
-    expect: { outcome: done, ran: [commit, request, merge, refresh, synced/sync], states: { synced/idle: done } }
+    expect: { outcome: done, ran: [commit, request, merge, refresh], states: { synced/idle: done } }
 
   - name: an Application without auto-sync is synced after an approval of its own
     answers:
