@@ -2,7 +2,7 @@ package dev.tasuki.activities.shipped;
 
 import dev.tasuki.activities.git.GitRepositories;
 import dev.tasuki.activities.gitops.render.NotRendered;
-import dev.tasuki.activities.gitops.render.program.DeclaredCharts;
+import dev.tasuki.activities.gitops.render.program.ChartServerCheck;
 import dev.tasuki.activities.knowledge.DescribeServiceHandler;
 import dev.tasuki.activities.outbound.SystemClient;
 import dev.tasuki.activities.outbound.SystemFailure;
@@ -72,7 +72,7 @@ public record SystemCheckup(NamedSystem system, MonitoringApis apis, Locale lang
       case JIRA_CLOUD, JIRA_DATA_CENTER ->
           eachProject(key -> new Trackers(apis.systems()).defaultTypeInJira(system, key));
       case GITEA -> eachRepository();
-      case HELM -> DeclaredCharts.check(client) ? List.of(system.name()) : List.of();
+      case HELM -> ChartServerCheck.reads(client) ? List.of(system.name()) : List.of();
       case GITHUB ->
           eachProject(
               name -> new GithubRepository(client, name).request("GET", "").read().id("/id"));

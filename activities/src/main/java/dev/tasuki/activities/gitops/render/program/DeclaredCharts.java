@@ -4,7 +4,6 @@ import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import dev.tasuki.activities.gitops.render.NotRendered;
 import dev.tasuki.activities.gitops.render.program.ChartIndex.Release;
-import dev.tasuki.activities.outbound.SystemClient;
 import dev.tasuki.activities.outbound.SystemFailure;
 import dev.tasuki.activities.outbound.Systems;
 import dev.tasuki.configuration.systems.NamedSystem;
@@ -74,29 +73,6 @@ public final class DeclaredCharts implements ChartArchives {
     }
   }
 
-  /**
-   * Reads a system's index, for {@code doctor}.
-   *
-   * @return false if it has none, as a registry or a folder of several repositories has not
-   */
-  public static boolean check(SystemClient client) throws NotRendered {
-    ChartServer server = new ChartServer(client);
-    try {
-      if (client.system().has("registry")) {
-        // A registry lists nothing without the name of a chart.
-        HttpUrl api = server.home().newBuilder().encodedPath("/v2/").build();
-        return server.get(api, "application/json", Optional.empty(), 1).status() != 401;
-      }
-      var _ = ChartIndex.fetch(server, server.home());
-      return true;
-    } catch (SystemFailure e) {
-      if (e.is(RunbookError.TARGET_NOT_FOUND)) {
-        return false;
-      }
-      throw e;
-    }
-  }
-
   private ByteString fromRepository(ChartServer server, ChartAddress chart, String range)
       throws NotRendered {
     Map<String, List<Release>> index = indexes.get(chart.repository());
@@ -136,17 +112,24 @@ public final class DeclaredCharts implements ChartArchives {
       tags.put(chart, registry.versions());
     }
     String reference = exact ? range : choose(chart, range, tags.getOrDefault(chart, List.of()));
-    return cached(new Key(server, chart, reference), () -> registry.archive(reference));
+    try {
+      return cached(new Key(server, chart, reference), () -> registry.archive(reference));
+    } catch (SystemFailure e) {
+      if (e.is(RunbookError.TARGET_NOT_FOUND)) {
+        throw noVersion(chart, range);
+      }
+      throw e;
+    }
   }
 
   private static String choose(ChartAddress chart, String range, List<String> versions)
       throws NotRendered {
-    Optional<String> chosen = ChartVersions.highest(range, versions);
-    if (chosen.isEmpty()) {
-      String shown = range.isEmpty() ? "*" : ChartAddress.shown(range);
-      throw new NotRendered(Text.of("charts.no-version", chart.name(), chart.shown(), shown));
-    }
-    return chosen.get();
+    return ChartVersions.highest(range, versions).orElseThrow(() -> noVersion(chart, range));
+  }
+
+  private static NotRendered noVersion(ChartAddress chart, String range) {
+    String shown = range.isEmpty() ? "*" : ChartAddress.shown(range);
+    return new NotRendered(Text.of("charts.no-version", chart.name(), chart.shown(), shown));
   }
 
   private interface Download {

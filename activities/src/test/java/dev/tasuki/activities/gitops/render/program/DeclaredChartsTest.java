@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpExchange;
 import dev.tasuki.activities.dispatch.HandlersOfYaml;
 import dev.tasuki.activities.dispatch.LoopbackServer;
 import dev.tasuki.activities.gitops.render.NotRendered;
+import dev.tasuki.activities.outbound.Systems;
 import dev.tasuki.configuration.systems.NamedSystem;
 import dev.tasuki.configuration.systems.SystemKind;
 import dev.tasuki.record.Target;
@@ -113,6 +114,8 @@ final class DeclaredChartsTest {
     assertThat(charts.fetch("oci://" + registry(), "shop", "1.x")).hasSize(7);
     assertThat(asked).contains("charts.test /token " + LOGIN, "cdn.test /blob null");
     assertThat(charts.fetch(registry(), "shop", manifest)).hasSize(7);
+    assertThatThrownBy(() -> charts.fetch(registry(), "shop", "7.0.0"))
+        .hasMessageContaining("no version of the chart shop");
 
     index("oci://" + registry() + "/shop:1.2.0_5", "");
     assertThat(charts.fetch(home + "/team", "shop", "")).hasSize(7);
@@ -140,6 +143,17 @@ final class DeclaredChartsTest {
 
     assertThat(ChartAddress.of("registry-1.docker.io", "a/shop").in(hub)).isPresent();
     assertThat(ChartAddress.of("oci://docker.io/ab", "shop").in(hub)).isEmpty();
+  }
+
+  @Test
+  void doctorDoesNotTakeARegistryWithoutTlsForABrokenRepository() throws NotRendered {
+    served.put("/team/index.yaml", "<html>Please log in</html>");
+    Systems systems = installation("").systems();
+
+    assertThat(
+            ChartServerCheck.reads(
+                systems.client(systems.configured().of(SystemKind.HELM).getFirst())))
+        .isFalse();
   }
 
   private String registry() {
@@ -207,6 +221,7 @@ final class DeclaredChartsTest {
         || (path.equals("/token") && !LOGIN.equals(login))) {
       String challenge = "Bearer realm=\"" + realm + "/token\",service=\"charts.test\"";
       exchange.getResponseHeaders().set("WWW-Authenticate", challenge);
+      exchange.getResponseHeaders().set("Docker-Distribution-Api-Version", "registry/2.0");
       status = 401;
     } else if (body.startsWith("-> ")) {
       exchange.getResponseHeaders().set("Location", body.substring(3));
