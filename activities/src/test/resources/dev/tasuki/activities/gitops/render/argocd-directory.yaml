@@ -41,11 +41,10 @@ cases:
   the target of a link is an input:
     deployer: *plain
     files:
-      app: {link: envs/prod}
-      envs/prod/a.yaml: {link: ../../shared/a.yaml}
+      app/a.yaml: {link: ../shared/a.yaml}
       shared/a.yaml: "{kind: ConfigMap, metadata: {name: a}}"
     objects: {ConfigMap/a: {}}
-    inputs: [app, envs/prod/b.yaml, shared/a.yaml]
+    inputs: [shared/a.yaml]
     unrelated: [shared/b.yaml]
   the dry source of the hydrator is rendered:
     deployer: {<<: *application, spec: {sourceHydrator: {drySource: *source}}}

@@ -34,8 +34,10 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 public final class KubernetesYaml {
   private static final int DEEPEST = 200;
 
-  /** Each use of an anchor counts with all its values. */
   private static final int MOST_VALUES = 2_000_000;
+
+  /** A long text counts as several values. */
+  private static final int CHARACTERS_OF_A_VALUE = 32;
 
   private static final int MOST_TABS = 100;
   private static final Pattern UNPRINTABLE = Pattern.compile("[\\x7f-\\x9f\\u2028\\u2029\\ufeff]");
@@ -43,13 +45,19 @@ public final class KubernetesYaml {
 
   private final Iterator<Event> events;
   private final Map<String, Anchored> anchors = new HashMap<>();
-  private int values;
 
-  private record Anchored(JsonNode value, int size) {}
+  /** Each use of an anchor counts with all its values, so a small text cannot grow large. */
+  private final long mostValues;
+
+  private int values;
+  private int deepest;
+
+  private record Anchored(JsonNode value, int size, int height) {}
 
   private KubernetesYaml(String text) {
     var settings = YamlSettings.forLength(text.length()).setCodePointLimit(Integer.MAX_VALUE);
     events = new Parse(settings.build()).parseString(text).iterator();
+    mostValues = Math.min(MOST_VALUES, 1000 + 2L * text.length());
   }
 
   /** The text of a file in UTF-8, or in the encoding that its byte order mark names. */
@@ -77,13 +85,16 @@ public final class KubernetesYaml {
         return new KubernetesYaml(readable).documents();
       } catch (MarkedYamlEngineException e) {
         Optional<Mark> mark = e.getProblemMark();
-        int at = readable.offsetByCodePoints(0, mark.map(Mark::getIndex).orElse(0));
+        int index = mark.map(Mark::getIndex).orElse(0);
+        int at =
+            readable.offsetByCodePoints(
+                0, Math.min(index, readable.codePointCount(0, readable.length())));
         if (tabs == MOST_TABS || !separatesWithTab(readable, at)) {
           String line = String.valueOf(mark.map(Mark::getLine).orElse(0) + 1);
           return asJson(text).orElseThrow(() -> WhyNot.of("render.bad-line", name, line));
         }
         readable = readable.substring(0, at) + " " + readable.substring(at + 1);
-      } catch (YamlEngineException e) {
+      } catch (YamlEngineException | IllegalArgumentException e) {
         return asJson(text).orElseThrow(() -> WhyNot.of("render.bad-yaml", name));
       }
     }
@@ -125,28 +136,41 @@ public final class KubernetesYaml {
   }
 
   private JsonNode value(Event event, int depth) {
-    int before = values++;
-    if (depth > DEEPEST || values > MOST_VALUES) {
-      throw new YamlEngineException("too large");
-    }
     if (event instanceof AliasEvent alias) {
       Anchored anchored = anchors.get(alias.getAlias().getValue());
-      if (anchored == null || anchored.size() > MOST_VALUES - values) {
-        throw new YamlEngineException("unknown or too large an anchor");
+      if (anchored == null) {
+        throw new YamlEngineException("unknown anchor");
       }
-      values += anchored.size();
+      count(anchored.size(), depth + anchored.height());
       return anchored.value().deepCopy();
     }
+    int valuesBefore = values;
+    int deepestBefore = deepest;
+    deepest = depth;
+    count(
+        1
+            + (event instanceof ScalarEvent text
+                ? text.getValue().length() / CHARACTERS_OF_A_VALUE
+                : 0),
+        depth);
     JsonNode value =
         switch (event) {
           case ScalarEvent scalar -> YamlScalars.of(scalar);
           case MappingStartEvent _ -> mapping(depth + 1);
           default -> sequence(depth + 1);
         };
-    ((NodeEvent) event)
-        .getAnchor()
-        .ifPresent(anchor -> anchors.put(anchor.getValue(), new Anchored(value, values - before)));
+    Anchored anchored = new Anchored(value, values - valuesBefore, deepest - depth);
+    ((NodeEvent) event).getAnchor().ifPresent(anchor -> anchors.put(anchor.getValue(), anchored));
+    deepest = Math.max(deepest, deepestBefore);
     return value;
+  }
+
+  private void count(int more, int depth) {
+    values += more;
+    deepest = Math.max(deepest, depth);
+    if (values > mostValues || depth > DEEPEST) {
+      throw new YamlEngineException("too large");
+    }
   }
 
   private JsonNode sequence(int depth) {

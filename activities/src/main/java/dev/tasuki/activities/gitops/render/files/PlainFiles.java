@@ -12,7 +12,7 @@ import java.util.List;
 
 /** Files of manifests that are read without a program. */
 public final class PlainFiles {
-  private static final int MOST_CHARACTERS = 32 << 20;
+  private static final int MOST_CHARACTERS = 16 << 20;
 
   private final List<Entry> files = new ArrayList<>();
   private final String reader;
@@ -49,7 +49,7 @@ public final class PlainFiles {
     for (Entry file : files) {
       String text = KubernetesYaml.decoded(file.source().content(file.path()));
       characters += text.length();
-      if (characters > MOST_CHARACTERS) {
+      if (characters > MOST_CHARACTERS || files.size() > StagedFiles.MOST_FILES) {
         throw WhyNot.of("render.too-large", TreePaths.parent(file.path()));
       }
       documents.addAll(reading.documents(text, file.path()));

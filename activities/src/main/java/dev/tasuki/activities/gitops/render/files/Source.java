@@ -12,6 +12,7 @@ import java.util.Deque;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /** One state of a repository. Whatever is asked of it is noted as an input of the rendering. */
@@ -22,6 +23,9 @@ public final class Source {
   private final SourceTree tree;
   private final Consumer<String> inputs;
   private final Filter filter;
+
+  /** Each look-up in Git reads all folders from the root down. */
+  private final Map<String, Kind> kinds = new ConcurrentHashMap<>();
 
   /** Which files a controller leaves out of its copy of a repository. */
   @FunctionalInterface
@@ -86,6 +90,7 @@ public final class Source {
     inputs.accept(real);
     SortedMap<String, Kind> files = new TreeMap<>();
     for (Map.Entry<String, Kind> file : tree.files(real).entrySet()) {
+      kinds.put(file.getKey(), file.getValue());
       if (!filter.hides(file.getKey(), file.getValue())) {
         files.put(file.getKey(), file.getValue());
       }
@@ -117,7 +122,7 @@ public final class Source {
   }
 
   private Kind seen(String real) throws NotRendered {
-    Kind kind = tree.kind(real);
+    Kind kind = kinds.computeIfAbsent(real, tree::kind);
     return filter.hides(real, kind) ? Kind.MISSING : kind;
   }
 }

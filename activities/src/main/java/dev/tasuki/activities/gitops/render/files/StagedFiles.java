@@ -12,6 +12,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -19,7 +21,7 @@ import java.util.TreeMap;
 
 /** The files that a program is given. Nothing is read or written until it runs. */
 public final class StagedFiles {
-  private static final int MOST_FILES = 20_000;
+  static final int MOST_FILES = 20_000;
   private static final long MOST_BYTES = 128 << 20;
 
   private final SortedMap<String, Content> files = new TreeMap<>();
@@ -47,16 +49,19 @@ public final class StagedFiles {
    * @param root the folder of the checkout that stands for the root of that repository
    */
   public void add(String root, Source source, String path) throws NotRendered {
-    String real = reach(root, source, path);
-    if (fingerprints.putIfAbsent(root + "/" + real, source.fingerprint(real)) != null) {
-      return;
-    }
-    for (Map.Entry<String, Kind> file : source.files(real).entrySet()) {
-      String name = file.getKey();
-      if (file.getValue() == Kind.FILE) {
-        put(root + "/" + name, () -> source.content(name));
-      } else {
-        add(root, source, name);
+    Deque<String> ahead = new ArrayDeque<>(List.of(path));
+    while (!ahead.isEmpty()) {
+      String real = reach(root, source, ahead.removeFirst());
+      if (fingerprints.putIfAbsent(root + "/" + real, source.fingerprint(real)) != null) {
+        continue;
+      }
+      for (Map.Entry<String, Kind> file : source.files(real).entrySet()) {
+        String name = file.getKey();
+        if (file.getValue() == Kind.FILE) {
+          put(root + "/" + name, () -> source.content(name));
+        } else {
+          ahead.add(name);
+        }
       }
     }
   }

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.events.ScalarEvent;
 
 /** What Go's YAML parser, which Kubernetes uses, takes a scalar for. */
-public final class YamlScalars {
+final class YamlScalars {
   private static final Pattern TRUE = Pattern.compile("y|Y|yes|Yes|YES|true|True|TRUE|on|On|ON");
   private static final Pattern FALSE =
       Pattern.compile("n|N|no|No|NO|false|False|FALSE|off|Off|OFF");
@@ -39,7 +39,7 @@ public final class YamlScalars {
   }
 
   /** The value of a scalar without quotes. */
-  public static JsonNode plain(String text) {
+  private static JsonNode plain(String text) {
     if (text.length() > LONGEST_NUMBER) {
       return TextNode.valueOf(text);
     }

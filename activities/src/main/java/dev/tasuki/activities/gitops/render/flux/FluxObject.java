@@ -8,9 +8,13 @@ import dev.tasuki.activities.gitops.render.NotRendered;
 import dev.tasuki.activities.gitops.render.files.ObjectTrees;
 import dev.tasuki.activities.gitops.render.files.WhyNot;
 import java.util.List;
+import java.util.Set;
 
 /** An object of Flux, and the cluster in which the objects that it refers to are found. */
 record FluxObject(JsonNode object, ClusterFacts cluster) {
+  private static final Set<String> READ =
+      Set.of("GitRepository", "HelmRepository", "OCIRepository", "HelmChart", "ConfigMap");
+
   JsonNode spec() {
     return object.path("spec");
   }
@@ -31,6 +35,9 @@ record FluxObject(JsonNode object, ClusterFacts cluster) {
     String kind = reference.path("kind").asText();
     String namespace = ObjectTrees.text(reference.path("namespace"), namespace());
     String name = reference.path("name").asText();
+    if (!READ.contains(kind)) {
+      throw WhyNot.of("render.not-git", kind, name);
+    }
     JsonNode found = cluster.get(kind, namespace, name);
     if (found.isMissingNode()) {
       throw WhyNot.of("render.unread", kind, namespace + "/" + name);

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -33,7 +34,6 @@ final class NamedPaths {
           "patchesstrategicmerge",
           "path",
           "paths",
-          "files",
           "env",
           "envs",
           "targetfilepath");
@@ -59,20 +59,23 @@ final class NamedPaths {
         String path = ObjectTrees.text(item);
         if (item.isObject() && NESTING.contains(key)) {
           named.addAll(in(item));
-        } else if (path.isEmpty()) {
-          continue;
-        } else if (RESOURCES.contains(key)) {
-          named.add(new Named(Use.RESOURCE, path));
-        } else if (PLUGINS.contains(key)) {
-          named.add(new Named(Use.PLUGIN, path));
-        } else if (key.equals("files")) {
-          named.add(new Named(Use.FILE, path.substring(path.indexOf('=') + 1)));
-        } else if ((FILES.contains(key) || key.equals("patches")) && !isInline(path)) {
-          named.add(new Named(Use.FILE, path));
+        } else if (!path.isEmpty()) {
+          named(key, path).ifPresent(named::add);
         }
       }
     }
     return named;
+  }
+
+  private static Optional<Named> named(String key, String entry) {
+    if (RESOURCES.contains(key) || PLUGINS.contains(key)) {
+      return Optional.of(new Named(RESOURCES.contains(key) ? Use.RESOURCE : Use.PLUGIN, entry));
+    }
+    if (key.equals("files")) {
+      return Optional.of(new Named(Use.FILE, entry.substring(entry.indexOf('=') + 1)));
+    }
+    boolean isFile = (FILES.contains(key) || key.equals("patches")) && !isInline(entry);
+    return isFile ? Optional.of(new Named(Use.FILE, entry)) : Optional.empty();
   }
 
   /** Whether YAML stands where a path could. */
