@@ -12,6 +12,7 @@ import dev.tasuki.activities.gitops.render.flux.KustomizationRendering;
 import dev.tasuki.activities.gitops.render.flux.ReleaseRendering;
 import dev.tasuki.activities.gitops.render.program.ChartArchives;
 import dev.tasuki.activities.gitops.render.program.RenderPrograms;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 
 /** Works out how a controller renders its objects. It is thread-safe, and a worker has one. */
@@ -41,7 +42,7 @@ public final class Renderer {
           case "ApplicationSet" -> ApplicationSetRendering.of(deployer, sources, cluster);
           case "Kustomization" -> KustomizationRendering.of(deployer, sources, cluster);
           case "HelmRelease" -> ReleaseRendering.of(deployer, sources, cluster);
-          default -> throw WhyNot.of("render.unknown-kind", kind);
+          default -> throw WhyNot.of(Text.of("render.unknown-kind", kind));
         };
     List<Input> inputs = sources.inputs();
     return new Recipe() {

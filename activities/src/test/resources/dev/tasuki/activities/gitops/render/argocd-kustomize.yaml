@@ -143,3 +143,7 @@ cases:
       ConfigMap/prod-store: {/data: {a: file, b: inline, c: more}}
       ConfigMap/prod-own: {/data: {a: "yes", b: inline}}
     inputs: [prod/more.yaml, charts/own/values.yaml]
+  the login in a refused address is masked:
+    deployer: *plain
+    files: {prod/kustomization.yaml: "resources: ['https://ci:s3cr3t-word@git.example.com/shop/releases/install.yaml']"}
+    refused: "***@git.example.com"

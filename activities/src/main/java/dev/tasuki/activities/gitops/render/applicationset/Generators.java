@@ -7,6 +7,7 @@ import dev.tasuki.activities.gitops.render.applicationset.SetTemplates.Filling;
 import dev.tasuki.activities.gitops.render.files.KubernetesYaml;
 import dev.tasuki.activities.gitops.render.files.ObjectTrees;
 import dev.tasuki.activities.gitops.render.files.WhyNot;
+import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,7 +27,7 @@ record Generators(GitGenerator git, SetTemplates templates) {
         case "list" -> {}
         case "git" -> git.prepare(generator.path(type));
         case "matrix", "merge" -> prepare(generator.path(type).path("generators"), git, set);
-        default -> throw WhyNot.of("render.generator", set, type);
+        default -> throw WhyNot.of(Text.of("render.generator", set, type));
       }
     }
   }
@@ -49,7 +50,7 @@ record Generators(GitGenerator git, SetTemplates templates) {
           case "git" -> withValues(git.parameters(settings), settings.path("values"));
           case "matrix" -> matrix(settings.path("generators"));
           case "merge" -> merge(settings);
-          default -> throw WhyNot.of("render.bad-setting", type);
+          default -> throw WhyNot.of(Text.of("render.bad-setting", type));
         };
     return bounded(all).stream()
         .filter(one -> Parameters.match(one, generator.path("selector")))
@@ -111,7 +112,7 @@ record Generators(GitGenerator git, SetTemplates templates) {
 
   private static List<ObjectNode> bounded(List<ObjectNode> parameters) throws NotRendered {
     if (parameters.size() > MOST) {
-      throw WhyNot.of("render.too-large", "ApplicationSet");
+      throw WhyNot.of(Text.of("render.too-large", "ApplicationSet"));
     }
     return parameters;
   }

@@ -11,6 +11,7 @@ import dev.tasuki.activities.gitops.render.files.Source;
 import dev.tasuki.activities.gitops.render.files.TreePaths;
 import dev.tasuki.activities.gitops.render.files.UsedSources;
 import dev.tasuki.activities.gitops.render.files.WhyNot;
+import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -55,7 +56,7 @@ final class GitGenerator {
   List<ObjectNode> parameters(JsonNode settings) throws NotRendered {
     Source source = repositories.get(placeOf(settings));
     if (source == null) {
-      throw WhyNot.of("render.bad-setting", String.join(" ", placeOf(settings)));
+      throw WhyNot.of(Text.of("render.bad-setting", String.join(" ", placeOf(settings))));
     }
     boolean folders = listsFolders(settings);
     Set<String> included = new TreeSet<>();

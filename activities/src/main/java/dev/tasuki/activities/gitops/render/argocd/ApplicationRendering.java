@@ -13,6 +13,7 @@ import dev.tasuki.activities.gitops.render.files.UsedSources;
 import dev.tasuki.activities.gitops.render.files.WhyNot;
 import dev.tasuki.activities.gitops.render.helm.RemoteChart;
 import dev.tasuki.activities.gitops.render.kustomize.KustomizeBuild;
+import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,7 +38,7 @@ public final class ApplicationRendering {
       String chart = ObjectTrees.text(source.path("chart"));
       String revision = ObjectTrees.text(source.path("targetRevision"));
       if (url.isEmpty()) {
-        throw WhyNot.of("render.no-source", application.name());
+        throw WhyNot.of(Text.of("render.no-source", application.name()));
       } else if (source.hasNonNull("plugin")) {
         throw plugin(source);
       } else if (url.startsWith("oci://")) {
@@ -75,7 +76,7 @@ public final class ApplicationRendering {
     Source files = application.repositoryOf(declared);
     String folder = files.real(TreePaths.join("", ObjectTrees.text(declared.path("path"))));
     if (files.kind(folder) != Kind.FOLDER) {
-      throw WhyNot.of("render.missing", folder);
+      throw WhyNot.of(Text.of("render.missing", folder));
     }
     JsonNode source = overridden(application, declared, files, folder);
     return switch (toolOf(application, source, files, folder)) {
@@ -118,7 +119,7 @@ public final class ApplicationRendering {
       throws NotRendered {
     List<String> named = TOOLS.stream().filter(source::hasNonNull).toList();
     if (named.size() > 1) {
-      throw WhyNot.of("render.several-tools", String.join(", ", named));
+      throw WhyNot.of(Text.of("render.several-tools", String.join(", ", named)));
     }
     Predicate<String> enabled = tool -> !application.setting(tool + ".enable").equals("false");
     if (!named.isEmpty()) {
@@ -132,6 +133,7 @@ public final class ApplicationRendering {
   }
 
   private static NotRendered plugin(JsonNode source) {
-    return WhyNot.of("render.plugin", ObjectTrees.text(source.at("/plugin/name"), "plugin"));
+    return WhyNot.of(
+        Text.of("render.plugin", ObjectTrees.text(source.at("/plugin/name"), "plugin")));
   }
 }

@@ -11,6 +11,7 @@ import dev.tasuki.activities.gitops.render.files.Rendering;
 import dev.tasuki.activities.gitops.render.files.Source;
 import dev.tasuki.activities.gitops.render.files.TreePaths;
 import dev.tasuki.activities.gitops.render.files.WhyNot;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -32,7 +33,7 @@ final class DirectorySource {
       String path = file.getKey();
       String relative = TreePaths.below(folder, path);
       if (recurse && file.getValue() == Kind.SUBMODULE) {
-        throw WhyNot.of("render.submodule", path);
+        throw WhyNot.of(Text.of("render.submodule", path));
       }
       if ((recurse || !relative.contains("/"))
           && MANIFEST.matcher(relative).matches()
@@ -40,7 +41,7 @@ final class DirectorySource {
           && !exclude.matches(relative)
           && (file.getValue() == Kind.FILE || source.kind(path) == Kind.FILE)) {
         if (path.endsWith(".jsonnet")) {
-          throw WhyNot.of("render.jsonnet", path);
+          throw WhyNot.of(Text.of("render.jsonnet", path));
         }
         files.add(source, file.getValue() == Kind.FILE ? path : source.real(path));
       }

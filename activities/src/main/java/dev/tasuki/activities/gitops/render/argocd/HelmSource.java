@@ -16,6 +16,7 @@ import dev.tasuki.activities.gitops.render.helm.HelmTemplate;
 import dev.tasuki.activities.gitops.render.helm.HelmTemplate.Content;
 import dev.tasuki.activities.gitops.render.helm.LocalChart;
 import dev.tasuki.activities.gitops.render.helm.RemoteChart;
+import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -108,7 +109,7 @@ final class HelmSource {
     }
     String path = application.expanded(named, source);
     if (path.contains("://")) {
-      throw WhyNot.of("render.remote-file", path);
+      throw WhyNot.of(Text.of("render.remote-file", path));
     }
     return own.at(path, optional);
   }
@@ -129,7 +130,7 @@ final class HelmSource {
       }
     }
     if (found.isEmpty() && !optional) {
-      throw WhyNot.of("render.missing", path);
+      throw WhyNot.of(Text.of("render.missing", path));
     }
     return found;
   }

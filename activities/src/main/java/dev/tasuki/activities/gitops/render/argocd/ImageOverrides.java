@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.activities.gitops.render.NotRendered;
 import dev.tasuki.activities.gitops.render.files.ObjectTrees;
 import dev.tasuki.activities.gitops.render.files.WhyNot;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
@@ -33,7 +34,7 @@ final class ImageOverrides {
     for (String override : overrides) {
       Matcher parts = IMAGE.matcher(override);
       if (!parts.matches()) {
-        throw WhyNot.of("render.bad-setting", override);
+        throw WhyNot.of(Text.of("render.bad-setting", override));
       }
       String name = Objects.toString(parts.group(1), parts.group(2));
       JsonNode old = before.getOrDefault(name, MissingNode.getInstance());

@@ -11,6 +11,7 @@ import dev.tasuki.activities.gitops.render.files.WhyNot;
 import dev.tasuki.activities.gitops.render.helm.Capabilities;
 import dev.tasuki.activities.gitops.render.kustomize.BuildOptions;
 import dev.tasuki.activities.gitops.render.kustomize.KustomizeBuild;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,7 +36,8 @@ final class KustomizeSource {
       throws NotRendered {
     ObjectNode kustomization =
         KustomizeBuild.kustomizationIn(files, folder)
-            .orElseThrow(() -> WhyNot.of("render.missing", folder + "/kustomization.yaml"));
+            .orElseThrow(
+                () -> WhyNot.of(Text.of("render.missing", folder + "/kustomization.yaml")));
     KustomizeSource edits = new KustomizeSource(application, source, kustomization);
     edits.setFields();
     edits.addLabelsAndAnnotations();

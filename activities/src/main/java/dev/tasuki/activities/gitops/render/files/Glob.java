@@ -3,6 +3,7 @@ package dev.tasuki.activities.gitops.render.files;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import dev.tasuki.activities.gitops.render.NotRendered;
+import dev.tasuki.values.message.Text;
 import java.util.stream.Collectors;
 
 /** A pattern of paths with {@code *}, {@code ?}, character classes and alternatives in braces. */
@@ -41,7 +42,7 @@ public final class Glob {
     try {
       pattern = Pattern.compile(regex.toString(), Pattern.DOTALL);
     } catch (PatternSyntaxException e) {
-      throw WhyNot.of("render.bad-setting", glob);
+      throw WhyNot.of(Text.of("render.bad-setting", glob));
     }
   }
 

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.activities.gitops.render.NotRendered;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.yaml.YamlSettings;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -91,11 +92,11 @@ public final class KubernetesYaml {
                 0, Math.min(index, readable.codePointCount(0, readable.length())));
         if (tabs == MOST_TABS || !separatesWithTab(readable, at)) {
           String line = String.valueOf(mark.map(Mark::getLine).orElse(0) + 1);
-          return asJson(text).orElseThrow(() -> WhyNot.of("render.bad-line", name, line));
+          return asJson(text).orElseThrow(() -> WhyNot.of(Text.of("render.bad-line", name, line)));
         }
         readable = readable.substring(0, at) + " " + readable.substring(at + 1);
       } catch (YamlEngineException | IllegalArgumentException e) {
-        return asJson(text).orElseThrow(() -> WhyNot.of("render.bad-yaml", name));
+        return asJson(text).orElseThrow(() -> WhyNot.of(Text.of("render.bad-yaml", name)));
       }
     }
   }

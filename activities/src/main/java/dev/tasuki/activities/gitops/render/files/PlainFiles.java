@@ -7,6 +7,7 @@ import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import dev.tasuki.activities.gitops.render.NotRendered;
 import dev.tasuki.activities.gitops.render.files.RenderCache.Rendered;
+import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -50,7 +51,7 @@ public final class PlainFiles {
       String text = KubernetesYaml.decoded(file.source().content(file.path()));
       characters += text.length();
       if (characters > MOST_CHARACTERS || files.size() > StagedFiles.MOST_FILES) {
-        throw WhyNot.of("render.too-large", TreePaths.parent(file.path()));
+        throw WhyNot.of(Text.of("render.too-large", TreePaths.parent(file.path())));
       }
       documents.addAll(reading.documents(text, file.path()));
     }

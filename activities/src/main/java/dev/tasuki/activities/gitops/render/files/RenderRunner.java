@@ -55,7 +55,7 @@ public final class RenderRunner {
   private Result inNewFolder(RenderProgram program, List<String> arguments, StagedFiles checkout)
       throws NotRendered {
     if (arguments.stream().anyMatch(argument -> argument.contains("\0"))) {
-      throw WhyNot.of("render.bad-setting", "NUL");
+      throw WhyNot.of(Text.of("render.bad-setting", "NUL"));
     }
     try {
       Path folder = Files.createTempDirectory("tasuki-render-").toRealPath();

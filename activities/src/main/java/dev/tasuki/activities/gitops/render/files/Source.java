@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.tasuki.activities.git.SourceTree;
 import dev.tasuki.activities.git.SourceTree.Kind;
 import dev.tasuki.activities.gitops.render.NotRendered;
+import dev.tasuki.values.message.Text;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
@@ -54,7 +55,7 @@ public final class Source {
       String next = TreePaths.join(reached, ahead.removeFirst());
       Kind kind = seen(next);
       if (kind == Kind.SUBMODULE) {
-        throw WhyNot.of("render.submodule", next);
+        throw WhyNot.of(Text.of("render.submodule", next));
       }
       if (kind != Kind.LINK) {
         reached = next;
@@ -63,7 +64,7 @@ public final class Source {
       inputs.accept(next);
       String target = new String(content(next), UTF_8);
       if (++links > MOST_LINKS || target.startsWith("/")) {
-        throw WhyNot.of("render.outside", next);
+        throw WhyNot.of(Text.of("render.outside", next));
       }
       TreePaths.segments(target).reversed().forEach(ahead::addFirst);
     }
@@ -100,7 +101,7 @@ public final class Source {
 
   public byte[] bytes(String path) throws NotRendered {
     if (kind(path) != Kind.FILE) {
-      throw WhyNot.of("render.missing", path);
+      throw WhyNot.of(Text.of("render.missing", path));
     }
     return content(real(path));
   }
@@ -118,7 +119,8 @@ public final class Source {
 
   /** Notes no input, so any thread may call it. */
   byte[] content(String real) throws NotRendered {
-    return tree.bytes(real, LARGEST_FILE).orElseThrow(() -> WhyNot.of("render.too-large", real));
+    return tree.bytes(real, LARGEST_FILE)
+        .orElseThrow(() -> WhyNot.of(Text.of("render.too-large", real)));
   }
 
   private Kind seen(String real) throws NotRendered {

@@ -145,7 +145,7 @@ public final class StagedFiles {
       throw tooMuch();
     }
     if (!(TreePaths.join("", path) + "/").equals(path.endsWith("/") ? path : path + "/")) {
-      throw WhyNot.of("render.outside", path);
+      throw WhyNot.of(Text.of("render.outside", path));
     }
     return path;
   }

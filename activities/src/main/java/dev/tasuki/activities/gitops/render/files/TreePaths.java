@@ -2,6 +2,7 @@ package dev.tasuki.activities.gitops.render.files;
 
 import com.google.common.base.Splitter;
 import dev.tasuki.activities.gitops.render.NotRendered;
+import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -16,7 +17,7 @@ public final class TreePaths {
       if (segment.equals("..") && !reached.isEmpty()) {
         reached.removeLast();
       } else if (segment.equals("..") || segment.equalsIgnoreCase(".git")) {
-        throw WhyNot.of("render.outside", path);
+        throw WhyNot.of(Text.of("render.outside", path));
       } else if (!segment.equals(".")) {
         reached.add(segment);
       }

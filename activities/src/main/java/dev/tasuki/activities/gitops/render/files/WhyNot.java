@@ -3,7 +3,6 @@ package dev.tasuki.activities.gitops.render.files;
 import dev.tasuki.activities.gitops.render.NotRendered;
 import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.values.message.Text;
-import java.util.Arrays;
 
 /** Says why something is not rendered, in a sentence that quotes outside text. */
 public final class WhyNot {
@@ -12,11 +11,9 @@ public final class WhyNot {
   private WhyNot() {}
 
   /** The quoted texts are masked and cut short. */
-  public static NotRendered of(String key, String... quoted) {
-    Object[] shown =
-        Arrays.stream(quoted)
-            .map(text -> Text.literal(Masks.over(text)).oneLine().cut(LONGEST))
-            .toArray();
-    return new NotRendered(Text.of(key, shown));
+  public static NotRendered of(Text sentence) {
+    return new NotRendered(
+        sentence.edited(
+            (_, _, quoted) -> Text.literal(Masks.over(quoted.english())).oneLine().cut(LONGEST)));
   }
 }

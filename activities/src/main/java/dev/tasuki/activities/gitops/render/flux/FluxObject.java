@@ -7,6 +7,7 @@ import dev.tasuki.activities.gitops.render.ClusterFacts;
 import dev.tasuki.activities.gitops.render.NotRendered;
 import dev.tasuki.activities.gitops.render.files.ObjectTrees;
 import dev.tasuki.activities.gitops.render.files.WhyNot;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Set;
 
@@ -36,11 +37,11 @@ record FluxObject(JsonNode object, ClusterFacts cluster) {
     String namespace = ObjectTrees.text(reference.path("namespace"), namespace());
     String name = reference.path("name").asText();
     if (!READ.contains(kind)) {
-      throw WhyNot.of("render.not-git", kind, name);
+      throw WhyNot.of(Text.of("render.not-git", kind, name));
     }
     JsonNode found = cluster.get(kind, namespace, name);
     if (found.isMissingNode()) {
-      throw WhyNot.of("render.unread", kind, namespace + "/" + name);
+      throw WhyNot.of(Text.of("render.unread", kind, namespace + "/" + name));
     }
     ObjectNode placed = ObjectTrees.copyOf(found);
     ObjectTrees.mappingIn(placed, "metadata").put("namespace", namespace);

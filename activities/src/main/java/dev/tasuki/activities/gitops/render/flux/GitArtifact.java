@@ -10,6 +10,7 @@ import dev.tasuki.activities.gitops.render.files.Source;
 import dev.tasuki.activities.gitops.render.files.TreePaths;
 import dev.tasuki.activities.gitops.render.files.UsedSources;
 import dev.tasuki.activities.gitops.render.files.WhyNot;
+import dev.tasuki.values.message.Text;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,10 +42,10 @@ final class GitArtifact implements Source.Filter {
   static Source of(FluxObject source, UsedSources sources) throws NotRendered {
     JsonNode spec = source.spec();
     if (!source.kind().equals("GitRepository")) {
-      throw WhyNot.of("render.not-git", source.kind(), source.name());
+      throw WhyNot.of(Text.of("render.not-git", source.kind(), source.name()));
     }
     if (!spec.path("include").isEmpty()) {
-      throw WhyNot.of("render.unsupported", "spec.include", source.kind(), source.name());
+      throw WhyNot.of(Text.of("render.unsupported", "spec.include", source.kind(), source.name()));
     }
     Source repository = sources.at(spec.path("url").asText(), revision(source));
     return repository.without(new GitArtifact(repository, spec));
@@ -55,7 +56,8 @@ final class GitArtifact implements Source.Filter {
     for (String field : List.of("commit", "name", "semver", "tag", "branch")) {
       String revision = ObjectTrees.text(source.spec().path("ref").path(field));
       if (!revision.isEmpty() && field.equals("semver")) {
-        throw WhyNot.of("render.unsupported", "spec.ref.semver", source.kind(), source.name());
+        throw WhyNot.of(
+            Text.of("render.unsupported", "spec.ref.semver", source.kind(), source.name()));
       } else if (!revision.isEmpty()) {
         return revision;
       }

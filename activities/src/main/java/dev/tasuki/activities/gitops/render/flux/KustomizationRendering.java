@@ -16,6 +16,7 @@ import dev.tasuki.activities.gitops.render.files.UsedSources;
 import dev.tasuki.activities.gitops.render.files.WhyNot;
 import dev.tasuki.activities.gitops.render.kustomize.BuildOptions;
 import dev.tasuki.activities.gitops.render.kustomize.KustomizeBuild;
+import dev.tasuki.values.message.Text;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -47,7 +48,7 @@ public final class KustomizationRendering {
       throws NotRendered {
     String folder = TreePaths.join("", ObjectTrees.text(spec.path("path")));
     if (source.kind(folder) != Kind.FOLDER) {
-      throw WhyNot.of("render.missing", folder);
+      throw WhyNot.of(Text.of("render.missing", folder));
     }
     Optional<ObjectNode> own = KustomizeBuild.kustomizationIn(source, folder);
     ObjectNode kustomization = own.orElseGet(ObjectTrees::newObject);
@@ -89,7 +90,7 @@ public final class KustomizationRendering {
       if (!outermost.equals(path)) {
         resources.put(outermost, Kind.FOLDER);
       } else if (file.getValue() == Kind.SUBMODULE) {
-        throw WhyNot.of("render.submodule", path);
+        throw WhyNot.of(Text.of("render.submodule", path));
       } else if (path.endsWith(".yaml") || path.endsWith(".yml")) {
         resources.put(path, Kind.FILE);
       }

@@ -12,6 +12,7 @@ import dev.tasuki.activities.gitops.render.helm.Chart;
 import dev.tasuki.activities.gitops.render.helm.HelmTemplate.Content;
 import dev.tasuki.activities.gitops.render.helm.LocalChart;
 import dev.tasuki.activities.gitops.render.helm.RemoteChart;
+import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -29,7 +30,7 @@ final class ReleaseChart {
       case "HelmChart" -> built(named, named.spec(), sources);
       case "OCIRepository" ->
           Chart.of(RemoteChart.at(named.spec().path("url").asText(), version(named)));
-      default -> throw WhyNot.of("render.not-git", named.kind(), named.name());
+      default -> throw WhyNot.of(Text.of("render.not-git", named.kind(), named.name()));
     };
   }
 

@@ -16,6 +16,7 @@ import dev.tasuki.activities.gitops.render.helm.Capabilities;
 import dev.tasuki.activities.gitops.render.helm.HelmTemplate;
 import dev.tasuki.activities.gitops.render.helm.HelmTemplate.Content;
 import dev.tasuki.activities.gitops.render.kustomize.KustomizeBuild;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -81,7 +82,7 @@ public final class ReleaseRendering {
     if (entry.isMissingNode()) {
       if (reference.path("kind").asText().equals("ConfigMap")
           && !reference.path("optional").asBoolean()) {
-        throw WhyNot.of("render.no-key", name, key);
+        throw WhyNot.of(Text.of("render.no-key", name, key));
       }
     } else if (path.isEmpty()) {
       template.values(name, Content.of(text.getBytes(UTF_8)));

@@ -6,6 +6,7 @@ import com.google.common.base.Splitter;
 import dev.tasuki.activities.gitops.render.NotRendered;
 import dev.tasuki.activities.gitops.render.files.Glob;
 import dev.tasuki.activities.gitops.render.files.WhyNot;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -50,7 +51,7 @@ final class Variables {
         at += text.startsWith("$$", at) ? 2 : 1;
       }
       if (result.length() > LONGEST) {
-        throw WhyNot.of("render.too-large", object);
+        throw WhyNot.of(Text.of("render.too-large", object));
       }
     }
     return result.toString();
@@ -64,13 +65,13 @@ final class Variables {
         return at;
       }
     }
-    throw WhyNot.of("render.bad-variable", object);
+    throw WhyNot.of(Text.of("render.bad-variable", object));
   }
 
   private String valueOf(String expression, String object) throws NotRendered {
     Matcher form = FORM.matcher(expression);
     if (!form.matches()) {
-      throw WhyNot.of("render.bad-variable", object);
+      throw WhyNot.of(Text.of("render.bad-variable", object));
     }
     String operator = form.group(3);
     if (incomplete && !values.containsKey(form.group(2)) && !DEFAULTS.contains(operator)) {

@@ -6,6 +6,7 @@ import dev.tasuki.activities.gitops.render.NotRendered;
 import dev.tasuki.activities.gitops.render.files.Source;
 import dev.tasuki.activities.gitops.render.files.TreePaths;
 import dev.tasuki.activities.gitops.render.files.WhyNot;
+import dev.tasuki.values.message.Text;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -38,7 +39,7 @@ final class ChartArchive {
         int size = Integer.parseInt(field(header, 124, 12).strip(), 8);
         total += BLOCK + (long) size;
         if (size > Source.LARGEST_FILE || total > MOST_BYTES) {
-          throw WhyNot.of("render.too-large", chart);
+          throw WhyNot.of(Text.of("render.too-large", chart));
         }
         byte[] content = tar.readNBytes(size);
         tar.skipNBytes(-size & (BLOCK - 1));
@@ -50,7 +51,7 @@ final class ChartArchive {
         longName = nameOfNext(type, content);
       }
     } catch (IOException | IllegalArgumentException e) {
-      throw WhyNot.of("render.bad-archive", chart);
+      throw WhyNot.of(Text.of("render.bad-archive", chart));
     }
     return files;
   }

@@ -11,6 +11,7 @@ import dev.tasuki.activities.gitops.render.files.StagedFiles;
 import dev.tasuki.activities.gitops.render.files.TreePaths;
 import dev.tasuki.activities.gitops.render.files.WhyNot;
 import dev.tasuki.activities.gitops.render.program.RenderProgram;
+import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -61,7 +62,7 @@ public final class HelmTemplate implements Rendering {
   /** Sets one value to the text of a file. */
   public void setFile(String key, Content content) throws NotRendered {
     if (key.contains("=") || key.contains(",")) {
-      throw WhyNot.of("render.bad-setting", key);
+      throw WhyNot.of(Text.of("render.bad-setting", key));
     }
     files.add(new NamedFile("--set-file=" + key + "=", "file", content));
   }

@@ -8,6 +8,7 @@ import dev.tasuki.activities.gitops.render.files.Source;
 import dev.tasuki.activities.gitops.render.files.StagedFiles;
 import dev.tasuki.activities.gitops.render.files.TreePaths;
 import dev.tasuki.activities.gitops.render.files.WhyNot;
+import dev.tasuki.values.message.Text;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -37,7 +38,7 @@ public final class LocalChart {
     this.source = source;
     folder = source.real(path);
     if (source.kind(folder) == Kind.MISSING) {
-      throw WhyNot.of("render.missing", folder);
+      throw WhyNot.of(Text.of("render.missing", folder));
     }
     files.add(ROOT, source, folder);
     declared = listed("Chart.yaml", "requirements.yaml");
@@ -72,7 +73,7 @@ public final class LocalChart {
       String name = dependency.path("name").asText();
       String repository = ObjectTrees.text(dependency.path("repository"));
       if (repository.startsWith(LOCAL + "/")) {
-        throw WhyNot.of("render.outside", repository);
+        throw WhyNot.of(Text.of("render.outside", repository));
       } else if (repository.startsWith(LOCAL)) {
         String other = source.real(TreePaths.join(folder, repository.substring(LOCAL.length())));
         files.add(ROOT, source, other);
@@ -80,7 +81,7 @@ public final class LocalChart {
           files.link(chart + "/charts/local-" + linked.size(), TreePaths.join(ROOT, other));
         }
       } else if (repository.startsWith("@") || repository.startsWith("alias:")) {
-        throw WhyNot.of("render.repository-alias", name, repository);
+        throw WhyNot.of(Text.of("render.repository-alias", name, repository));
       } else if (!repository.isEmpty()) {
         fetched.add(
             new RemoteChart(repository, name, ObjectTrees.text(dependency.path("version"))));
@@ -112,7 +113,7 @@ public final class LocalChart {
     for (JsonNode dependency : declared) {
       boolean exact = dependency.path("version").asText().matches("v?\\d+\\.\\d+\\.\\d+");
       if (exact && !pinned.contains(release(dependency))) {
-        throw WhyNot.of("render.stale-lock", folder, dependency.path("name").asText());
+        throw WhyNot.of(Text.of("render.stale-lock", folder, dependency.path("name").asText()));
       }
     }
   }

@@ -4,6 +4,7 @@ import dev.tasuki.activities.gitops.render.NotRendered;
 import dev.tasuki.activities.gitops.render.files.RenderRunner;
 import dev.tasuki.activities.gitops.render.files.TreePaths;
 import dev.tasuki.activities.gitops.render.files.WhyNot;
+import dev.tasuki.values.message.Text;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -24,7 +25,7 @@ public record RemoteChart(String repository, String name, String version) {
     return runner -> {
       Optional<byte[]> content = Optional.ofNullable(files(runner).get(path));
       if (content.isEmpty() && !optional) {
-        throw WhyNot.of("render.missing", name + "/" + path);
+        throw WhyNot.of(Text.of("render.missing", name + "/" + path));
       }
       return content;
     };

@@ -4,6 +4,7 @@ import dev.tasuki.activities.gitops.render.NotRendered;
 import dev.tasuki.activities.gitops.render.files.Source;
 import dev.tasuki.activities.gitops.render.files.TreePaths;
 import dev.tasuki.activities.gitops.render.files.WhyNot;
+import dev.tasuki.values.message.Text;
 
 /**
  * A place in a repository.
@@ -22,10 +23,10 @@ record Folder(String root, Source source, String path) {
   /** The path that a kustomization in this folder names. It must stay within the repository. */
   String resolve(String named) throws NotRendered {
     if (named.contains("://")) {
-      throw WhyNot.of("render.remote-file", named);
+      throw WhyNot.of(Text.of("render.remote-file", named));
     }
     if (named.startsWith("/")) {
-      throw WhyNot.of("render.outside", named);
+      throw WhyNot.of(Text.of("render.outside", named));
     }
     return TreePaths.join(path, named);
   }

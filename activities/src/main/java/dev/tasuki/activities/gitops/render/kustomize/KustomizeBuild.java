@@ -13,6 +13,7 @@ import dev.tasuki.activities.gitops.render.files.TreePaths;
 import dev.tasuki.activities.gitops.render.files.UsedSources;
 import dev.tasuki.activities.gitops.render.files.WhyNot;
 import dev.tasuki.activities.gitops.render.program.RenderProgram;
+import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -51,7 +52,7 @@ public final class KustomizeBuild implements Rendering {
       }
     }
     if (found.size() > 1) {
-      throw WhyNot.of("render.several-kustomizations", folder);
+      throw WhyNot.of(Text.of("render.several-kustomizations", folder));
     }
     return found.stream().findFirst();
   }

@@ -17,6 +17,7 @@ import dev.tasuki.activities.gitops.render.files.WhyNot;
 import dev.tasuki.activities.gitops.render.helm.Capabilities;
 import dev.tasuki.activities.gitops.render.kustomize.NamedPaths.Named;
 import dev.tasuki.activities.gitops.render.kustomize.NamedPaths.Use;
+import dev.tasuki.values.message.Text;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -55,7 +56,7 @@ final class KustomizeFiles {
   /** The objects configure plug-ins if there is a user, from whose folder their paths start. */
   void visit(Folder folder, JsonNode kustomization, Optional<Folder> user) throws NotRendered {
     if (visited.size() > MOST_FOLDERS) {
-      throw WhyNot.of("render.too-large", folder.path());
+      throw WhyNot.of(Text.of("render.too-large", folder.path()));
     }
 
     ObjectNode written = ObjectTrees.copyOf(kustomization);
@@ -112,11 +113,12 @@ final class KustomizeFiles {
         addPlugins(KubernetesYaml.documents(text, real.path()), user.get());
       }
     } else if (kind == Kind.MISSING) {
-      throw WhyNot.of("render.missing", real.path());
+      throw WhyNot.of(Text.of("render.missing", real.path()));
     } else if (visited.add(real.inCheckout() + "\0" + user.map(Folder::path))) {
       ObjectNode kustomization =
           KustomizeBuild.kustomizationIn(source, real.path())
-              .orElseThrow(() -> WhyNot.of("render.missing", real.path() + "/kustomization.yaml"));
+              .orElseThrow(
+                  () -> WhyNot.of(Text.of("render.missing", real.path() + "/kustomization.yaml")));
       visit(real, kustomization, user);
     }
   }
@@ -125,7 +127,7 @@ final class KustomizeFiles {
     for (JsonNode plugin : ObjectTrees.objects(documents)) {
       String kind = plugin.path("kind").asText();
       if (!plugin.path("apiVersion").asText().equals("builtin") || kind.startsWith("Helm")) {
-        throw WhyNot.of("render.plugin", kind);
+        throw WhyNot.of(Text.of("render.plugin", kind));
       }
       for (Named named : NamedPaths.in(plugin)) {
         addFile(user, named.path());

@@ -3,6 +3,7 @@ package dev.tasuki.activities.gitops.render.kustomize;
 import dev.tasuki.activities.gitops.render.NotRendered;
 import dev.tasuki.activities.gitops.render.files.TreePaths;
 import dev.tasuki.activities.gitops.render.files.WhyNot;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
@@ -43,6 +44,6 @@ record RemoteBase(String url, String revision, String path) {
         }
       }
     }
-    throw WhyNot.of("render.remote-file", entry);
+    throw WhyNot.of(Text.of("render.remote-file", entry));
   }
 }
