@@ -118,6 +118,15 @@ public final class HostedProject {
     request.approvers.addAll(approvers);
   }
 
+  /** Pushes a merge of the base to the branch of a pull request, which has exactly these files. */
+  public synchronized void pushMerge(int number, String by, Map<String, String> files) {
+    HostedPullRequest request = numbered(number);
+    commits.point(
+        Constants.R_HEADS + request.branch,
+        commits.write(files, List.of(request.head, tipOfBase(request)), by, "Merge the base"));
+    followBranches();
+  }
+
   /** Takes a pull request out of the merge queue, if it is there. */
   public synchronized void dequeue(int number, String reason) {
     HostedPullRequest request = numbered(number);

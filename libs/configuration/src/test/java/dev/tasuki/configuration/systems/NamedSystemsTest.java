@@ -55,6 +55,9 @@ final class NamedSystemsTest {
       kind: pagerduty, services: { sre: planted }           | not shown
       kind: pagerduty, targets: [nowhere]                   | is no cluster or account
       kind: github, token: env:A, projects: { a: shop }     | is no value for this key
+      kind: github, app-id: 1                               | private-key
+      kind: github, app-id: 1, private-key: planted         | not shown
+      kind: github, app-id: 1, private-key: env:K, token: env:A | takes no token
       kind: jira-cloud, url: http://a, token: env:A, projects: { a: A }, priorities: { high: P1 } | "high"
       """)
   void aMistakeIsToldOnceInBothLanguagesAndShowsNoSecret(String keys, String told)

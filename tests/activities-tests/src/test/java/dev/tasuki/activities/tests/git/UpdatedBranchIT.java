@@ -116,6 +116,20 @@ final class UpdatedBranchIT {
     }
   }
 
+  @Test
+  void aMergeWithChangesOfItsOwnIsNoUpdate() {
+    try (GitFixture on = HOSTS.on("github")) {
+      var merge = on.approvedMerge();
+      on.team.commit("main", "Write a note", Map.of(NOTES, "Note\n"));
+      Map<String, String> files = on.hosted().commits().files(on.team.tip(BRANCH));
+      files.put(NOTES, "Another note\n");
+      on.hosted().pushMerge(1, "saburo", files);
+
+      merge.assertFails(RunbookError.APPROVAL_STALE, "head");
+      assertThat(on.deleteBranch().act().changed()).isFalse();
+    }
+  }
+
   /** A commit lands on main while the approved pull request is open; review and check follow. */
   private static GitStep<?, ?> behindAndReviewed(GitFixture on) {
     var merge = on.approvedMerge();
