@@ -13,7 +13,7 @@ parameters.object: コミットが修正するオブジェクト
 fetched.title: ${params.kind} ${params.name} がコミットを取得したことを確認
 fetched.status: ${result.summary.ja}
 blocked.title: 実行中の同期がコミットを妨げている
-blocked.gate: ${steps.fetched.summary.ja}この同期を中止しますか？
+blocked.gate: コミットを妨げている実行中の同期を中止しますか？${steps.fetched.summary.ja}
 idle.title: ほかの同期が終わるまで待機
 idle.status: ${result.summary.ja}
 sync.title: Application を同期

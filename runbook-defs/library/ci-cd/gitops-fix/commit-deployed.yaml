@@ -30,7 +30,7 @@ steps:
     title: A running sync blocks the commit
     when: steps.fetched.stuck
     gate:
-      ask: ${steps.fetched.summary.en} Terminate it?
+      ask: Terminate the running sync that blocks the commit? ${steps.fetched.summary.en}
       on-denied: continue
     run: blocking-syncs-end
     with: { syncs: "${steps.fetched.blocking}",

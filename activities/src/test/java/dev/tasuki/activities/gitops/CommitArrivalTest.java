@@ -28,7 +28,7 @@ class CommitArrivalTest {
     assertThat(status.stuck()).isTrue();
     assertThat(status.due()).isEqualTo(status.blocking()).hasSize(1);
     assertThat(status.summary().english())
-        .contains("starts no other sync until the sync of bbbbbbb", "waiting for healthy state");
+        .contains("is blocked by the sync of bbbbbbb", "waiting for healthy state");
   }
 
   @Test

@@ -99,6 +99,12 @@ public final class DiagnoseCommand extends OutputCommand {
   List<String> masks = new ArrayList<>();
 
   @Option(
+      names = "--argocd-context",
+      paramLabel = "NAME",
+      description = "The context of the cluster in which Argo CD runs, if that is another one.")
+  Optional<String> argoCdContext = Optional.empty();
+
+  @Option(
       names = "--prometheus",
       paramLabel = "URL",
       description =
@@ -150,6 +156,7 @@ public final class DiagnoseCommand extends OutputCommand {
         && (snapshot.isEmpty()
             || context.isPresent()
             || kubeconfig.isPresent()
+            || argoCdContext.isPresent()
             || prometheus.isPresent())) {
       throw wrongUsage("cli.diagnose.no-target");
     }
@@ -182,7 +189,8 @@ public final class DiagnoseCommand extends OutputCommand {
         all,
         prometheus,
         labels(),
-        teamRows);
+        teamRows,
+        argoCdContext);
   }
 
   /** Mistakes end the command only if the file was named, since it works without one. */

@@ -194,10 +194,12 @@ public final class DiagnoseApplication {
       String namespace,
       DiagnoseRequest request,
       BiFunction<KubernetesClient, Gatherer, T> reads) {
-    try (KubernetesClient client = kubeconfig.connect()) {
+    try (KubernetesClient client = kubeconfig.connect();
+        UsersArgoCd argo = UsersArgoCd.connect(kubeconfig.context(), request, environment)) {
       Gatherer gatherer =
           new Gatherer(
               client,
+              argo.search(client),
               InstantSource.system(),
               MetricSources.named(
                   request.prometheus(), request.labels(), client, environment, language));

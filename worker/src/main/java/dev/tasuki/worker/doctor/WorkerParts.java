@@ -168,7 +168,7 @@ final class WorkerParts implements AutoCloseable {
                                 clusters,
                                 () ->
                                     ManagementCheckup.neededOf(
-                                        cluster.name(),
+                                        cluster,
                                         configuration.clusters().values(),
                                         clusters,
                                         roles.join()),

@@ -320,7 +320,8 @@ final class DiagnoseApplicationTest {
                     false,
                     Optional.empty(),
                     new TreeMap<>(),
-                    teamRows));
+                    teamRows,
+                    Optional.empty()));
     return new Result(code, out.toString(), err.toString());
   }
 

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.activities.kubernetes.access.Identity;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.read.ObjectReads;
-import dev.tasuki.activities.outbound.OutsideText;
+import dev.tasuki.activities.kubernetes.view.FlatFields;
 import dev.tasuki.configuration.targets.ArgoCdSettings;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -39,9 +39,14 @@ public final class ApplicationSearch {
   }
 
   public ApplicationSearch(KubernetesClients clients, String cluster) {
+    this(clients, cluster, clients.argoCd(cluster));
+  }
+
+  /** With other settings than those that the clients know. */
+  public ApplicationSearch(KubernetesClients clients, String cluster, ArgoCdSettings argo) {
     this.clients = clients;
     this.cluster = cluster;
-    this.argo = clients.argoCd(cluster);
+    this.argo = argo;
   }
 
   /** For a cluster of which only a client is known. */
@@ -163,7 +168,7 @@ public final class ApplicationSearch {
             "application.elsewhere",
             name,
             other.cluster(),
-            OutsideText.line(destination, 200),
+            FlatFields.line(destination, 200),
             cluster);
     return argo.management().isPresent()
         ? elsewhere

@@ -88,16 +88,19 @@ public record ManagementCheckup(
   }
 
   /**
-   * What the runbooks need of a cluster. A management cluster whose pods Tasuki may not see is no
-   * target of runs, and needs only the rights for Argo CD.
+   * What the runbooks need of a cluster. A management cluster that has no owner, or whose pods
+   * Tasuki may not see, is no target of runs, and needs only the rights for Argo CD.
    */
   public static SortedMap<String, ClusterRoles> neededOf(
-      String cluster,
+      ClusterSettings cluster,
       Collection<ClusterSettings> all,
       KubernetesClients clients,
       SortedMap<String, ClusterRoles> roles) {
-    if (all.stream().noneMatch(one -> one.argoCd().management().equals(Optional.of(cluster)))
-        || ClusterCheckup.seesPods(clients.of(cluster, Identity.READ))) {
+    boolean manages =
+        all.stream().anyMatch(one -> one.argoCd().management().equals(Optional.of(cluster.name())));
+    if (!manages
+        || (!cluster.owner().isEmpty()
+            && ClusterCheckup.seesPods(clients.of(cluster.name(), Identity.READ)))) {
       return roles;
     }
     return new TreeMap<>(Maps.transformValues(roles, ClusterRoles::ofManagement));

@@ -1,8 +1,7 @@
 package dev.tasuki.activities.kubernetes.control;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.activities.git.ShortHash;
-import dev.tasuki.activities.outbound.OutsideText;
+import dev.tasuki.activities.kubernetes.view.FlatFields;
 import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.diagnosis.snapshot.ApiFields;
 import dev.tasuki.values.json.Json;
@@ -67,11 +66,15 @@ public record RunningSync(JsonNode application) {
 
   /** Its revision, its start, and what Argo CD says that it waits for. */
   public Text shown() {
-    Text sync = Text.of("sync.running", OutsideText.line(ShortHash.of(revisions()), 100), began());
+    Text sync =
+        Text.of(
+            "sync.running",
+            FlatFields.line(revisions().replaceAll("\\b([0-9a-f]{7})[0-9a-f]{33}\\b", "$1"), 100),
+            began());
     String message = state().path("message").asText();
     return message.isEmpty()
         ? sync
-        : Text.of("sync.saying", sync, OutsideText.line(Masks.over(message), 200));
+        : Text.of("sync.saying", sync, FlatFields.line(Masks.over(message), 200));
   }
 
   private String revisions() {

@@ -61,6 +61,11 @@ public final class FlatFields {
     return ShortText.of(value, most);
   }
 
+  /** On one line, and without characters that control a terminal. */
+  public static String line(String value, int most) {
+    return ShortText.of(value.replaceAll("[\\s\\p{Cc}\\p{Cf}\\p{Cs}]+", " ").strip(), most);
+  }
+
   /** 0 for none. */
   public static long number(@Nullable Integer value) {
     return value == null ? 0 : value;

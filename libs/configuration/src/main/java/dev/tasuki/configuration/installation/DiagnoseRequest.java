@@ -17,6 +17,7 @@ import java.util.TreeMap;
  * @param prometheus a URL, a Service or {@code none}; absent to look for one in the cluster
  * @param labels that the series of this cluster have
  * @param fixes the rows of tasuki.yml, if there is one
+ * @param argoCdContext that of the cluster in which Argo CD runs, if it is another one
  */
 public record DiagnoseRequest(
     Optional<String> namespace,
@@ -29,7 +30,8 @@ public record DiagnoseRequest(
     boolean all,
     Optional<String> prometheus,
     SortedMap<String, String> labels,
-    List<TeamRow> fixes) {
+    List<TeamRow> fixes,
+    Optional<String> argoCdContext) {
   public DiagnoseRequest {
     labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels));
     masks = List.copyOf(masks);

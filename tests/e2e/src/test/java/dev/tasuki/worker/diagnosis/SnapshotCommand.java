@@ -38,7 +38,8 @@ public final class SnapshotCommand {
                     false,
                     Optional.empty(),
                     new TreeMap<>(),
-                    List.of()));
+                    List.of(),
+                    Optional.empty()));
     return printed.toString();
   }
 }

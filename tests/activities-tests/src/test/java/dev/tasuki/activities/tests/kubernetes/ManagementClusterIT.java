@@ -11,12 +11,14 @@ import dev.tasuki.activities.kubernetes.access.ConfiguredClusters;
 import dev.tasuki.activities.kubernetes.container.PodWorks;
 import dev.tasuki.activities.kubernetes.control.ApplicationSearch;
 import dev.tasuki.activities.kubernetes.control.ManagementCheckup;
+import dev.tasuki.activities.kubernetes.control.RunningSync;
 import dev.tasuki.activities.kubernetes.node.Uploads;
 import dev.tasuki.activities.shipped.ShippedHandlers;
 import dev.tasuki.activity.Hand.Outcome;
 import dev.tasuki.attempt.Look;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.argocd.PauseAutosync;
+import dev.tasuki.catalogue.argocd.TerminateOperation;
 import dev.tasuki.catalogue.gitops.FindControllers;
 import dev.tasuki.catalogue.gitops.RefreshSource;
 import dev.tasuki.catalogue.kubernetes.GetObject;
@@ -257,6 +259,49 @@ class ManagementClusterIT {
             .gather(new Diagnose.Input(SHOP.namespace(), "Deployment/api", Duration.ofHours(1)));
 
     assertThat(Json.write(snapshot.objects())).contains("aaa111");
+  }
+
+  @Test
+  void aParentsSyncIsTerminatedOnlyIfItIsTheOneThatWasNamed() throws IOException {
+    application(argo, "top", "name: in-cluster", "");
+    application(argo, "under", "name: real", "top");
+    HandlerList handlers = ShippedHandlers.on(managed(), PodWorks.NONE, Uploads.NONE);
+    var approved = new TerminateOperation.Input("top", "gitops", startSync("top", "03:00"));
+    Look look = handlers.of(TerminateOperation.CONTRACT).look(approved, RealAttempt.ungated());
+    var later = new TerminateOperation.Input("top", "gitops", startSync("top", "03:05"));
+
+    assertThat(
+            handlers
+                .of(TerminateOperation.CONTRACT)
+                .act(approved, RealAttempt.approved(look.facts()))
+                .changed())
+        .isFalse();
+    assertThatThrownBy(
+            () ->
+                act(
+                    handlers,
+                    TerminateOperation.CONTRACT,
+                    new TerminateOperation.Input("top", "gitops", "")))
+        .hasMessageContaining("deploys to management itself");
+    assertThat(act(handlers, TerminateOperation.CONTRACT, later).output().phase())
+        .isEqualTo("Terminating");
+  }
+
+  /** Returns the sync's id. */
+  private static String startSync(String application, String time) {
+    var running =
+        argo.client()
+            .genericKubernetesResources("argoproj.io/v1alpha1", "Application")
+            .inNamespace("gitops")
+            .withName(application)
+            .patch(
+                PatchContext.of(PatchType.JSON_MERGE),
+                """
+                { "operation": { "sync": {} }, "status": { "operationState": { "phase": "Running", "operation": { "sync": {} },
+                  "startedAt": "2026-11-29T%s:00Z", "syncResult": { "revision": "bbb222" } } } }
+                """
+                    .formatted(time));
+    return RunningSync.of(Json.mapper().valueToTree(running)).orElseThrow().id();
   }
 
   @Test

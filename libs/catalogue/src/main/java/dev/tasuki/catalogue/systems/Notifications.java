@@ -1,4 +1,4 @@
-package dev.tasuki.catalogue;
+package dev.tasuki.catalogue.systems;
 
 import java.util.Set;
 
