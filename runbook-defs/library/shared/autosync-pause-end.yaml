@@ -5,7 +5,7 @@ parameters:
   application: { type: name, description: Name of the Application }
   revision: { type: string, description: The revision at the pause }
   object: { type: string, default: "", description: The object that is fixed in the cluster }
-  fix: { type: text, default: "", max: 2400, description: "The fix in Git as JSON, as git.trace gives it; empty for none" }
+  fix: { type: text, default: "", max: 24000, description: "The fix in Git as JSON, as git.trace gives it; empty for none" }
   steady: { type: duration, default: 5m, min: 5s, max: 1h, description: "Under 1m, Git is checked every 5 seconds instead of every minute" }
 steps:
   - id: restore

@@ -5,7 +5,7 @@ owner: "@platform-sre"
 summary: >-
   A run that pauses auto-sync starts this one. It opens the pull request of the fix if the repository is declared, and reminds the
   owner, daily at first, for four weeks. When Git no longer has the fault, it restores auto-sync exactly as it was, and checks the sync. The approval
-  of the pause covers that. It asks again if the Application has changed, if a sync would change another object, if it cannot
+  of the pause covers that. It asks again if the Application has changed apart from its sources, if a sync would overwrite another change by hand, if it cannot
   tell whether Git is corrected, or if Tasuki has not paused it.
 symptoms: [auto-sync of Argo CD is still disabled, a corrected commit is not deployed after a rollback]
 target: cluster
@@ -18,7 +18,7 @@ parameters:
   namespace: { type: name, default: argocd, description: Namespace of the Application }
   revision: { type: string, default: "", max: 128, description: The revision at the pause; empty for the one that the Application has noted }
   object: { type: string, default: "", max: 320, description: "The object that was fixed in the cluster, such as Deployment/api" }
-  fix: { type: text, default: "", max: 2400, description: "The fix in Git as JSON, as git.trace gives it; empty for none" }
+  fix: { type: text, default: "", max: 24000, description: "The fix in Git as JSON, as git.trace gives it; empty for none" }
   every: { type: duration, default: 1m, min: 5s, max: 1d, description: How often Git is checked }
 triggers:
   - source: any
@@ -52,7 +52,9 @@ act:
         title: Commit the fix to a new branch
         action: git.commit
         with: { repository: "${vars.fix.repository}", base: "${vars.fix.base}", branch: "${vars.branch}", revert: "${vars.fix.revert}",
-                file: "${vars.fix.file}", field: "${vars.fix.field}", from: "${vars.fix.from}", to: "${vars.fix.to}" }
+                file: "${vars.fix.file}", field: "${vars.fix.field}", from: "${vars.fix.from}", to: "${vars.fix.to}",
+                at: '${vars.fix.?at.orValue("")}', splices: "${vars.fix.?splices.orValue([])}",
+                exclusions: "${vars.fix.?exclusions.orValue([])}", subject: '${vars.fix.?subject.orValue("")}' }
         undo: { none: Git needs the fix however the pause ends. }
       - id: request
         title: Open a pull request

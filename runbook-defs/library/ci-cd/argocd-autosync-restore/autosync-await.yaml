@@ -6,7 +6,7 @@ parameters:
   application: { type: name, description: Name of the Application }
   revision: { type: string, description: The revision at the pause }
   object: { type: string, description: The object that was fixed in the cluster }
-  fix: { type: text, max: 2400, description: The fix in Git as JSON }
+  fix: { type: text, max: 24000, description: The fix in Git as JSON }
   request: { type: string, description: The address of its pull request; empty for none }
   every: { type: duration, min: 5s, max: 1d, description: How often Git is checked }
   within: { type: duration, min: 1h, max: 14d, description: The time until the next reminder }
@@ -52,7 +52,8 @@ steps:
         when: steps.compared.state in ["corrected", "unknown"]
         action: argocd.end-pause
         with: { namespace: "${params.namespace}", application: "${params.application}", revision: "${steps.compared.revision}",
-                objects: '${steps.compared.state == "corrected" ? [params.object] : []}' }
+                objects: '${steps.compared.state == "corrected" ? [params.object] + steps.compared.released : []}',
+                sources: "${steps.compared.sources}" }
   - id: ask
     title: Restore auto-sync after a new approval
     when: '!steps.resume.on.orValue(true)'

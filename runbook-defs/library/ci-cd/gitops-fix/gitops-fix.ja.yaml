@@ -1,9 +1,9 @@
 texts: ja
 title: Git での障害修正（Argo CD・Flux が修正を維持）
 summary: >-
-  問題のフィールドを変更したコミットを特定し、そのコミットだけをリバートするプルリクエストを作成します。原因のコミットがない場合は、値が 1 か所だけにあるときに限り、新しい値を書き込みます。
-  ブランチのプッシュとプルリクエストの作成は、承認の前に行います。差分への 1 回の承認の後、必須のレビューとチェックが済みしだいマージします。修正が同期され、障害が解消すると終了します。
-  リポジトリは tasuki.yml での宣言が必要です。競合や判断がつかない場合は、ファイルと行を示して引き継ぎます。
+  アプリケーションをレンダリングして、問題のフィールドが誤った値になったコミットを特定し、そのフィールドを元に戻す最小の編集でプルリクエストを作成します。原因のコミットがない場合は、そのフィールドを決めている場所に新しい値を書き込みます。
+  ブランチのプッシュとプルリクエストの作成は、承認の前に行います。承認依頼には、レンダリング後の差分と、影響を受けるほかのアプリケーションを表示します。承認後はブランチのルールに従ってマージし、修正が同期されて障害が解消すると終了します。
+  リポジトリは tasuki.yml での宣言が必要です。レンダリングや検証ができない場合は引き継ぎます。
   Git を待てない場合は、release-rollback または pod-oom-eviction-recover に urgent を指定します。
 symptoms.1: Argo CD や Flux が問題のあるコミットを同期した
 symptoms.2: クラスター上の変更が GitOps で元に戻される
@@ -11,6 +11,7 @@ symptoms.3: デプロイ用リポジトリのコミットをリバートした�
 parameters.namespace: Namespace
 parameters.workload: 障害の対象（Service/api、Deployment/api、Pod/NAME など）。空なら Namespace 全体
 parameters.only: このオブジェクト（Service/api など）にある原因だけを修正する
+parameters.wholeCommit: 最小の編集ではなく、原因のコミット全体をリバートする
 parameters.argoNamespace: Argo CD の Namespace
 parameters.steady: 原因が解消した状態を保つべき時間
 why.title: 原因を診断
@@ -40,6 +41,11 @@ needed.message: ${steps.reviewed.summary.ja}何もマージしていません。
 merge.title: プルリクエストをマージ
 merge.undo: 修正をリバートすると、障害が再びデプロイされます。
 refresh.title: 新しいコミットの取得を要求
+child.title: 親から子へ修正を反映
+refreshChild.title: 新しい設定の読み取りを要求
+syncChild.title: Application を同期
+arrived.title: 修正がクラスターに届くまで待機
+arrived.status: ${result.summary.ja}
 after.title: 修正で Pod が入れ替わるか確認
 restart.gate: 修正は同期されましたが、${vars.workload} の Pod は古い値のままです。再起動しますか？
 again.title: 原因の解消を確認
@@ -48,3 +54,5 @@ fixed.message: ${vars.object} の修正をマージし、同期しました（${
 pods.title: 修正を Pod に反映
 gone.message: 障害はすでに解消しているため、何も変更していません。
 byHand.message: ${steps.trace.origin.ja}
+words:
+  "As asked, this run reverts the whole commit instead.": "指定に従い、この実行では代わりにコミット全体をリバートします。"

@@ -11,7 +11,9 @@ given:
             fix: { action: roll-back, namespace: shop, object: Deployment/api, toRevision: 40 } }
     trace:
       { way: git, origin: { en: Commit 286a068 changed the image. }, deployer: { kind: Application, namespace: argocd, name: shop, syncsByItself: true },
-        fix: { repository: deploy, base: main, revert: 286a068c1f0e4d5b9a7c3e2f1d0b8a6c4e2f0a1b } }
+        nearest: { kind: Application, namespace: argocd, name: shop, syncsByItself: true },
+        fix: { repository: deploy, base: main, revert: 286a068c1f0e4d5b9a7c3e2f1d0b8a6c4e2f0a1b, subject: Restore the image,
+               at: 286a068c1f0e4d5b9a7c3e2f1d0b8a6c4e2f0a1b, splices: [{ file: api.yaml, start: 120, end: 125, word: 1.4.1 }] } }
     before: { release: { revision: 41 } }
     commit: { subject: Revert "Tune the api" }
     request: { url: "https://git.example.com/acme/deploy/pull/12" }
@@ -36,13 +38,13 @@ cases:
     responders: []
     expect: { outcome: done, message: "by a pull request to main of deploy", ran: [] }
 
-  - name: one approval reverts the commit, and the run ends when the harm is gone
+  - name: one approval merges the smallest edit, and the run ends when the harm is gone
     expect:
       outcome: done
       message: "merged and synced"
       asked: [fix]
       ran: [commit, request, merge, refresh]
-      inputs: { commit: { revert: 286a068c1f0e4d5b9a7c3e2f1d0b8a6c4e2f0a1b }, refresh: { kind: Application, name: shop } }
+      inputs: { trace: { cause: release }, commit: { subject: Restore the image }, refresh: { kind: Application, name: shop } }
 
   - name: a required review is waited for, and the owner is told
     params: { steady: 1m }
@@ -86,6 +88,7 @@ cases:
               fix: { action: set-field, namespace: shop, object: ConfigMap/api, field: /data/PORT, after: '"7000"', thenRestart: Deployment/api } }
       trace:
         { way: git, deployer: { kind: Kustomization, namespace: flux-system, name: shop, syncsByItself: true },
+        nearest: { kind: Kustomization, namespace: flux-system, name: shop, syncsByItself: true },
           fix: { repository: deploy, base: main, file: api.yaml, field: ConfigMap/api data.PORT, from: "7001", to: "7000" } }
       after: { observed: true, release: { revision: 41 } }
       kubernetes.restart: {}
@@ -179,7 +182,8 @@ cases:
   - name: a sync that may not be terminated is waited for
     answers:
       trace:
-        { way: git, deployer: { kind: Application, namespace: argocd, name: shop }, fix: { repository: deploy, base: main, revert: 286a068c1f0e4d5b9a7c3e2f1d0b8a6c4e2f0a1b } }
+        { way: git, deployer: { kind: Application, namespace: argocd, name: shop },
+        nearest: { kind: Application, namespace: argocd, name: shop }, fix: { repository: deploy, base: main, revert: 286a068c1f0e4d5b9a7c3e2f1d0b8a6c4e2f0a1b } }
       fetched: { seen: true, stuck: true, blocking: [argocd/shop/new], due: [argocd/shop/new] }
       fetch: {}
       argocd.terminate: {}
@@ -191,7 +195,8 @@ cases:
   - name: an Application without auto-sync is synced after an approval of its own
     answers:
       trace:
-        { way: git, deployer: { kind: Application, namespace: argocd, name: shop }, fix: { repository: deploy, base: main, revert: 286a068c1f0e4d5b9a7c3e2f1d0b8a6c4e2f0a1b } }
+        { way: git, deployer: { kind: Application, namespace: argocd, name: shop },
+        nearest: { kind: Application, namespace: argocd, name: shop }, fix: { repository: deploy, base: main, revert: 286a068c1f0e4d5b9a7c3e2f1d0b8a6c4e2f0a1b } }
       fetched: { seen: true }
       app: { status: { sync: { status: OutOfSync, revision: 5be3d10 } } }
       synced/sync/before: {}
@@ -215,3 +220,47 @@ cases:
     answers: { why: { clear: true } }
     responders: []
     expect: { outcome: no-action, message: already gone, ran: [] }
+
+  - name: the whole commit is reverted if that is asked for
+    params: { wholeCommit: true }
+    expect:
+      outcome: done
+      inputs: { commit: { revert: 286a068c1f0e4d5b9a7c3e2f1d0b8a6c4e2f0a1b, splices: [], subject: "" } }
+
+  - name: a fix in a parent is followed until the cluster has it
+    answers:
+      trace:
+        { way: git, deployer: { kind: Application, namespace: argocd, name: root, syncsByItself: true },
+          nearest: { kind: Application, namespace: argocd, name: shop, syncsByItself: true },
+          fix: { repository: deploy, base: main, revert: 286a068c1f0e4d5b9a7c3e2f1d0b8a6c4e2f0a1b } }
+      refreshChild: {}
+      arrived: [{ arrived: false }, { arrived: true }]
+    expect:
+      outcome: done
+      ran: [commit, request, merge, refresh, refreshChild]
+      inputs: { merge: { name: shop }, refresh: { name: root }, refreshChild: { name: shop } }
+
+  - name: a fix in the file of a generator waits for the ApplicationSet to find it
+    answers:
+      trace:
+        { way: git, deployer: { kind: ApplicationSet, namespace: argocd, name: shops, syncsByItself: true },
+          nearest: { kind: Application, namespace: argocd, name: shop, syncsByItself: true },
+          fix: { repository: deploy, base: main, revert: 286a068c1f0e4d5b9a7c3e2f1d0b8a6c4e2f0a1b } }
+      refreshChild: {}
+      arrived: { arrived: true }
+    expect: { outcome: done, ran: [commit, request, merge, refreshChild] }
+
+  - name: a child without auto-sync is synced after an approval of its own
+    answers:
+      trace:
+        { way: git, deployer: { kind: Application, namespace: argocd, name: root, syncsByItself: true },
+          nearest: { kind: Application, namespace: argocd, name: shop },
+          fix: { repository: deploy, base: main, revert: 286a068c1f0e4d5b9a7c3e2f1d0b8a6c4e2f0a1b } }
+      refreshChild: {}
+      app: { status: { sync: { status: OutOfSync, revision: 5be3d10 } } }
+      syncChild/before: {}
+      syncChild/healthy: { status: { sync: { status: Synced }, health: { status: Healthy } } }
+      arrived: { arrived: true }
+    more-responders:
+      - { at: syncChild/mend, by: hanako, approve: true }
+    expect: { outcome: done, inputs: { syncChild/sync: { application: shop } } }

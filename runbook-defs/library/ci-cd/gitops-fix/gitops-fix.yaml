@@ -3,12 +3,12 @@ title: Fix a fault in Git, so that Argo CD or Flux keeps the fix
 category: ci-cd
 owner: "@platform-sre"
 summary: >-
-  Finds the commit that changed the faulty field, and opens a pull request that reverts that commit alone. If no commit
-  is to blame, it sets the new value, provided that it stands in exactly one place. It pushes the branch and opens the
-  pull request before any approval. After one approval of the difference it merges, once the required reviews and checks
-  allow that. It ends when the fix is synced and the harm is gone. The repository must be declared in tasuki.yml. A
-  conflict or a doubt is handed over with file and line. If the fix cannot wait for Git, use release-rollback or
-  pod-oom-eviction-recover with "urgent".
+  Renders the application to find the commit at which the faulty field took its bad value, and opens a pull request with
+  the smallest edit that restores the field. If no commit is to blame, it sets the new value at the place that makes the
+  field. It pushes the branch and opens the pull request before any approval. The approval shows the rendered difference
+  and the other applications that change. It then merges as the rules of the branch allow, and ends when the fix is
+  synced and the harm is gone. The repository must be declared in tasuki.yml. What cannot be rendered or proved is handed
+  over. If the fix cannot wait for Git, use release-rollback or pod-oom-eviction-recover with "urgent".
 symptoms:
   - a bad commit was synced by Argo CD or Flux
   - a change in the cluster is reverted by GitOps
@@ -19,9 +19,9 @@ symptoms:
 #          blocks a StatefulSet.
 # Asks:    once before the merge, and again before a sync, a restart or a deletion. If the new value is only a
 #          suggestion, a form asks for it before the push.
-# Refuses: before the push, a cause that no commit would fix, a repository that tasuki.yml does not declare, a value
-#          that stands in several places, and a revert across a schema change or to an image that is gone from ECR. It
-#          does not merge a conflict, and holds the run if a new memory limit fits no node.
+# Refuses: before the push, a cause that no commit would fix, a repository that tasuki.yml does not declare, an edit
+#          that does not render the right value, and a rollback across a schema change or to an image that is gone from
+#          ECR. It does not merge a conflict, and holds the run if a new memory limit fits no node.
 # Undoes:  the pull request and the branch, if the approval is denied or the fault goes away first. A merge stays.
 target: cluster
 max-duration: 16d                         # reviews may take days
@@ -35,6 +35,7 @@ parameters:
     pattern: ((Deployment|StatefulSet|DaemonSet|Pod|Job|CronJob|Service|Ingress|PodDisruptionBudget)/[-a-z0-9.]+)?
     description: "What fails, such as Service/api, Deployment/api or Pod/NAME; empty for the whole namespace"
   only: { type: string, default: "", max: 320, description: "Fix only the cause in this object, such as Service/api" }
+  wholeCommit: { type: bool, default: false, description: Revert all of the faulty commit instead of making the smallest edit }
   argoNamespace: { type: name, default: argocd, description: Where Argo CD runs }
   steady: { type: duration, default: 5m, min: 5s, max: 1h, description: How long the cause must stay gone }
 
@@ -74,6 +75,7 @@ preflight:
       toRevision: ${vars.fix.toRevision}
       value: ${vars.fix.after}
       argoNamespace: ${params.argoNamespace}
+      cause: ${vars.cause.kind}
     evidence: The faulty commit and the planned fix
 
 decide:
@@ -81,8 +83,13 @@ decide:
     when: steps.trace.way != "git"
     finish: { outcome: handed-over, finding: true, offer: "${steps.trace.offer}", message: "${steps.trace.origin.en}" }
   - set:
-      edit: steps.trace.fix               # the commit to revert, or else the file and field to change
-      deployer: steps.trace.deployer      # the Application, Kustomization or HelmRelease
+      edit: steps.trace.fix
+      whole: params.wholeCommit && steps.trace.fix.revert != ""
+      nearest: steps.trace.nearest        # the Application, Kustomization or HelmRelease of the object
+      deployer: steps.trace.deployer      # the same, or the parent whose file is edited
+      inParent: steps.trace.deployer != steps.trace.nearest
+      inGenerator: steps.trace.deployer.kind == "ApplicationSet"    # it looks for new commits only by itself
+      below: 'steps.trace.nearest.kind == "Application" ? steps.trace.nearest.namespace + "/" + steps.trace.nearest.name : ""'
       branch: '"tasuki/" + uuid(run.id + string(run.started))'
       memoryLimitMi: 'vars.fix.action == "raise-memory" ? int(quantity(vars.fix.after)) / 1048576 : 0'
       workload: >-                        # the workload that needs new pods; empty for none
@@ -133,7 +140,9 @@ act:
         action: git.commit
         with: { repository: "${vars.edit.repository}", base: "${vars.edit.base}", branch: "${vars.branch}",
                 revert: "${vars.edit.revert}", file: "${vars.edit.file}", field: "${vars.edit.field}",
-                from: "${vars.edit.from}", to: "${vars.newValue}" }
+                from: "${vars.edit.from}", to: "${vars.newValue}", at: "${vars.edit.at}",
+                splices: "${vars.edit.splices.filter(s, !vars.whole)}", exclusions: "${vars.edit.exclusions}",
+                subject: '${vars.whole ? "" : vars.edit.subject}' }
       - id: request
         title: Open a pull request
         action: git.open-pull-request
@@ -147,14 +156,16 @@ act:
       # Merge, after approval.
       - set:
           reasons: >-
-            translated([vars.cause.summary.en, steps.trace.origin.en, steps.trace.note.en].filter(s, s != "").join(" "))
+            translated([vars.cause.summary.en, steps.trace.origin.en, steps.trace.note.en,
+            vars.whole ? "As asked, this run reverts the whole commit instead." : ""].filter(s, s != "").join(" "))
           valueChange: >-                 # the difference that approvers see hides the value of a variable
             vars.edit.revert == "" ? " (" + vars.edit.from + " → " + vars.newValue + ")" : ""
       - id: running
         title: Check whether a running sync would block the fix
+        when: "!vars.inGenerator"
         action: gitops.status
         with: { kind: "${vars.deployer.kind}", namespace: "${vars.deployer.namespace}", name: "${vars.deployer.name}",
-                repository: "${vars.edit.repository}", base: "${vars.edit.base}" }
+                repository: "${vars.edit.repository}", base: "${vars.edit.base}", below: "${vars.below}" }
         on-failure: continue
       - id: fix
         title: Merge the fix
@@ -196,8 +207,10 @@ act:
             message: ${steps.reviewed.summary.en} Nothing was merged.
           - id: merge
             title: Merge the pull request
-            action: git.merge
-            with: { repository: "${vars.edit.repository}", base: "${vars.edit.base}", branch: "${vars.branch}" }
+            action: gitops.merge
+            with: { repository: "${vars.edit.repository}", base: "${vars.edit.base}", branch: "${vars.branch}",
+                    kind: "${vars.nearest.kind}", namespace: "${vars.nearest.namespace}", name: "${vars.nearest.name}",
+                    faults: "${vars.edit.faults}" }
             timeout: 1d                   # a push after the approval starts the reviews again
             undo: { none: Reverting the fix would deploy the fault again. }
           - id: unblock
@@ -206,19 +219,44 @@ act:
             run: blocking-syncs-end
             with: { syncs: "${steps.running.blocking.orValue([])}", kind: "${vars.deployer.kind}", namespace: "${vars.deployer.namespace}",
                     name: "${vars.deployer.name}", repository: "${vars.edit.repository}", base: "${vars.edit.base}",
-                    commit: "${steps.merge.commit}" }
+                    commit: "${steps.merge.commit}", below: "${vars.below}" }
 
       # Deploy.
       - id: refresh
         title: Have the new commit fetched
+        when: "!vars.inGenerator"
         action: gitops.refresh
         with: { kind: "${vars.deployer.kind}", namespace: "${vars.deployer.namespace}", name: "${vars.deployer.name}" }
         on-failure: continue              # the controller fetches by itself within minutes
       - id: synced
+        when: "!vars.inGenerator"
         run: commit-deployed
         with: { kind: "${vars.deployer.kind}", namespace: "${vars.deployer.namespace}", name: "${vars.deployer.name}",
                 byItself: "${vars.deployer.syncsByItself}", repository: "${vars.edit.repository}",
-                base: "${vars.edit.base}", commit: "${steps.merge.commit}", object: "${vars.object}" }
+                base: "${vars.edit.base}", commit: "${steps.merge.commit}", below: "${vars.below}",
+                object: "${vars.object}" }
+      - id: child
+        title: Have the fix passed on by the parent
+        when: vars.inParent
+        steps:
+          - id: refreshChild
+            title: Have the new settings read
+            action: gitops.refresh
+            with: { kind: "${vars.nearest.kind}", namespace: "${vars.nearest.namespace}", name: "${vars.nearest.name}" }
+            on-failure: continue
+          - id: syncChild
+            title: Sync the Application
+            when: '!vars.nearest.syncsByItself && vars.nearest.kind == "Application" && !vars.inGenerator'
+            run: argocd-sync-recover
+            with: { namespace: "${vars.nearest.namespace}", application: "${vars.nearest.name}" }
+          - id: arrived
+            title: Wait until the cluster has the fix
+            action: gitops.fix-status
+            with: { faults: "${vars.edit.faults}" }
+            until: result.arrived
+            status: ${result.summary.en}
+            every: 5s
+            within: 20m
   - id: pods
     title: Make sure that the pods have the fix
     when: vars.workload != ""

@@ -12,7 +12,7 @@ parameters.fix: Git での修正内容（git.trace が返す JSON）。なけれ
 parameters.steady: 1m 未満なら、Git を 1 分ごとではなく 5 秒ごとに確認する
 both.gate: >-
   Application ${params.application} 全体を履歴 ID ${params.from} から ${params.to} に切り戻しますか？
-  一緒に取り消される後続の同期: ${listed(params.later, "なし")}。自動同期は一時停止し、Git から障害の原因がなくなり、同期でほかのオブジェクトが変わらなければ、再承認なしで再開します。スキーマのバージョンとイメージの確認対象は、1 つのワークロードの直前のリビジョンだけです。Application
+  一緒に取り消される後続の同期: ${listed(params.later, "なし")}。自動同期は一時停止し、Git から障害の原因がなくなり、同期でほかの手作業の変更が上書きされなければ、再承認なしで再開します。スキーマのバージョンとイメージの確認対象は、1 つのワークロードの直前のリビジョンだけです。Application
   内のほかのワークロードや、それより古いリリースは未確認です。
   影響を受ける稼働中の Pod: ${params.serving.hasValue() ? string(params.serving.orValue(0)) + " 個（確認したワークロード）と、" : ""}変更されるすべてのワークロードの Pod。新しい Pod の事前確認はなく、保護は各ワークロードの更新戦略だけです。
 pause.title: Argo CD の自動同期を停止

@@ -9,7 +9,7 @@ parameters:
   serving: { type: int, optional: true, description: How many pods of the checked workload serve }
   later: { type: list, of: string, default: [], description: The commits of later syncs that are undone too }
   object: { type: string, default: "", description: The object at fault }
-  fix: { type: text, default: "", max: 2400, description: "The fix in Git as JSON, as git.trace gives it; empty for none" }
+  fix: { type: text, default: "", max: 24000, description: "The fix in Git as JSON, as git.trace gives it; empty for none" }
   steady: { type: duration, default: 5m, min: 5s, max: 1h, description: "Under 1m, Git is checked every 5 seconds instead of every minute" }
 steps:
   - id: both
@@ -17,7 +17,7 @@ steps:
     gate: >-
       Roll the whole Application ${params.application} back from entry ${params.from} of its history to ${params.to}?
       Later syncs that this undoes too: ${listed(params.later, "none")}. Auto-sync is paused, and is restored without another approval
-      once Git no longer has the fault and a sync would change no other object.
+      once Git no longer has the fault, unless a sync would overwrite another change by hand.
       Schema version and images were checked only for the previous revision of one workload. They are NOT checked
       for the other workloads of the Application, or for an older release. Serving pods at stake:
       ${params.serving.hasValue() ? string(params.serving.orValue(0)) + " of that workload, and " : ""}those of every workload that changes.

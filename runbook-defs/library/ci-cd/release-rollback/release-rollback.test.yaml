@@ -14,7 +14,7 @@ given:
         history: [{ id: 0, revision: a, deployedAt: "2026-01-05T08:40:00Z" },
         { id: 1, revision: b, deployedAt: "2026-01-05T08:41:00Z" },
         { id: 2, revision: b, deployedAt: "2026-01-05T08:42:00Z" }] } }
-    trace: { way: pause, deployer: { kind: Application, namespace: argocd, name: shop, pauseHolds: true, goodSync: 0 } }
+    trace: { way: pause, nearest: { kind: Application, namespace: argocd, name: shop, pauseHolds: true, goodSync: 0 } }
     pause: { revision: b }
     argocd.pause-status: { state: "on" }
     release-still-out/latest: { release: { previous: 40 } }
@@ -201,7 +201,7 @@ cases:
   - name: a declared repository is fixed in Git
     answers:
       app: { workload: Deployment/api, desired: 3, managedBy: { tool: argocd, name: shop }, release: { revision: 41, previous: 40, at: now-20m } }
-      trace: { way: git, deployer: { pauseHolds: true, goodSync: 0 } }
+      trace: { way: git, nearest: { pauseHolds: true, goodSync: 0 } }
     expect: { outcome: handed-over, states: { inGit: done }, ran: [] }
 
   - name: an urgent fix does not wait for Git, and goes back to before the faulty sync, not the latest
@@ -211,7 +211,7 @@ cases:
       application:
         { status: { history: [{ id: 0, revision: good, deployedAt: "2026-01-05T08:40:00Z" }, { id: 1, revision: bad, deployedAt: "2026-01-05T08:41:00Z" },
           { id: 2, revision: harmless, deployedAt: "2026-01-05T08:42:00Z" }] } }
-      trace: { way: git, deployer: { namespace: argocd, pauseHolds: true, goodSync: 0, laterSyncs: [7d1f3e2] }, fix: { repository: deploy, base: main } }
+      trace: { way: git, nearest: { namespace: argocd, pauseHolds: true, goodSync: 0, laterSyncs: [7d1f3e2] }, fix: { repository: deploy, base: main } }
     responders:
       - { at: argo/both, by: hanako, approve: true }
     expect: { outcome: done, message: "Auto-sync is paused until", inputs: { argo/back: { id: 0 } }, states: { argo/ends/restore: done } }
@@ -219,7 +219,7 @@ cases:
   - name: a pause that would not hold is handed over before any approval
     answers:
       app: { workload: Deployment/api, desired: 3, managedBy: { tool: argocd, name: shop }, release: { revision: 41, previous: 40, at: now-20m } }
-      trace: { way: manual, note: { en: ApplicationSet argocd/shops would switch it on again. }, deployer: { goodSync: 0 } }
+      trace: { way: manual, note: { en: ApplicationSet argocd/shops would switch it on again. }, nearest: { goodSync: 0 } }
     expect: { outcome: handed-over, message: "ApplicationSet argocd/shops", asked: [], ran: [] }
 
   - name: an old release is not suspected

@@ -89,13 +89,14 @@ preflight:
     action: git.trace
     with: { namespace: "${vars.fix.namespace.orValue(vars.space)}", object: "${vars.fix.object.orValue(vars.name)}",
             action: '${vars.fix.action.orValue("roll-back")}', field: "${vars.fix.field}", value: "${vars.fix.after}",
-            toRevision: "${params.toRevision > 0 ? params.toRevision : vars.fix.toRevision.orValue(0)}", argoNamespace: "${params.argoNamespace}" }
+            toRevision: "${params.toRevision > 0 ? params.toRevision : vars.fix.toRevision.orValue(0)}", argoNamespace: "${params.argoNamespace}",
+            cause: '${vars.causes[?0].optMap(c, c.kind).orValue("")}' }
   - set:
       way: steps.trace.way.orValue("direct")
-      argoIn: listed(steps.trace.deployer.namespace.orValue(""), listed(steps.app.managedBy.namespace, params.argoNamespace))
+      argoIn: listed(steps.trace.nearest.namespace.orValue(""), listed(steps.app.managedBy.namespace, params.argoNamespace))
       note: translated(steps.trace.note.optMap(n, n.en).orValue(""))
   - id: history
-    when: vars.byArgo && steps.trace.deployer.pauseHolds.orValue(false)
+    when: vars.byArgo && steps.trace.nearest.pauseHolds.orValue(false)
     run: argocd-history
     with: { namespace: "${vars.argoIn}", application: "${steps.app.managedBy.name}" }
 
@@ -104,7 +105,7 @@ decide:
       from: steps.history.present.orValue(vars.release.revision)
       to: >-
         !vars.byArgo ? vars.release.previous : params.argoId.orValue(size(vars.causes) == 0 || steps.history.previous.orValue(-1) < 0
-        ? steps.history.previous.orValue(-1) : steps.trace.deployer.goodSync.orValue(-1))
+        ? steps.history.previous.orValue(-1) : steps.trace.nearest.goodSync.orValue(-1))
       at: steps.history.at.orValue(vars.release.at)
   - id: well
     when: vars.rolledOut
@@ -118,11 +119,11 @@ decide:
     finish: { outcome: handed-over, finding: true, offer: "${steps.why.offer}",
               message: 'No evidence ties a failure to the present release of ${vars.name}. If you know better, execute this runbook.' }
   - id: inGit
-    when: vars.way == "git" && vars.blamed && !((params.urgent || vars.named) && steps.trace.deployer.pauseHolds.orValue(false))
+    when: vars.way == "git" && vars.blamed && !((params.urgent || vars.named) && steps.trace.nearest.pauseHolds.orValue(false))
     finish: { outcome: handed-over, finding: true, offer: "${steps.trace.value().offer}",
               message: '${params.urgent ? "A pause would not hold, so the fix has to go through Git." : ""}' }
   - id: elsewhere
-    when: 'vars.way == "corrected" && vars.blamed || (vars.byArgo ? !steps.trace.deployer.pauseHolds.orValue(false) : vars.way != "direct")'
+    when: 'vars.way == "corrected" && vars.blamed || (vars.byArgo ? !steps.trace.nearest.pauseHolds.orValue(false) : vars.way != "direct")'
     finish: { outcome: handed-over, finding: true, message: "A rollback of ${vars.name} in the cluster would not stay. ${vars.note.en}" }
   - id: known
     assert: >-
@@ -154,8 +155,8 @@ act:
             when: vars.byArgo
             run: argocd-roll-back         # needs approval, pauses auto-sync, rolls back
             with: { namespace: "${vars.argoIn}", application: "${steps.app.managedBy.name}", from: "${vars.from}", to: "${vars.to}",
-                    serving: "${steps.app.available}", later: "${steps.trace.deployer.laterSyncs.orValue([]).filter(c, vars.blamed)}", object: "${vars.fix.object.orValue(vars.name)}",
-                    fix: '${vars.way == "git" && vars.blamed ? toJson(steps.trace.fix.value()) : ""}', steady: "${params.steady}" }
+                    serving: "${steps.app.available}", later: "${steps.trace.nearest.laterSyncs.orValue([]).filter(c, vars.blamed)}", object: "${vars.fix.object.orValue(vars.name)}",
+                    fix: '${vars.blamed && steps.trace.hasValue() ? toJson(steps.trace.fix.value()) : ""}', steady: "${params.steady}" }
           - id: back
             title: Roll the workload back
             when: "!vars.byArgo"

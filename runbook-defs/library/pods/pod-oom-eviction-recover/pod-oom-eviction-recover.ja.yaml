@@ -26,7 +26,7 @@ readable.message: >-
 proof.title: ログ、マニフェスト、イベントを保全
 usual.title: この Pod 1 個のメモリ使用量を確認（最長 7 日間）
 raise.gate: >-
-  ${vars.app.workload} は ${vars.oldMi}Mi で強制終了されています。上限を ${vars.newMi}Mi に上げ、Pod を入れ替えますか？上限と同じ値の request も同様に上げます。${vars.pauses ? "自動同期は一時停止し、Git の上限が変わり、同期でほかのオブジェクトが変わらなければ、再承認なしで再開します。" : ""}
+  ${vars.app.workload} は ${vars.oldMi}Mi で強制終了されています。上限を ${vars.newMi}Mi に上げ、Pod を入れ替えますか？上限と同じ値の request も同様に上げます。${vars.pauses ? "自動同期は一時停止し、Git の上限が変わり、同期でほかの手作業の変更が上書きされなければ、再承認なしで再開します。" : ""}
 pause.title: Argo CD の自動同期を停止
 settle.title: 正常になるまで待機（StatefulSet を止めている Pod は承認後に削除）
 raised.message: >-

@@ -9,7 +9,7 @@ given:
       { workload: Deployment/api, desired: 3, failing: 1, namespace: shop, lastRestart: now-2m,
         release: { revision: 41 }, fault: { pod: api-1, container: api, ended: OOMKilled, exitCode: 137,
         memoryLimitBytes: 268435456 } }
-    trace: { way: pause, deployer: { kind: Application, namespace: argocd, name: shop, pauseHolds: true } }
+    trace: { way: pause, nearest: { kind: Application, namespace: argocd, name: shop, pauseHolds: true } }
     pause: { revision: b }
     argocd.pause-status: { state: "on" }
     workload-fails/latest: { failing: 1 }

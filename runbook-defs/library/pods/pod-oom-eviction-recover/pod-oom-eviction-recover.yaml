@@ -116,8 +116,8 @@ decide:
             value: "${vars.newMi}Mi", argoNamespace: "${params.argoNamespace}" }
   - set:
       way: steps.trace.way.orValue("direct")
-      pauses: steps.trace.deployer.pauseHolds.orValue(false)
-      argoIn: listed(steps.trace.deployer.namespace.orValue(""), params.argoNamespace)
+      pauses: steps.trace.nearest.pauseHolds.orValue(false)
+      argoIn: listed(steps.trace.nearest.namespace.orValue(""), params.argoNamespace)
   - id: inGit
     when: vars.way == "git" && !(params.urgent && vars.pauses)
     finish: { outcome: handed-over, finding: true, offer: "${steps.trace.value().offer}",
@@ -162,7 +162,7 @@ act:
         gate: >-
           ${vars.app.workload} is killed at ${vars.oldMi}Mi. Raise the limit to ${vars.newMi}Mi and replace its pods?
           A request that equals the limit grows with it.${vars.pauses
-          ? " Auto-sync is paused, and is restored without another approval once Git has another limit and a sync would change no other object." : ""}
+          ? " Auto-sync is paused, and is restored without another approval once Git has another limit, unless a sync would overwrite another change by hand." : ""}
         guards:
           - memory-fits: { limitMi: "${vars.newMi}", moreMi: "${vars.moreMi}" }
           - workload-may-roll:
@@ -178,7 +178,7 @@ act:
             when: steps.pause.changed.orValue(false)
             run: autosync-pause-end
             with: { namespace: "${vars.argoIn}", application: "${vars.owner.name}", revision: '${steps.pause.revision.orValue("")}',
-                    object: "${vars.app.workload}", fix: '${vars.way == "git" ? toJson(steps.trace.fix.value()) : ""}', steady: "${params.steady}" }
+                    object: "${vars.app.workload}", fix: '${steps.trace.hasValue() ? toJson(steps.trace.fix.value()) : ""}', steady: "${params.steady}" }
           - id: memory
             run: workload-set-memory
             with: { namespace: "${vars.app.namespace}", workload: "${vars.app.workload}", container: "${vars.fault.container}",

@@ -1,14 +1,15 @@
 package dev.tasuki.activities.diagnosis;
 
 import dev.tasuki.activities.diagnosis.metrics.MetricSources;
-import dev.tasuki.activities.git.GitRepositories;
 import dev.tasuki.activities.gitops.FindingOrigins;
 import dev.tasuki.activities.gitops.Tracer;
+import dev.tasuki.activities.gitops.compare.Renderings;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.control.ApplicationSearch;
 import dev.tasuki.activities.systems.monitoring.MonitoringApis;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHandler;
+import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Fix;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Unread;
@@ -23,14 +24,14 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /** Gathers a snapshot and applies the rules to it. */
 public record DiagnoseHandler(
     KubernetesClients clients,
     MonitoringApis monitoring,
-    GitRepositories repositories,
+    Renderings renderings,
     Supplier<List<TeamRow>> teamRows,
     InstantSource clock)
     implements ReadingHandler<Diagnose.Input, Diagnose.Output> {
@@ -50,13 +51,16 @@ public record DiagnoseHandler(
                 clock,
                 MetricSources.configured(monitoring, attempt, client))
             .gather(input);
-    Tracer tracer = new Tracer(clients, repositories, attempt.call(), clock);
+    Tracer tracer = new Tracer(renderings, attempt.call(), clock);
     return judge(
         snapshot, teamRows.get(), attempt.readAttempt(), new FindingOrigins(tracer, deadline)::of);
   }
 
   static Diagnose.Output judge(
-      Snapshot snapshot, List<TeamRow> teamRows, int attempt, Function<Fix, FaultOrigin> origins) {
+      Snapshot snapshot,
+      List<TeamRow> teamRows,
+      int attempt,
+      BiFunction<CauseKind, Fix, FaultOrigin> origins) {
     Diagnose.Output found = Diagnoser.of(snapshot, teamRows, origins);
     if (found.causes().isEmpty() && attempt < MOST_ATTEMPTS) {
       failOnTimeout(snapshot);

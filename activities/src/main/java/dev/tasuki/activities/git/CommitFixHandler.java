@@ -1,11 +1,13 @@
 package dev.tasuki.activities.git;
 
+import com.google.common.collect.Maps;
 import dev.tasuki.activities.outbound.OutsideText;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
 import dev.tasuki.activity.PreparingHandler;
 import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.catalogue.git.CommitFix;
+import dev.tasuki.catalogue.git.Exclusion;
 import dev.tasuki.catalogue.git.FileEdit;
 import dev.tasuki.catalogue.git.GitContracts;
 import dev.tasuki.problem.RunbookError;
@@ -18,11 +20,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import org.eclipse.jgit.lib.ObjectId;
 import org.eclipse.jgit.revwalk.RevCommit;
 
-/** Pushes a new branch with the commit of a fix. */
-public record CommitFixHandler(GitRepositories repositories, InstantSource clock)
+/**
+ * Pushes a new branch with the commit of a fix.
+ *
+ * @param excluding gives the new texts of the files that exclusions change
+ */
+public record CommitFixHandler(
+    GitRepositories repositories,
+    InstantSource clock,
+    BiFunction<List<Exclusion>, SourceTree, Map<String, String>> excluding)
     implements PreparingHandler<CommitFix.Input, CommitFix.Output> {
   /** Somebody may have pushed on top of what a lost attempt made. */
   private static final int SEARCHED = 20;
@@ -55,7 +65,15 @@ public record CommitFixHandler(GitRepositories repositories, InstantSource clock
           new CommitFix.Output(own.name(), FixCommits.subject(own)),
           true);
     }
-    ObjectId tree = tree(copy, head, input).orRefuse();
+    ObjectId fixed = tree(copy, head, input).orRefuse();
+    ObjectId tree =
+        new TreeEdits(copy)
+            .write(
+                fixed,
+                Maps.transformValues(
+                    excluding.apply(input.exclusions(), new SourceTree(copy.git(), fixed)),
+                    Optional::of))
+            .orRefuse();
     TreeDifference difference = TreeDifference.between(copy, head.getTree(), tree);
     if (difference.isEmpty()) {
       throw new RunbookException(
@@ -90,14 +108,31 @@ public record CommitFixHandler(GitRepositories repositories, InstantSource clock
     if (!input.edits().isEmpty()) {
       return edits.apply(head, input.edits());
     }
+    if (!input.splices().isEmpty()) {
+      return spliced(copy, head, input);
+    }
     if (input.revert().isEmpty()) {
       return edits.set(head, input.file(), input.field(), input.from(), input.to());
     }
-    Optional<RevCommit> faulty = copy.commit(input.revert());
+    Optional<RevCommit> faulty = copy.commitOn(input.base(), input.revert());
     return faulty.isPresent()
         ? edits.revert(head, faulty.get())
         : new NewTree.Stuck(
-            Text.of("git.not-on-branch", ShortHash.of(input.revert()), RepositoryCopy.DEPTH));
+            Text.of("git.not-on-branch", ShortHash.of(input.revert()), copy.depth()));
+  }
+
+  private static NewTree spliced(RepositoryCopy copy, RevCommit head, CommitFix.Input input)
+      throws IOException {
+    Optional<RevCommit> at = copy.commitOn(input.base(), input.at());
+    if (at.isEmpty() || !copy.contains(head, at.get())) {
+      return new NewTree.Stuck(
+          Text.of("git.not-on-branch", ShortHash.of(input.at()), copy.depth()));
+    }
+    return new TreeEdits(copy)
+        .rewrite(
+            head,
+            at.get(),
+            new Splices(copy, input.base(), at.get(), input.to()).texts(input.splices()));
   }
 
   private static String message(RepositoryCopy copy, CommitFix.Input input, Attempt attempt)
@@ -111,8 +146,11 @@ public record CommitFixHandler(GitRepositories repositories, InstantSource clock
     } else if (input.revert().isEmpty()) {
       String field =
           OutsideText.line(input.field(), 800).replace("spec.template.spec.containers.", "");
-      subject = "Set %s to %s".formatted(field, input.to());
+      subject = "Set %s to %s".formatted(field.isEmpty() ? "a value" : field, input.to());
       body = "It was %s.".formatted(OutsideText.line(input.from(), 200));
+    } else if (!input.splices().isEmpty()) {
+      subject = "Undo a part of " + ShortHash.of(input.revert());
+      body = "The bad value came with commit %s.".formatted(input.revert());
     } else {
       subject =
           "Revert \"%s\"".formatted(FixCommits.subject(copy.commit(input.revert()).orElseThrow()));
@@ -125,12 +163,24 @@ public record CommitFixHandler(GitRepositories repositories, InstantSource clock
 
   /** Tells a lost attempt of this step from another step of the run that names the same branch. */
   private static String change(CommitFix.Input input) {
-    return Json.digest(
-        List.of(
-            input.base(), input.revert(), input.file(), input.field(), input.to(), input.edits()));
+    List<Object> change =
+        new ArrayList<>(
+            List.of(
+                input.base(),
+                input.revert(),
+                input.file(),
+                input.field(),
+                input.to(),
+                input.edits()));
+    change.addAll(input.splices());
+    change.addAll(input.exclusions());
+    return Json.digest(change);
   }
 
   private static boolean hasOneChange(CommitFix.Input input) {
+    if (!input.splices().isEmpty()) {
+      return !input.at().isEmpty() && input.edits().isEmpty();
+    }
     List<String> value = List.of(input.file(), input.field(), input.to());
     return input.edits().isEmpty()
         ? !input.revert().isEmpty() || !value.contains("")

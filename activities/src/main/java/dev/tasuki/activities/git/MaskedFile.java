@@ -54,6 +54,11 @@ public final class MaskedFile {
     }
   }
 
+  /** A manifest that stands in no file. */
+  public static MaskedFile of(String manifest) {
+    return new MaskedFile(manifest, FieldPlace.ROOT);
+  }
+
   /** A file that the tree lacks is empty. */
   public static MaskedFile read(RepositoryCopy copy, ObjectId tree, String file)
       throws IOException {

@@ -45,10 +45,15 @@ import org.eclipse.jgit.treewalk.filter.TreeFilter;
 import org.eclipse.jgit.util.FS;
 import org.jspecify.annotations.Nullable;
 
-/** The last commits of some branches, in memory. Not thread-safe. */
+/**
+ * The last commits of some branches, in memory. Any thread may read what has been fetched, but only
+ * the holder of the repository's lock may fetch or push.
+ */
 public final class RepositoryCopy {
-  /** How far back a faulty commit is looked for, and a branch of a fix may have forked. */
-  public static final int DEPTH = 200;
+  /** How many commits of a branch are fetched, until an earlier one is needed. */
+  private static final int FIRST_DEPTH = 200;
+
+  private static final int GREATEST_DEPTH = 20_000;
 
   static final int LARGEST_FILE = 1 << 20;
 
@@ -62,6 +67,7 @@ public final class RepositoryCopy {
   private final DeclaredRepository declared;
   private final SmartHttp http;
   private final InMemoryRepository git;
+  private volatile int depth = FIRST_DEPTH;
 
   RepositoryCopy(DeclaredRepository declared, SmartHttp http) throws IOException {
     this.declared = declared;
@@ -100,28 +106,64 @@ public final class RepositoryCopy {
 
   /** The head of a branch as the server has it now; absent if it has no such branch. */
   public Optional<RevCommit> find(String branch) throws IOException {
-    String name = Constants.R_HEADS + branch;
+    return reference(Constants.R_HEADS + branch);
+  }
+
+  /** The commit of a full reference, such as a tag, as the server has it now. */
+  public Optional<RevCommit> reference(String name) throws IOException {
     if (!Repository.isValidRefName(name)) {
       return Optional.empty();
     }
-    RefSpec spec = new RefSpec("+" + name + ":" + name);
     Ref remote;
     try (Transport transport = http.open(git, Optional.empty());
-        FetchConnection connection = transport.openFetch(List.of(spec))) {
+        FetchConnection connection = transport.openFetch(List.of(specOf(name)))) {
       remote = connection.getRef(name);
     }
-    if (remote == null) {
-      return Optional.empty();
+    if (remote != null && !git.getObjectDatabase().has(remote.getObjectId())) {
+      remote = fetch(name);
     }
-    if (!git.getObjectDatabase().has(remote.getObjectId())) {
-      try (Transport transport = http.open(git, Optional.empty())) {
-        transport.setDepth(DEPTH);
-        transport.setTagOpt(TagOpt.NO_TAGS);
-        remote =
-            transport.fetch(NullProgressMonitor.INSTANCE, List.of(spec)).getAdvertisedRef(name);
-      }
+    return remote == null ? Optional.empty() : Optional.of(git.parseCommit(remote.getObjectId()));
+  }
+
+  /** Fetches earlier commits of a branch. Returns false if it has all that will be kept. */
+  public boolean deepen(String branch) throws IOException {
+    if (depth >= GREATEST_DEPTH) {
+      return false;
     }
-    return Optional.of(git.parseCommit(remote.getObjectId()));
+    depth *= 10;
+    return fetch(Constants.R_HEADS + branch) != null;
+  }
+
+  /** The same as {@link #commit}, for one that may be earlier on the branch than was fetched. */
+  public Optional<RevCommit> commitOn(String branch, String hash) throws IOException {
+    Optional<RevCommit> commit = commit(hash);
+    while (commit.isEmpty() && AbbreviatedObjectId.isId(hash) && deepen(branch)) {
+      commit = commit(hash);
+    }
+    return commit;
+  }
+
+  private @Nullable Ref fetch(String name) throws IOException {
+    try (Transport transport = http.open(git, Optional.empty())) {
+      transport.setDepth(depth);
+      transport.setTagOpt(TagOpt.NO_TAGS);
+      return transport
+          .fetch(NullProgressMonitor.INSTANCE, List.of(specOf(name)))
+          .getAdvertisedRef(name);
+    }
+  }
+
+  private static RefSpec specOf(String name) {
+    return new RefSpec("+" + name + ":" + name);
+  }
+
+  /** How many commits of a branch it has at most. */
+  public int depth() {
+    return depth;
+  }
+
+  public SourceTree tree(RevCommit commit) {
+    return new SourceTree(git, commit.getTree());
   }
 
   /** The same for a branch that must be there. */
@@ -151,7 +193,11 @@ public final class RepositoryCopy {
 
   /** The commit before it on its branch; absent for the first one that was fetched. */
   public Optional<RevCommit> parent(RevCommit commit) throws IOException {
-    return commit.getParentCount() == 0 ? Optional.empty() : commit(commit.getParent(0).name());
+    // The oldest commit that was fetched has no parents, until more are fetched.
+    RevCommit read = commit.getParentCount() == 0 ? git.parseCommit(commit.copy()) : commit;
+    return read.getParentCount() == 0 || !git.getObjectDatabase().has(read.getParent(0))
+        ? Optional.empty()
+        : Optional.of(git.parseCommit(read.getParent(0).copy()));
   }
 
   /** Whether a commit is the other or comes after it. */
@@ -279,7 +325,7 @@ public final class RepositoryCopy {
   public Optional<RevCommit> fetchCommit(String hash) throws IOException {
     if (ObjectId.isId(hash) && commit(hash).isEmpty()) {
       try (Transport transport = http.open(git, Optional.empty())) {
-        transport.setDepth(DEPTH);
+        transport.setDepth(depth);
         transport.setTagOpt(TagOpt.NO_TAGS);
         transport.fetch(NullProgressMonitor.INSTANCE, List.of(new RefSpec(hash)));
       } catch (TransportException e) {

@@ -3,6 +3,7 @@ package dev.tasuki.activities.git;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.base.Utf8;
+import com.google.common.collect.Sets;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import java.io.IOException;
@@ -11,8 +12,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.eclipse.jgit.diff.RawText;
 import org.eclipse.jgit.lib.AnyObjectId;
@@ -21,6 +24,7 @@ import org.eclipse.jgit.lib.ObjectId;
 import org.eclipse.jgit.lib.ObjectLoader;
 import org.eclipse.jgit.lib.Repository;
 import org.eclipse.jgit.treewalk.TreeWalk;
+import org.eclipse.jgit.treewalk.filter.TreeFilter;
 
 /**
  * The files of a repository at one commit, with edits that are only being tried. It is immutable,
@@ -103,6 +107,28 @@ public final class SourceTree {
     files.put(path, kind(path));
     files.values().removeAll(List.of(Kind.FOLDER, Kind.MISSING));
     return Collections.unmodifiableSortedMap(files);
+  }
+
+  /** The files whose content differs from that in another tree. */
+  public List<String> differing(SourceTree other) {
+    Set<String> files = new TreeSet<>(Sets.union(edits.keySet(), other.edits.keySet()));
+    try (TreeWalk walk = new TreeWalk(git)) {
+      walk.setRecursive(true);
+      walk.setFilter(TreeFilter.ANY_DIFF);
+      walk.addTree(root);
+      walk.addTree(other.root);
+      while (walk.next()) {
+        files.add(walk.getPathString());
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return files.stream()
+        .filter(
+            file ->
+                !(edits.containsKey(file) || other.edits.containsKey(file))
+                    || !text(file).equals(other.text(file)))
+        .toList();
   }
 
   /** The content of a file, or the target of a link; absent for anything else, or if larger. */

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.eclipse.jgit.diff.DiffEntry;
 import org.eclipse.jgit.dircache.DirCache;
@@ -40,7 +41,7 @@ public record TreeEdits(RepositoryCopy copy) {
     Optional<RevCommit> parent = copy.parent(faulty);
     if (parent.isEmpty() || !copy.contains(head, faulty)) {
       return new NewTree.Stuck(
-          Text.of("git.not-on-branch", ShortHash.of(faulty.name()), RepositoryCopy.DEPTH));
+          Text.of("git.not-on-branch", ShortHash.of(faulty.name()), copy.depth()));
     }
     List<DirCacheEditor.PathEdit> back = new ArrayList<>();
     List<DiffEntry> changes = copy.changes(faulty.getTree(), parent.get().getTree());
@@ -110,6 +111,31 @@ public record TreeEdits(RepositoryCopy copy) {
       if (!copy.text(tree, file).equals(content)) {
         return new NewTree.Stuck(Text.of("git.no-text", file));
       }
+    }
+    return new NewTree.Made(tree);
+  }
+
+  /** Gives files of an earlier commit other texts, and keeps what the branch has changed since. */
+  NewTree rewrite(RevCommit head, RevCommit at, Map<String, Optional<String>> texts)
+      throws IOException {
+    NewTree rewritten = write(at.getTree(), texts);
+    if (rewritten instanceof NewTree.Made made) {
+      ResolveMerger merger = (ResolveMerger) MergeStrategy.RESOLVE.newMerger(copy.git(), true);
+      merger.setBase(at);
+      return merged(merger, head, made.tree());
+    }
+    return rewritten;
+  }
+
+  /** Gives files other texts; an absent one deletes its file. */
+  NewTree write(ObjectId before, Map<String, Optional<String>> texts) throws IOException {
+    ObjectId tree = before;
+    for (Map.Entry<String, Optional<String>> file : texts.entrySet()) {
+      if (!copy.declared().allows(file.getKey())) {
+        return new NewTree.Stuck(
+            Text.of("git.undeclared-path", file.getKey(), copy.declared().name()));
+      }
+      tree = written(tree, file.getKey(), file.getValue());
     }
     return new NewTree.Made(tree);
   }

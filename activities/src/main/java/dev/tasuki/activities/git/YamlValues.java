@@ -22,7 +22,7 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 public final class YamlValues {
   private static final int MOST = SourceParser.MOST_VALUES;
   private static final int DEEPEST = SourceParser.DEEPEST;
-  private static final Pattern WRITABLE =
+  static final Pattern WRITABLE =
       Pattern.compile("\\w([-\\w./:@+= ]{0,198}[-\\w./@+=])?|/[-\\w./]*");
 
   /** What YAML 1.1, which Kubernetes reads, takes for a number, a truth value or null. */

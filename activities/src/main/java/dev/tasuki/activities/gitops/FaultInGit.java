@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import org.eclipse.jgit.revwalk.RevCommit;
 
-/** Whether a commit still has the fault that a fix was worked out for. */
+/** Whether a commit still has the fault of a fix that names only a commit or a value in a file. */
 final class FaultInGit {
   private FaultInGit() {}
 

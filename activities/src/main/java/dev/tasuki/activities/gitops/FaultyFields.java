@@ -1,12 +1,15 @@
 package dev.tasuki.activities.gitops;
 
-import com.fasterxml.jackson.core.JsonPointer;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.activities.git.YamlValue;
-import dev.tasuki.activities.git.YamlValues;
-import dev.tasuki.activities.kubernetes.control.Control;
-import dev.tasuki.activities.kubernetes.control.Controller;
-import dev.tasuki.activities.kubernetes.control.GitSource;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import com.google.common.collect.Maps;
+import dev.tasuki.activities.gitops.compare.LiveValues;
+import dev.tasuki.activities.gitops.compare.ObjectField;
+import dev.tasuki.activities.gitops.compare.RenderedState;
+import dev.tasuki.activities.gitops.compare.Scalars;
 import dev.tasuki.activities.kubernetes.read.ApiPaths;
 import dev.tasuki.activities.kubernetes.read.ObjectReads;
 import dev.tasuki.catalogue.gitops.TraceFault;
@@ -20,11 +23,8 @@ import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -38,72 +38,65 @@ import java.util.stream.Stream;
  * @param object its kind and name
  * @param changedAt when what deploys it last changed these fields; absent if that is not known
  * @param rollBack whether a diagnosis has blamed a release, which then may be of any age
- * @param chain its controllers, the nearest first
+ * @param cause the kind of the cause; empty if it is not known
  */
 record FaultyFields(
-    String namespace,
     String object,
     List<Field> fields,
     Optional<Instant> changedAt,
     boolean rollBack,
-    List<Controller> chain) {
+    String cause) {
   private static final int MOST_REVISIONS = 500;
   private static final Pattern DEPLOYER =
       Pattern.compile("argocd-.*|kustomize-controller|helm-controller");
 
   /**
-   * A scalar field. Each value is empty if it is absent or unknown.
+   * A field with its values in the cluster. Each is empty if it is absent or unknown.
    *
-   * @param path in the format of {@link YamlValue#path}
+   * @param faulty the value with which the fault began
+   * @param present the same, unless later releases have changed it again
    * @param earlier the value before the release
    * @param wanted the value that the diagnosis proposes
    */
-  record Field(List<String> path, String faulty, String earlier, String wanted) {
-    Field {
-      path = List.copyOf(path);
+  record Field(ObjectField field, String faulty, String present, String earlier, String wanted) {
+    boolean is(RenderedState rendering, String value) {
+      return rendering.manifests().has(field)
+          && LiveValues.agree(field, rendering.manifests().value(field), value);
     }
 
-    String dotted() {
-      return String.join(".", path);
+    boolean isFaultyIn(RenderedState rendering) {
+      return (is(rendering, faulty) || is(rendering, present)) && !isGoodIn(rendering);
     }
 
-    /** Whether it is an amount, of which a diagnosis asks for more or for less. */
-    boolean isAmount() {
-      return path.contains("resources")
-          || path.contains("hard")
-          || path.getLast().toLowerCase(Locale.ROOT).endsWith("replicas");
+    boolean isGoodIn(RenderedState rendering) {
+      return is(rendering, earlier.isEmpty() ? wanted : earlier);
+    }
+
+    /** Whether a value lies where the diagnosis wants it. Lowering a raised limit would do harm. */
+    boolean isHelpedBy(String value) {
+      return !field.isAmount()
+          || wanted.isEmpty()
+          || (value.isEmpty()
+              ? !field.path().getLast().equals("replicas") || direction("1") == direction(wanted)
+              : direction(value) == direction(wanted));
+    }
+
+    private int direction(String value) {
+      return Double.compare(ApiFields.quantity(value), ApiFields.quantity(faulty));
     }
   }
 
   FaultyFields {
     fields = List.copyOf(fields);
-    chain = List.copyOf(chain);
   }
 
-  /**
-   * Whether a value is a setting that this object is made from: one of the nearest controller's
-   * source, or one in the manifest of a controller. A source further up also has those of other
-   * releases.
-   */
-  boolean mayBeSetBy(YamlValue value, GitSource source) {
-    return value.object().isEmpty()
-        ? source.deployer().equals(chain.getFirst())
-        : chain.stream()
-            .anyMatch(
-                one ->
-                    value.object().equals(one.kind() + "/" + one.name())
-                        && (value.namespace().isEmpty()
-                            || value.namespace().equals(one.namespace())));
+  /** Those of some fields that a fix has to change. */
+  List<Field> suspects(List<Field> shown) {
+    return rollBack ? ReleaseSuspects.among(shown, cause) : shown;
   }
 
-  String name() {
-    return object.substring(object.indexOf('/') + 1);
-  }
-
-  /** Whether a value stands in the manifest of this object, or in a patch of it. */
-  boolean describedBy(YamlValue value) {
-    return value.object().equals(object)
-        && (value.namespace().isEmpty() || value.namespace().equals(namespace));
+  boolean isGoodIn(RenderedState rendering) {
+    return fields.stream().allMatch(field -> field.isGoodIn(rendering));
   }
 
   /** The JSON Pointer of what a fix changes. */
@@ -128,29 +121,46 @@ record FaultyFields(
         Text.of("control.no-object", "container", input.container()));
   }
 
-  static FaultyFields of(
-      TraceFault.Input input, JsonNode object, Control control, KubernetesClient client) {
+  static FaultyFields of(TraceFault.Input input, JsonNode object, KubernetesClient client) {
     if (input.action().equals("roll-back")) {
-      return ofRelease(input, object, control, client);
+      return ofRelease(input, object, client);
     }
     String pointer = pointer(input, object);
-    List<String> path = path(object, pointer);
-    String wanted = input.action().equals("set-field") ? input.value() : Json.write(input.value());
-    Map<List<String>, String> now = scalars(path, object.at(pointer).toString());
-    Map<List<String>, String> proposed = scalars(path, wanted);
+    List<String> path = Scalars.path(object, pointer);
+    Map<List<String>, String> now = scalars(path, object.at(pointer));
+    Map<List<String>, String> proposed = scalars(path, wanted(input));
     List<Field> fields =
         differing(now, proposed)
             .map(
                 key ->
-                    new Field(key, now.getOrDefault(key, ""), "", proposed.getOrDefault(key, "")))
+                    new Field(
+                        new ObjectField(input.namespace(), input.object(), key),
+                        now.getOrDefault(key, ""),
+                        now.getOrDefault(key, ""),
+                        "",
+                        proposed.getOrDefault(key, "")))
             .toList();
-    return new FaultyFields(
-        input.namespace(), input.object(), fields, lastDeployed(object), false, control.chain());
+    return new FaultyFields(input.object(), fields, lastDeployed(object), false, input.cause());
+  }
+
+  /** A value that is no JSON is a text, as a quantity is. */
+  private static JsonNode wanted(TraceFault.Input input) {
+    if (input.value().isEmpty()) {
+      return MissingNode.getInstance();
+    }
+    try {
+      return Json.mapper()
+          .reader()
+          .with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+          .readTree(input.value());
+    } catch (JsonProcessingException text) {
+      return TextNode.valueOf(input.value());
+    }
   }
 
   /** What the first release after the last good one changed. Later releases are not to blame. */
   private static FaultyFields ofRelease(
-      TraceFault.Input input, JsonNode workload, Control control, KubernetesClient client) {
+      TraceFault.Input input, JsonNode workload, KubernetesClient client) {
     RevisionHistory history = history(input, workload, client);
     Optional<Revision> good =
         input.toRevision() > 0
@@ -166,30 +176,34 @@ record FaultyFields(
                     .filter(other -> other.number() > one.number())
                     .findFirst());
     if (good.isEmpty() || bad.isEmpty()) {
-      return new FaultyFields(
-          input.namespace(), input.object(), List.of(), Optional.empty(), true, control.chain());
+      return new FaultyFields(input.object(), List.of(), Optional.empty(), true, input.cause());
     }
     List<String> path = List.of("spec", "template");
-    Map<List<String>, String> before = scalars(path, good.get().podTemplate().toString());
-    Map<List<String>, String> after = scalars(path, bad.get().podTemplate().toString());
+    Map<List<String>, String> before = scalars(path, good.get().podTemplate());
+    Map<List<String>, String> after = scalars(path, bad.get().podTemplate());
+    Map<List<String>, String> now = scalars(path, workload.at("/spec/template"));
     List<Field> fields =
         differing(after, before)
             .filter(key -> !key.getLast().matches("pod-template-hash|.*restarted.*"))
             .map(
                 key ->
-                    new Field(key, after.getOrDefault(key, ""), before.getOrDefault(key, ""), ""))
+                    new Field(
+                        new ObjectField(input.namespace(), input.object(), key),
+                        after.getOrDefault(key, ""),
+                        now.getOrDefault(key, ""),
+                        before.getOrDefault(key, ""),
+                        ""))
             .toList();
     // A template that the workload has had before brings its old revision back.
     Instant created = bad.get().resource().created();
     return new FaultyFields(
-        input.namespace(),
         input.object(),
         fields,
         created.isBefore(good.get().resource().created())
             ? lastDeployed(workload)
             : Optional.of(created),
         true,
-        control.chain());
+        input.cause());
   }
 
   private static RevisionHistory history(
@@ -227,29 +241,8 @@ record FaultyFields(
         .map(entry -> ApiFields.time(entry.path("time")));
   }
 
-  /** With the names of the entries of lists in place of their positions. */
-  private static List<String> path(JsonNode object, String pointer) {
-    List<String> path = new ArrayList<>();
-    JsonNode node = object;
-    for (JsonPointer rest = JsonPointer.compile(pointer); !rest.matches(); rest = rest.tail()) {
-      boolean inList = node.isArray();
-      node = inList ? node.path(rest.getMatchingIndex()) : node.path(rest.getMatchingProperty());
-      path.add(
-          inList
-              ? node.path("name").asText(rest.getMatchingProperty())
-              : rest.getMatchingProperty());
-    }
-    return path;
-  }
-
-  private static Map<List<String>, String> scalars(List<String> above, String json) {
-    Map<List<String>, String> scalars = new LinkedHashMap<>();
-    YamlValues.of(json)
-        .forEach(
-            one ->
-                scalars.put(
-                    Stream.concat(above.stream(), one.path().stream()).toList(), one.value()));
-    return scalars;
+  private static Map<List<String>, String> scalars(List<String> above, JsonNode tree) {
+    return Maps.filterValues(Scalars.of(tree, above), value -> !value.equals(Scalars.EMPTY_MAP));
   }
 
   private static Stream<List<String>> differing(

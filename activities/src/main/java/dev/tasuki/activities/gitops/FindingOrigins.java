@@ -1,14 +1,15 @@
 package dev.tasuki.activities.gitops;
 
 import com.google.common.base.Throwables;
-import dev.tasuki.activities.git.ShortHash;
 import dev.tasuki.activities.outbound.OutsideText;
 import dev.tasuki.activities.outbound.SystemFailure;
 import dev.tasuki.catalogue.gitops.TraceFault;
+import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Fix;
 import dev.tasuki.diagnosis.FaultOrigin;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.EnumSet;
@@ -39,7 +40,7 @@ public record FindingOrigins(Tracer tracer, long deadline) {
           Fix.Action.RAISE_CPU,
           Fix.Action.RAISE_QUOTA);
 
-  public FaultOrigin of(Fix fix) {
+  public FaultOrigin of(CauseKind cause, Fix fix) {
     if (!TRACED.contains(fix.action())) {
       return FaultOrigin.UNKNOWN;
     }
@@ -53,7 +54,8 @@ public record FindingOrigins(Tracer tracer, long deadline) {
             fix.container(),
             fix.toRevision(),
             fix.after(),
-            "argocd");
+            "argocd",
+            Json.convert(cause, String.class));
     FutureTask<TraceFault.Output> withGit = new FutureTask<>(() -> tracer.trace(input, true));
     Thread.ofPlatform().daemon().name("origin").start(withGit);
     try {
@@ -94,7 +96,7 @@ public record FindingOrigins(Tracer tracer, long deadline) {
         commit,
         fix.revert().isEmpty()
             ? Text.of("trace.would-set", OutsideText.line(fix.file(), 200), fix.from(), fix.to())
-            : Text.of("trace.would-revert", ShortHash.of(fix.revert())),
+            : Text.of("trace.would-restore", OutsideText.line(fix.file(), 200)),
         Optional.of(traced));
   }
 }

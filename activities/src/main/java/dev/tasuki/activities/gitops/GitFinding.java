@@ -1,5 +1,6 @@
 package dev.tasuki.activities.gitops;
 
+import dev.tasuki.activities.kubernetes.control.Controller;
 import dev.tasuki.catalogue.gitops.TraceFault;
 import dev.tasuki.values.message.Text;
 import java.util.Optional;
@@ -9,10 +10,16 @@ import java.util.Optional;
  *
  * @param origin the responsible commit and its change; empty if there is none
  * @param note further information or instructions for the responder
+ * @param reader the controller that deploys the edited file
  * @param sync the sync that deployed the commit
  */
 record GitFinding(
-    Way way, Text origin, Text note, TraceFault.GitFix fix, Optional<FaultySync> sync) {
+    Way way,
+    Text origin,
+    Text note,
+    TraceFault.GitFix fix,
+    Optional<Controller> reader,
+    Optional<FaultySync> sync) {
   /** Whether Git offers a fix, already contains one, or neither. */
   enum Way {
     FIX,
@@ -20,11 +27,24 @@ record GitFinding(
     NOTHING
   }
 
+  static GitFinding fix(Text note, TraceFault.GitFix fix, Controller reader) {
+    return new GitFinding(Way.FIX, Text.EMPTY, note, fix, Optional.of(reader), Optional.empty());
+  }
+
+  static GitFinding corrected(Text note, TraceFault.GitFix fault) {
+    return new GitFinding(
+        Way.CORRECTED, Text.EMPTY, note, fault, Optional.empty(), Optional.empty());
+  }
+
   static GitFinding nothing(Text why) {
-    return new GitFinding(Way.NOTHING, Text.EMPTY, why, TraceFault.GitFix.NONE, Optional.empty());
+    return nothing(why, TraceFault.GitFix.NONE);
+  }
+
+  static GitFinding nothing(Text why, TraceFault.GitFix fault) {
+    return new GitFinding(Way.NOTHING, Text.EMPTY, why, fault, Optional.empty(), Optional.empty());
   }
 
   GitFinding blaming(Text commit, Optional<FaultySync> brought) {
-    return new GitFinding(way, commit, note, fix, brought);
+    return new GitFinding(way, commit, note, fix, reader, brought);
   }
 }

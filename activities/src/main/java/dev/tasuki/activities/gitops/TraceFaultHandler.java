@@ -1,8 +1,7 @@
 package dev.tasuki.activities.gitops;
 
 import dev.tasuki.activities.dispatch.TargetFailure;
-import dev.tasuki.activities.git.GitRepositories;
-import dev.tasuki.activities.kubernetes.access.KubernetesClients;
+import dev.tasuki.activities.gitops.compare.Renderings;
 import dev.tasuki.activities.outbound.SystemFailure;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHandler;
@@ -10,8 +9,7 @@ import dev.tasuki.catalogue.gitops.TraceFault;
 import java.time.InstantSource;
 
 /** Tells a runbook the commit behind a fault, and the way to fix it. */
-public record TraceFaultHandler(
-    KubernetesClients clients, GitRepositories repositories, InstantSource clock)
+public record TraceFaultHandler(Renderings renderings, InstantSource clock)
     implements ReadingHandler<TraceFault.Input, TraceFault.Output> {
   /**
    * After this many attempts, the trace continues without Git, so that a failing Git server does
@@ -21,7 +19,7 @@ public record TraceFaultHandler(
 
   @Override
   public TraceFault.Output read(TraceFault.Input input, Attempt attempt) {
-    Tracer tracer = new Tracer(clients, repositories, attempt.call(), clock);
+    Tracer tracer = new Tracer(renderings, attempt.call(), clock);
     try {
       return tracer.trace(input, true);
     } catch (SystemFailure e) {

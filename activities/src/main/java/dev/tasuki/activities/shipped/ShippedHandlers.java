@@ -13,6 +13,8 @@ import dev.tasuki.activities.diagnosis.FindSymptomsHandler;
 import dev.tasuki.activities.diagnosis.MeasureRecoveryHandler;
 import dev.tasuki.activities.dispatch.HandlerList;
 import dev.tasuki.activities.git.GitRepositories;
+import dev.tasuki.activities.gitops.compare.Renderings;
+import dev.tasuki.activities.gitops.render.program.RenderPrograms;
 import dev.tasuki.activities.kubernetes.AccessReviewHandler;
 import dev.tasuki.activities.kubernetes.ApiHealthHandler;
 import dev.tasuki.activities.kubernetes.DecideCsrHandler;
@@ -105,6 +107,9 @@ public final class ShippedHandlers {
       MonitoringApis monitoring) {
     InstantSource clock = InstantSource.system();
     GitRepositories repositories = new GitRepositories(monitoring.systems());
+    Renderings renderings =
+        new Renderings(
+            clusters, monitoring.systems(), repositories, RenderPrograms.find(System.getenv()));
     ContextSources sources =
         new ContextSources(
             clusters, aws, monitoring.systems().guard().outbound(), installation.secrets());
@@ -156,7 +161,7 @@ public final class ShippedHandlers {
             new RestartHandler(clusters, clock),
             new RolloutHandler(clusters, clock),
             new RolloutStatusHandler(clusters, clock),
-            new DiagnoseHandler(clusters, monitoring, repositories, installation.teamRows(), clock),
+            new DiagnoseHandler(clusters, monitoring, renderings, installation.teamRows(), clock),
             new MeasureRecoveryHandler(clusters, monitoring, clock),
             new DiagnoseCapacityHandler(clusters, clock),
             new DiagnoseNodeLoadHandler(clusters, clock),
@@ -181,7 +186,7 @@ public final class ShippedHandlers {
     return installation
         .on(monitoring.systems(), aws)
         .with(SystemHandlers.on(monitoring, aws))
-        .with(GitHandlers.on(clusters, repositories, clock))
+        .with(GitHandlers.on(renderings, clock))
         .with(installation.onDatabases(monitoring.systems(), aws, clusters))
         .with(handlers)
         .with(BundledHandlers.on(sources))

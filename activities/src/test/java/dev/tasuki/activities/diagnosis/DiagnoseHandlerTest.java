@@ -25,11 +25,13 @@ final class DiagnoseHandlerTest {
   void noCauseAfterATimeoutIsTriedAgainAndReportedAtTheThirdAttempt() throws IOException {
     Snapshot snapshot = lacking("cordoned.healthy", Unread.Why.SLOW);
     assertThatThrownBy(
-            () -> DiagnoseHandler.judge(snapshot, List.of(), 2, _ -> FaultOrigin.UNKNOWN))
+            () -> DiagnoseHandler.judge(snapshot, List.of(), 2, (_, _) -> FaultOrigin.UNKNOWN))
         .hasFieldOrPropertyWithValue("error", RunbookError.TARGET_TRANSIENT)
         .hasMessageContaining("shop/Role")
         .hasMessageContaining("timed out");
-    assertThat(Json.write(DiagnoseHandler.judge(snapshot, List.of(), 3, _ -> FaultOrigin.UNKNOWN)))
+    assertThat(
+            Json.write(
+                DiagnoseHandler.judge(snapshot, List.of(), 3, (_, _) -> FaultOrigin.UNKNOWN)))
         .contains("shop/Role");
   }
 
@@ -40,7 +42,7 @@ final class DiagnoseHandlerTest {
                     lacking("cordoned.broken", Unread.Why.SLOW),
                     List.of(),
                     1,
-                    _ -> FaultOrigin.UNKNOWN)
+                    (_, _) -> FaultOrigin.UNKNOWN)
                 .causes())
         .isNotEmpty();
   }
@@ -52,7 +54,7 @@ final class DiagnoseHandlerTest {
                     lacking("cordoned.healthy", Unread.Why.DENIED),
                     List.of(),
                     1,
-                    _ -> FaultOrigin.UNKNOWN)
+                    (_, _) -> FaultOrigin.UNKNOWN)
                 .causes())
         .isEmpty();
   }

@@ -30,7 +30,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /**
@@ -71,13 +71,13 @@ public final class Diagnoser {
 
   /** The same, with the origin of each related fault whose fix a controller may revert. */
   public static Diagnose.Output of(
-      Snapshot snapshot, List<TeamRow> teamRows, Function<Fix, FaultOrigin> tracing) {
+      Snapshot snapshot, List<TeamRow> teamRows, BiFunction<CauseKind, Fix, FaultOrigin> tracing) {
     Diagnoser diagnoser = new Diagnoser(snapshot);
     CauseContext context = diagnoser.context;
     for (FoundCause cause : diagnoser.causes) {
       if (cause.isRelated()
           && Reverter.of(context.manager(cause.suspect).tool()) != Reverter.NONE) {
-        context.traced(cause.suspect, tracing.apply(toTrace(cause.suspect)));
+        context.traced(cause.suspect, tracing.apply(cause.suspect.kind(), toTrace(cause.suspect)));
       }
     }
     return diagnoser.output(teamRows);

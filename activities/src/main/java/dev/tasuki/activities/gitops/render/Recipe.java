@@ -6,7 +6,7 @@ import java.util.List;
 /** All that one rendering is made from. Working it out runs no program. */
 public interface Recipe {
   /** Nothing else of any repository can change the rendering. */
-  List<Input> inputs();
+  List<SourcePath> inputs();
 
   /** The objects, perhaps those of an earlier rendering of the same inputs. Do not change them. */
   List<JsonNode> render() throws NotRendered;

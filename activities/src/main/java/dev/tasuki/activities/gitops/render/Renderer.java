@@ -44,10 +44,10 @@ public final class Renderer {
           case "HelmRelease" -> ReleaseRendering.of(deployer, sources, cluster);
           default -> throw WhyNot.of(Text.of("render.unknown-kind", kind));
         };
-    List<Input> inputs = sources.inputs();
+    List<SourcePath> inputs = sources.inputs();
     return new Recipe() {
       @Override
-      public List<Input> inputs() {
+      public List<SourcePath> inputs() {
         return inputs;
       }
 

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,12 +82,15 @@ public final class AutosyncPause {
    *
    * @param revision that is known not to have the fault
    * @param covered the objects that the first approval allowed a sync to change
+   * @param rendered the digest of sources that are known not to have the fault; empty for none
    */
-  Text reasonToAsk(String revision, List<String> covered) {
+  Text reasonToAsk(String revision, List<String> covered, String rendered) {
     if (application.pausedBy().isEmpty() || noted(1).isEmpty()) {
       return Text.of("pause.not-noted");
     }
-    if (!noted(1).equals(settings())) {
+    boolean proved = rendered.equals(sources()) && noted(3).equals(settingsBesideSources());
+    if (!proved
+        && !(noted(1).equals(settings()) && (rendered.isEmpty() || rendered.equals(sources())))) {
       return Text.of("pause.application-changed");
     }
     if (!isCompared() || !revision.equals(revision())) {
@@ -98,11 +102,31 @@ public final class AutosyncPause {
 
   /** The digest of its spec without the switch of the pause. */
   String settings() {
-    JsonNode spec = Json.mapper().valueToTree(Tree.map(application.object(), "spec"));
+    return Json.digest(spec());
+  }
+
+  /** The digest of its sources, which a parent changes to pass a correction on. */
+  public String sources() {
+    return Json.digest(spec().retain("source", "sources"));
+  }
+
+  /** Whether another reading of the Application has the same sources and revision. */
+  public boolean isAsIn(JsonNode other) {
+    JsonNode own = Json.mapper().valueToTree(application.object());
+    return Stream.of("/spec", "/status/sync")
+        .allMatch(part -> Json.digest(own.at(part)).equals(Json.digest(other.at(part))));
+  }
+
+  private String settingsBesideSources() {
+    return Json.digest(spec().remove(List.of("source", "sources")));
+  }
+
+  private ObjectNode spec() {
+    ObjectNode spec = Json.mapper().valueToTree(Tree.map(application.object(), "spec"));
     if (spec.at("/syncPolicy/automated") instanceof ObjectNode automated) {
       automated.remove("enabled");
     }
-    return Json.digest(spec);
+    return spec;
   }
 
   /** The merge patch that begins it. */
@@ -112,7 +136,8 @@ public final class AutosyncPause {
             " ",
             revision(),
             settings(),
-            Tree.text(application.object(), "spec", "syncPolicy", "automated", "enabled"));
+            Tree.text(application.object(), "spec", "syncPolicy", "automated", "enabled"),
+            settingsBesideSources());
     return patch(mark, note, false);
   }
 

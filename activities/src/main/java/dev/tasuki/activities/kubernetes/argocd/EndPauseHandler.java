@@ -25,7 +25,7 @@ public record EndPauseHandler(KubernetesClients clients)
           on,
           attempt.sentBefore());
     }
-    Text because = pause.reasonToAsk(input.revision(), input.objects());
+    Text because = pause.reasonToAsk(input.revision(), input.objects(), input.sources());
     if (!because.isEmpty()) {
       return Prepared.nothing(facts, List.of(because), new EndPause.Output(false, because), false);
     }

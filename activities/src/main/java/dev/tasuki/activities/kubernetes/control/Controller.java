@@ -78,6 +78,20 @@ public record Controller(
             place.ifMissing());
   }
 
+  /** Another Application, Kustomization or HelmRelease of the same cluster. */
+  public Controller sibling(JsonNode other) {
+    String otherKind = other.path("kind").asText();
+    return new Controller(
+        otherKind.startsWith(APPLICATION) ? Tool.ARGOCD : Tool.FLUX,
+        otherKind,
+        other.at("/metadata/namespace").asText(),
+        other.at("/metadata/name").asText(),
+        reverts,
+        other,
+        cluster,
+        Text.EMPTY);
+  }
+
   public boolean isRead() {
     return !object.isMissingNode();
   }

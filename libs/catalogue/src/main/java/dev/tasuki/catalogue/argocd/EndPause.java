@@ -43,8 +43,15 @@ public final class EndPause {
           String revision,
       @Describe(value = "The only objects that a sync may change.", example = "[ Deployment/api ]")
           @Preset("[]")
-          @Bounds(max = "5")
-          List<String> objects)
+          @Bounds(max = "201")
+          List<String> objects,
+      @Describe(
+              value =
+                  "The digest of sources that were rendered without the fault, from `argocd.pause-status`. They may differ from those at the pause.",
+              example = "sha256:9f2c")
+          @Preset("")
+          @Bounds(max = "80")
+          String sources)
       implements NamedApplication {
     public Input {
       objects = List.copyOf(objects);

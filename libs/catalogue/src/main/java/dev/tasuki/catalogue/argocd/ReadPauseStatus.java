@@ -7,17 +7,19 @@ import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.git.GitContracts;
+import dev.tasuki.catalogue.gitops.FindControllers;
 import dev.tasuki.catalogue.gitops.TraceFault;
 import dev.tasuki.values.message.BothLanguages;
 import dev.tasuki.values.message.Text;
+import java.util.List;
 
 /** {@code argocd.pause-status}: whether the reason for a pause of auto-sync is gone. */
 public final class ReadPauseStatus {
   public static final ActionContract<Input, Output> CONTRACT =
-      ActionContract.read("argocd.pause-status", Input.class, Output.class)
+      FindControllers.rendering(
+              ActionContract.read("argocd.pause-status", Input.class, Output.class))
           .summary(
               "Reads whether an Application is still paused, and whether Git still has the fault.")
-          .onCluster()
           .timing(GitContracts.READING)
           .rbac("argoproj.io", "applications", "get")
           .manual("argocd app diff ${input.namespace}/${input.application}")
@@ -64,8 +66,22 @@ public final class ReadPauseStatus {
           String revision,
       @Describe(value = "No object differs from that revision.", example = "false") boolean inSync,
       @Describe(
+              value = "With `seen`: the objects that Git has changed since the last sync.",
+              example = "[ Deployment/api ]")
+          @Bounds(max = "200")
+          List<String> released,
+      @Describe(
+              value = "With `seen`: the digest of the sources that were rendered.",
+              example = "sha256:9f2c")
+          @Bounds(max = "80")
+          String sources,
+      @Describe(
               value = "The state in a sentence, and what a sync would change.",
               example = "{ en: Git still has the fault. }")
           @BothLanguages
-          Text summary) {}
+          Text summary) {
+    public Output {
+      released = List.copyOf(released);
+    }
+  }
 }

@@ -77,8 +77,29 @@ public final class CommitFix {
               example = "Release v2")
           @Preset("")
           @Bounds(max = "100")
-          String subject) {
+          String subject,
+      @Describe(
+              value = "The commit to whose files `splices` refer.",
+              example = "5be3d10c1f0e4d5b9a7c3e2f1d0b8a6c4e2f0a1b")
+          @Preset("")
+          @Bounds(pattern = "(" + GitContracts.HASH + ")?")
+          String at,
+      @Describe(
+              value =
+                  "The edit that `git.trace` has found. It takes the place of `revert`, `file` and `field`, which then only describe it.",
+              example = "[{ file: apps/shop/values.yaml, start: 120, end: 125, word: 1.4.1 }]")
+          @Preset("[]")
+          @Bounds(max = "30")
+          List<Splice> splices,
+      @Describe(
+              value = "The versions that a program which writes to Git must not bring back.",
+              example = "[]")
+          @Preset("[]")
+          @Bounds(max = "10")
+          List<Exclusion> exclusions) {
     public Input {
+      splices = List.copyOf(splices);
+      exclusions = List.copyOf(exclusions);
       edits = List.copyOf(edits);
     }
   }

@@ -2,13 +2,16 @@ package dev.tasuki.catalogue.gitops;
 
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
+import dev.tasuki.catalogue.ContractBuilder;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.git.CommitFix;
+import dev.tasuki.catalogue.git.Exclusion;
 import dev.tasuki.catalogue.git.GitContracts;
+import dev.tasuki.catalogue.git.Splice;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Offer;
 import dev.tasuki.values.message.BothLanguages;
 import dev.tasuki.values.message.Text;
@@ -20,24 +23,31 @@ import java.util.List;
  */
 public final class TraceFault {
   public static final ActionContract<Input, Output> CONTRACT =
-      FindControllers.following(ActionContract.read("git.trace", Input.class, Output.class))
+      readingFaultyObjects(
+              FindControllers.rendering(
+                  ActionContract.read("git.trace", Input.class, Output.class)))
           .summary(
               "Names the commit that changed a faulty field, and works out how to fix it in Git.")
           .timing(GitContracts.READING)
-          .rbac("", "configmaps", "get")
-          .rbac("", "resourcequotas", "get")
-          .rbac("", "services", "get")
           .rbac("apps", "controllerrevisions", "list")
-          .rbac("apps", "daemonsets", "get")
-          .rbac("apps", "deployments", "get")
           .rbac("apps", "replicasets", "list")
-          .rbac("apps", "statefulsets", "get")
-          .rbac("networking.k8s.io", "ingresses", "get")
-          .rbac("networking.k8s.io", "networkpolicies", "get")
           .manual("git log --patch --first-parent")
           .build();
 
   private TraceFault() {}
+
+  static <I extends Record, O> ContractBuilder<I, O> readingFaultyObjects(
+      ContractBuilder<I, O> action) {
+    return action
+        .rbac("", "configmaps", "get")
+        .rbac("", "resourcequotas", "get")
+        .rbac("", "services", "get")
+        .rbac("apps", "daemonsets", "get")
+        .rbac("apps", "deployments", "get")
+        .rbac("apps", "statefulsets", "get")
+        .rbac("networking.k8s.io", "ingresses", "get")
+        .rbac("networking.k8s.io", "networkpolicies", "get");
+  }
 
   public record Input(
       @SameAs(FindControllers.Input.class) String namespace,
@@ -70,7 +80,14 @@ public final class TraceFault {
           @Preset("")
           @Bounds(max = "8192")
           String value,
-      @SameAs(FindControllers.Input.class) String argoNamespace) {}
+      @SameAs(FindControllers.Input.class) String argoNamespace,
+      @Describe(
+              value =
+                  "For `roll-back`, the kind of the cause. If the release changed fields that explain it, only those are restored.",
+              example = "readiness-probe")
+          @Preset("")
+          @Bounds(max = "40")
+          String cause) {}
 
   @TypeName("git.TraceFault.Output")
   public record Output(
@@ -87,12 +104,18 @@ public final class TraceFault {
           Text origin,
       @Describe(
               value =
-                  "Why Tasuki cannot fix it in Git, and the place to edit; for the way `git`, what else a revert takes back.",
+                  "Why Tasuki cannot fix it in Git, and the place to edit; for the way `git`, what else the responder should know.",
               example = "{ en: The value stands in 2 places. }")
           @BothLanguages
           Text note,
-      @Describe(value = "What deploys it.", example = "{ kind: Application, name: shop }")
+      @Describe(
+              value = "What deploys the file that the fix edits, which may be a parent.",
+              example = "{ kind: Application, name: shop }")
           Deployer deployer,
+      @Describe(
+              value = "What deploys the object itself.",
+              example = "{ kind: Application, name: shop }")
+          Deployer nearest,
       @Describe(
               value = "The inputs of `git.commit`.",
               example = "{ repository: deploy, base: main }")
@@ -102,7 +125,7 @@ public final class TraceFault {
               example = "{ runbook: gitops-fix }")
           Offer offer) {
     public Output with(Offer chosen) {
-      return new Output(way, origin, note, deployer, fix, chosen);
+      return new Output(way, origin, note, deployer, nearest, fix, chosen);
     }
   }
 
@@ -116,7 +139,7 @@ public final class TraceFault {
           boolean syncsByItself,
       @Describe(
               value =
-                  "It is an Application, and nothing would switch its auto-sync on again after a pause.",
+                  "An Application deploys the object, and nothing would switch its auto-sync on again after a pause.",
               example = "false")
           boolean pauseHolds,
       @Describe(
@@ -135,18 +158,20 @@ public final class TraceFault {
   }
 
   /**
-   * All is empty if the repository is not declared. With a revert, file and field say where the
-   * faulty value stands, if that is known.
+   * The edit is in {@code splices}. The fields before it name the faulty commit and the edited
+   * value, and also make a fix by themselves: the whole revert, or else the new value.
    */
   @TypeName("git.TraceFault.Fix")
   public record GitFix(
-      @Describe(value = "The repository, as tasuki.yml names it.", example = "deploy")
+      @Describe(
+              value = "The repository, as tasuki.yml names it; empty if there is no fix.",
+              example = "deploy")
           @Bounds(max = "63")
           String repository,
       @Describe(value = "The branch that is deployed.", example = "main") @Bounds(max = "200")
           String base,
       @Describe(
-              value = "The commit to revert; empty to set a value.",
+              value = "The faulty commit; empty if a new value is set.",
               example = "286a068c1f0e4d5b9a7c3e2f1d0b8a6c4e2f0a1b")
           @Preset("")
           @Bounds(max = "40")
@@ -154,7 +179,28 @@ public final class TraceFault {
       @SameAs(CommitFix.Input.class) String file,
       @SameAs(CommitFix.Input.class) String field,
       @SameAs(CommitFix.Input.class) String from,
-      @SameAs(CommitFix.Input.class) String to) {
-    public static final GitFix NONE = new GitFix("", "", "", "", "", "", "");
+      @SameAs(CommitFix.Input.class) String to,
+      @SameAs(CommitFix.Input.class) String subject,
+      @SameAs(CommitFix.Input.class) String at,
+      @SameAs(CommitFix.Input.class) List<Splice> splices,
+      @SameAs(CommitFix.Input.class) List<Exclusion> exclusions,
+      @Describe(
+              value = "The rendered fields that have a bad value, also if there is no fix.",
+              example = "[]")
+          @Preset("[]")
+          @Bounds(max = "20")
+          List<FaultyValue> faults) {
+    public static final GitFix NONE = without(List.of());
+
+    public GitFix {
+      splices = List.copyOf(splices);
+      exclusions = List.copyOf(exclusions);
+      faults = List.copyOf(faults);
+    }
+
+    /** No fix, for a fault that a rendering shows. */
+    public static GitFix without(List<FaultyValue> faults) {
+      return new GitFix("", "", "", "", "", "", "", "", "", List.of(), List.of(), faults);
+    }
   }
 }

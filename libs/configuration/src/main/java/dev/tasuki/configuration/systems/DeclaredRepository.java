@@ -91,6 +91,12 @@ public record DeclaredRepository(NamedSystem system, String name) {
     return below("ungated-paths", file).anyMatch(rest -> !CI_FILE.matcher(rest).find());
   }
 
+  /** Whether CI may take this file for its own definition. Hidden files of settings are none. */
+  public static boolean mayDefineCi(String file) {
+    String visible = file.replaceFirst("(^|/)\\.((?:argocd-source|env)[^/]*)$", "$1$2");
+    return CI_FILE.matcher(visible + "/").find();
+  }
+
   /** For each listed path that contains the file, the rest of the file's path and a slash. */
   private Stream<String> below(String list, String file) {
     return system

@@ -1,8 +1,8 @@
 package dev.tasuki.activities.gitops.render.files;
 
-import dev.tasuki.activities.gitops.render.Input;
 import dev.tasuki.activities.gitops.render.NotRendered;
 import dev.tasuki.activities.gitops.render.Repositories;
+import dev.tasuki.activities.gitops.render.SourcePath;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -11,7 +11,7 @@ import java.util.Set;
 /** The repositories of one rendering, and what it has read of them. */
 public final class UsedSources {
   private final Repositories repositories;
-  private final Set<Input> inputs = Collections.synchronizedSet(new LinkedHashSet<>());
+  private final Set<SourcePath> inputs = Collections.synchronizedSet(new LinkedHashSet<>());
 
   public UsedSources(Repositories repositories) {
     this.repositories = repositories;
@@ -20,11 +20,11 @@ public final class UsedSources {
   public Source at(String url, String revision) throws NotRendered {
     return new Source(
         repositories.at(url, revision),
-        path -> inputs.add(new Input(url, revision, path)),
+        path -> inputs.add(new SourcePath(url, revision, path)),
         Source.Filter.NONE);
   }
 
-  public List<Input> inputs() {
+  public List<SourcePath> inputs() {
     return List.copyOf(inputs);
   }
 }

@@ -11,6 +11,7 @@ import dev.tasuki.activities.git.pull.ClosePullRequestHandler;
 import dev.tasuki.activities.git.pull.MergePullRequestHandler;
 import dev.tasuki.activities.git.pull.OpenPullRequestHandler;
 import dev.tasuki.activities.git.pull.ReadPullRequestHandler;
+import dev.tasuki.activities.gitops.updaters.Updaters;
 import dev.tasuki.activities.outbound.Systems;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.git.ClosePullRequest;
@@ -148,7 +149,9 @@ final class GitFixture implements AutoCloseable {
     return new GitStep<>(
         this,
         CommitFix.CONTRACT,
-        new CommitFix.Input("deploy", base, BRANCH, commit, "", "", "", "", List.of(), ""),
+        new CommitFix.Input(
+            "deploy", base, BRANCH, commit, "", "", "", "", List.of(), "", "", List.of(),
+            List.of()),
         run);
   }
 
@@ -156,7 +159,19 @@ final class GitFixture implements AutoCloseable {
     return step(
         CommitFix.CONTRACT,
         new CommitFix.Input(
-            "deploy", base, BRANCH, "", file, "spec.replicas", from, to, List.of(), ""));
+            "deploy",
+            base,
+            BRANCH,
+            "",
+            file,
+            "spec.replicas",
+            from,
+            to,
+            List.of(),
+            "",
+            "",
+            List.of(),
+            List.of()));
   }
 
   GitStep<CommitFix.Input, CommitFix.Output> edit(Map<?, ?>... written) {
@@ -164,7 +179,8 @@ final class GitFixture implements AutoCloseable {
         Stream.of(written).map(one -> Json.convert(one, FileEdit.class)).toList();
     return step(
         CommitFix.CONTRACT,
-        new CommitFix.Input("deploy", base, BRANCH, "", "", "", "", "", edits, ""));
+        new CommitFix.Input(
+            "deploy", base, BRANCH, "", "", "", "", "", edits, "", "", List.of(), List.of()));
   }
 
   GitStep<ReadGitFile.Input, ReadGitFile.Output> readFile(
@@ -253,7 +269,7 @@ final class GitFixture implements AutoCloseable {
     GitRepositories repositories = new GitRepositories(systems);
     return new HandlerList(
         List.of(
-            new CommitFixHandler(repositories, InstantSource.fixed(now)),
+            new CommitFixHandler(repositories, InstantSource.fixed(now), Updaters::apply),
             new ReadGitFileHandler(repositories),
             new DeleteBranchHandler(repositories),
             new OpenPullRequestHandler(repositories),

@@ -126,7 +126,7 @@ class ControllersIT {
   private EndPause.Output endPause() {
     return handlers.output(
         EndPause.CONTRACT,
-        new EndPause.Input(APP, shop.namespace(), "ccc333", List.of("Deployment/api")));
+        new EndPause.Input(APP, shop.namespace(), "ccc333", List.of("Deployment/api"), ""));
   }
 
   private String pauseState() {
@@ -294,7 +294,7 @@ class ControllersIT {
         () ->
             handlers.act(
                 EndPause.CONTRACT,
-                new EndPause.Input(APP, shop.namespace(), "ccc333", List.of()),
+                new EndPause.Input(APP, shop.namespace(), "ccc333", List.of(), ""),
                 ofAnother),
         "another");
     Refusals.assertStale(() -> handlers.act(RefreshSource.CONTRACT, refresh, ofAnother), "another");

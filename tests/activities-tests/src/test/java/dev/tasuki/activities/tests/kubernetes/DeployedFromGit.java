@@ -1,14 +1,27 @@
 package dev.tasuki.activities.tests.kubernetes;
 
+import dev.tasuki.activities.git.CommitFixHandler;
 import dev.tasuki.activities.git.GitRepositories;
+import dev.tasuki.activities.git.SourceTree;
+import dev.tasuki.activities.gitops.MergeFixHandler;
+import dev.tasuki.activities.gitops.ReadPauseStatusHandler;
 import dev.tasuki.activities.gitops.Tracer;
+import dev.tasuki.activities.gitops.compare.Renderings;
+import dev.tasuki.activities.gitops.render.program.RenderPrograms;
+import dev.tasuki.activities.gitops.updaters.Updaters;
 import dev.tasuki.activities.outbound.Systems;
+import dev.tasuki.attempt.Look;
+import dev.tasuki.catalogue.argocd.ReadPauseStatus;
+import dev.tasuki.catalogue.git.CommitFix;
+import dev.tasuki.catalogue.gitops.MergeFix;
 import dev.tasuki.catalogue.gitops.TraceFault;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.sandbox.git.FakeGitServer;
 import dev.tasuki.sandbox.git.HostedProject;
+import dev.tasuki.testing.RenderTools;
+import dev.tasuki.values.json.Json;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import java.io.IOException;
@@ -30,13 +43,16 @@ import java.util.TreeMap;
  */
 final class DeployedFromGit implements AutoCloseable {
   static final String APP = "shop";
+  private static final String API = "Deployment/api";
+  private static final String BRANCH = "tasuki/fix";
 
   private final Shop shop;
   private final CustomResources applications;
   private final FakeGitServer server = new FakeGitServer(FakeGitServer.Product.GITHUB);
-  private final GitRepositories repositories;
+  private final Renderings renderings;
   private final List<Map<String, Object>> history = new ArrayList<>();
   private String head = "";
+  private boolean opened;
 
   /** The source is the inside of a flow mapping, such as {@code path: apps/shop}. */
   DeployedFromGit(Shop shop, Path folder, String source) throws IOException {
@@ -54,8 +70,8 @@ final class DeployedFromGit implements AutoCloseable {
     Path file = Files.writeString(folder.resolve("tasuki.yml"), systems);
     TasukiConfiguration configuration =
         ConfigurationReader.read(file, new TreeMap<>()).configuration().orElseThrow();
-    repositories =
-        new GitRepositories(
+    renderings =
+        renderings(
             new Systems(
                 configuration.systems(), Secrets.of(Map.of("TOKEN", server.token()))::find));
     shop.create(
@@ -142,19 +158,23 @@ final class DeployedFromGit implements AutoCloseable {
   }
 
   TraceFault.Output release() {
-    return trace("roll-back", "", 1, "", repositories);
+    return release("");
+  }
+
+  TraceFault.Output release(String cause) {
+    return trace(renderings, API, "roll-back", "", "", cause);
   }
 
   TraceFault.Output releaseWithoutRepository() {
-    return trace("roll-back", "", 1, "", new GitRepositories(Systems.NONE));
+    return trace(renderings(Systems.NONE), API, "roll-back", "", "", "");
   }
 
   TraceFault.Output memory(String limit) {
-    return trace("raise-memory", "", 0, limit, repositories);
+    return trace(renderings, API, "raise-memory", "", limit, "");
   }
 
   TraceFault.Output replicas(int wanted) {
-    return trace("set-field", "/spec/replicas", 0, String.valueOf(wanted), repositories);
+    return trace(renderings, API, "set-field", "/spec/replicas", String.valueOf(wanted), "");
   }
 
   /** Applies a ConfigMap, and traces an edit of it whose faulty key is unknown. */
@@ -174,36 +194,95 @@ final class DeployedFromGit implements AutoCloseable {
         .forceConflicts()
         .serverSideApply();
     syncOthers();
-    return new Tracer(
-            (_, _) -> shop.client(),
-            repositories,
-            RealAttempt.ungated().call(),
-            InstantSource.system())
-        .trace(
-            new TraceFault.Input(
-                shop.namespace(), "ConfigMap/edge", "set-field", "/data", "", 0, "", "argocd"),
-            true);
+    return trace(renderings, "ConfigMap/edge", "set-field", "/data", "", "");
+  }
+
+  /** Commits a fix, and returns the files that its branch changes. */
+  Map<String, String> propose(TraceFault.GitFix fix) {
+    Map<String, Object> input = new TreeMap<>(Json.tree(fix));
+    input.remove("faults");
+    input.putAll(Map.of("branch", BRANCH, "edits", List.of()));
+    var _ =
+        new CommitFixHandler(renderings.repositories(), InstantSource.system(), Updaters::apply)
+            .act(Json.convert(input, CommitFix.Input.class), RealAttempt.ungated());
+    return renderings
+        .repositories()
+        .named("deploy", RealAttempt.ungated().call().target())
+        .work(
+            copy -> {
+              SourceTree fixed = copy.tree(copy.head(BRANCH));
+              Map<String, String> texts = new TreeMap<>();
+              for (String file : fixed.differing(copy.tree(copy.head("main")))) {
+                texts.put(file, fixed.text(file).orElse("(deleted)"));
+              }
+              return texts;
+            });
+  }
+
+  /** What the approval of the proposed fix would show and rest on. */
+  Look preview(TraceFault.GitFix fix) {
+    if (!opened) {
+      project().open(BRANCH, "main", "tasuki", "Fix", "");
+      opened = true;
+    }
+    return new MergeFixHandler(renderings)
+        .look(
+            new MergeFix.Input(
+                "deploy", "main", BRANCH, "Application", shop.namespace(), APP, fix.faults()),
+            RealAttempt.ungated());
+  }
+
+  /** Another Application that deploys a folder of the repository. */
+  void addApplication(String name, String source) {
+    shop.create(
+        """
+        apiVersion: argoproj.io/v1alpha1
+        kind: Application
+        metadata: { name: %s }
+        spec:
+          source: { repoURL: "%s/acme/deploy.git", targetRevision: main, %s }
+        """
+            .formatted(name, server.site(), source));
+  }
+
+  ReadPauseStatus.Output pauseStatus(TraceFault.GitFix fix) {
+    applications.edit(
+        APP,
+        application -> {
+          application
+              .<Map<String, Object>>get("spec", "syncPolicy", "automated")
+              .put("enabled", false);
+          application.<Map<String, Object>>get("status", "sync").put("revision", head);
+          return application;
+        });
+    return new ReadPauseStatusHandler(renderings)
+        .read(new ReadPauseStatus.Input(APP, shop.namespace(), "0", fix), RealAttempt.ungated());
+  }
+
+  private Renderings renderings(Systems systems) {
+    return new Renderings(
+        (_, _) -> shop.client(),
+        systems,
+        new GitRepositories(systems),
+        RenderPrograms.find(RenderTools.fetch()));
   }
 
   private TraceFault.Output trace(
-      String action, String field, long toRevision, String value, GitRepositories known) {
-    return new Tracer(
-            (_, _) -> shop.client(), known, RealAttempt.ungated().call(), InstantSource.system())
+      Renderings known, String object, String action, String field, String value, String cause) {
+    return new Tracer(known, RealAttempt.ungated().call(), InstantSource.system())
         .trace(
             new TraceFault.Input(
-                shop.namespace(),
-                "Deployment/api",
-                action,
-                field,
-                "api",
-                toRevision,
-                value,
-                "argocd"),
+                shop.namespace(), object, action, field, "api", 1, value, "argocd", cause),
             true);
   }
 
   @Override
   public void close() {
+    // A later test would take them for other users of its repository.
+    shop.client()
+        .genericKubernetesResources("argoproj.io/v1alpha1", "Application")
+        .inNamespace(shop.namespace())
+        .delete();
     server.close();
   }
 }

@@ -1,12 +1,17 @@
 package dev.tasuki.activities.tests.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.tasuki.attempt.Look;
+import dev.tasuki.catalogue.argocd.ReadPauseStatus;
+import dev.tasuki.catalogue.gitops.MergeFix;
 import dev.tasuki.catalogue.gitops.TraceFault;
 import dev.tasuki.sandbox.git.HostedProject;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -45,7 +50,13 @@ class TraceFaultIT {
       """;
   private static final String BAD = GOOD.replace(":v2", ":v9");
   private static final String TEMPLATE =
-      "kind: Deployment\nmetadata:\n  name: {{ .Release.Name }}-x\n{{- include \"spec\" . }}\n";
+      GOOD.replace(":v2", ":{{ .Values.api.tag }}")
+          .replace("replicas: 2", "replicas: {{ .Values.api.replicaCount }}");
+  private static final String CHART = "apps/shop/Chart.yaml";
+  private static final String CHART_FILE = "apiVersion: v2\nname: shop\nversion: 1.0.0\n";
+  private static final String TEMPLATE_FILE = "apps/shop/templates/api.yaml";
+  private static final String OVERLAY =
+      "resources: [../base]\nimages:\n  - name: registry.example/api\n    newTag: v2\n";
   private static final String VALUES =
       "api:\n  tag: v2\n  replicaCount: 2\n\n\nweb:\n  tag: v2\n  replicaCount: 2\n";
 
@@ -67,14 +78,28 @@ class TraceFaultIT {
     deploy(
         "path: apps/shop, helm: { valueFiles: [values-prod.yaml] }",
         Map.of(
-            "apps/shop/Chart.yaml",
-            "name: shop\n",
-            "apps/shop/templates/api.yaml",
+            CHART,
+            CHART_FILE,
+            TEMPLATE_FILE,
             TEMPLATE,
             "apps/shop/values-prod.yaml",
             VALUES,
             "apps/shop/values-staging.yaml",
             VALUES));
+  }
+
+  private void deployOverlay() throws IOException {
+    deploy(
+        "path: apps/prod",
+        Map.of(
+            "apps/base/api.yaml",
+            GOOD,
+            "apps/base/kustomization.yaml",
+            "resources: [api.yaml]\n",
+            "apps/prod/kustomization.yaml",
+            OVERLAY,
+            "apps/staging/kustomization.yaml",
+            OVERLAY));
   }
 
   private String release(String manifest) {
@@ -104,9 +129,9 @@ class TraceFaultIT {
         .contains(
             bad + " by chen (\"Tune the api\")",
             "containers.api.image from registry.example/api:v2 to registry.example/api:v9",
-            FILE + ":15",
             "synced at");
-    assertThat(found.note().english()).isEmpty();
+    assertThat(found.note().english()).contains(FILE + ":15");
+    assertThat(git.propose(found.fix())).isEqualTo(Map.of(FILE, GOOD));
     assertThat(found.deployer().goodSync()).isZero();
     assertThat(found.deployer().laterSyncs()).containsExactly(harmless);
 
@@ -130,9 +155,10 @@ class TraceFaultIT {
   }
 
   @Test
-  void aMergedPullRequestIsNamedWithItsAuthor() throws IOException {
+  void aMergeIsNamedAsThatMergeWithTheCommitThatMadeTheChange() throws IOException {
     deployManifest();
     git.project().commit("tune", "chen", "Tune the api", Map.of(FILE, BAD));
+    git.project().commit("tune", "sato", "Explain the tuning", Map.of("NOTES.md", "Tuned."));
     String merge =
         git.project()
             .merge(
@@ -143,11 +169,13 @@ class TraceFaultIT {
     git.sync(BAD);
 
     assertThat(git.release().fix().revert()).isEqualTo(merge);
-    assertThat(git.release().origin().english()).contains("by chen (\"Tune the api\")", "/pull/1");
+    assertThat(git.release().origin().english())
+        .contains("The merge " + merge.substring(0, 7), "by chen (\"Tune the api\")", "/pull/1")
+        .doesNotContain("sato");
   }
 
   @Test
-  void whatElseTheCommitChangedIsSaidAndNoSecretIsShown() throws IOException {
+  void onlyTheReleaseIsUndoneAndNoSecretIsShown() throws IOException {
     deployManifest();
     String both = BAD.replace("first-word", "second-word").replace("replicas: 2", "replicas: 3");
     git.commit(
@@ -155,77 +183,119 @@ class TraceFaultIT {
     git.sync(both);
 
     TraceFault.Output found = git.release();
-    assertThat(found.note().english())
-        .contains(
-            "Deployment/api spec.replicas",
-            "apps/shop/notes.txt",
-            "ci/build.sh are outside the declared paths");
-    assertThat(Json.write(found)).contains("PAYMENTS").doesNotContain("first-word", "second-word");
+
+    assertThat(git.propose(found.fix()))
+        .isEqualTo(Map.of(FILE, GOOD.replace("replicas: 2", "replicas: 3")));
+    assertThat(Json.write(List.of(found, git.preview(found.fix()))))
+        .contains("PAYMENTS")
+        .doesNotContain("first-word", "second-word");
   }
 
   @Test
-  void twoCommitsInOneReleaseAreADoubt() throws IOException {
+  void ofTwoCommitsInOneReleaseTheCauseChooses() throws IOException {
     deployManifest();
     String first = git.commit("chen", "Release v9", Map.of(FILE, BAD));
     String second = release(BAD.replace("96Mi", "90Mi"));
 
-    TraceFault.Output found = git.release();
-    assertThat(found.fix()).isEqualTo(TraceFault.GitFix.NONE);
-    assertThat(found.note().english())
-        .contains("a person has to choose", first, second, FILE + ":15", FILE + ":18");
+    assertThat(git.release().origin().english()).contains(first, second);
+    assertThat(git.release().fix().faults()).hasSize(2);
+    assertThat(git.release("image-missing").fix().revert()).startsWith(first);
+    TraceFault.Output killed = git.release("memory-limit");
+    assertThat(killed.fix().revert()).startsWith(second);
+    assertThat(killed.note().english()).contains("also changed containers.api.image, which stays");
+    assertThat(git.propose(killed.fix())).isEqualTo(Map.of(FILE, BAD));
   }
 
   @Test
   void aLaterCommitOnTheSameLineIsACorrectionUntilItIsDeployedAndFailsToo() throws IOException {
     deployManifest();
-    release(BAD);
+    String bad = release(BAD);
     String next = GOOD.replace(":v2", ":v10");
     git.commit("chen", "Try again", Map.of(FILE, next));
+
     assertThat(git.release().way()).isEqualTo("corrected");
 
     git.sync(next);
-    assertThat(git.release().way()).isEqualTo("pause");
-    assertThat(git.release().note().english())
-        .contains("conflicts with the fix at " + FILE + ":15");
+
+    assertThat(git.release().fix().revert()).startsWith(bad);
+    assertThat(git.propose(git.release().fix())).isEqualTo(Map.of(FILE, GOOD));
+  }
+
+  @Test
+  void aCommitBeyondTheFirstFetchIsFound() throws IOException {
+    deployManifest();
+    String bad = release(BAD);
+    for (int i = 0; i < 230; i++) {
+      git.commit("dana", "Note " + i, Map.of("apps/shop/notes.txt", "Note " + i));
+    }
+    git.syncOthers();
+
+    assertThat(git.release().fix().revert()).startsWith(bad);
+    assertThat(git.propose(git.release().fix())).isEqualTo(Map.of(FILE, GOOD));
   }
 
   @Test
   void aTagOfAKustomizationIsFoundAndThatOfAnotherEnvironmentIsNot() throws IOException {
-    String overlay =
-        "resources: [../base]\nimages:\n  - name: registry.example/api\n    newTag: v2\n";
-    deploy(
-        "path: apps/prod",
-        Map.of(
-            "apps/base/api.yaml",
-            GOOD,
-            "apps/prod/kustomization.yaml",
-            overlay,
-            "apps/staging/kustomization.yaml",
-            overlay));
+    deployOverlay();
     String bad =
         git.commit(
             "chen",
             "Release v9",
-            Map.of("apps/prod/kustomization.yaml", overlay.replace("v2", "v9")));
+            Map.of("apps/prod/kustomization.yaml", OVERLAY.replace("v2", "v9")));
     git.commit(
-        "dana", "Stage v9", Map.of("apps/staging/kustomization.yaml", overlay.replace("v2", "v9")));
+        "dana", "Stage v9", Map.of("apps/staging/kustomization.yaml", OVERLAY.replace("v2", "v9")));
     git.sync(BAD);
 
-    assertThat(git.release().fix().revert()).startsWith(bad);
-    assertThat(git.memory("144Mi").fix())
-        .isEqualTo(
-            new TraceFault.GitFix(
-                "deploy",
-                "main",
-                "",
-                "apps/base/api.yaml",
-                "Deployment/api spec.template.spec.containers.api.resources.limits.memory",
-                "96Mi",
-                "144Mi"));
+    TraceFault.GitFix fix = git.release().fix();
+
+    assertThat(fix.revert()).startsWith(bad);
+    assertThat(git.propose(fix)).isEqualTo(Map.of("apps/prod/kustomization.yaml", OVERLAY));
+    assertThat(git.preview(fix).effects())
+        .contains(
+            "once rendered, changes containers.api.image from registry.example/api:v9 to registry.example/api:v2 in Deployment/api")
+        .anyMatch(line -> line.startsWith("changes no other application"));
   }
 
   @Test
-  void aValueOfAChartIsFoundByTheNameOfItsWorkload() throws IOException {
+  void theApprovalRestsOnAllThatShareAnEditedBase() throws IOException {
+    deployOverlay();
+    TraceFault.GitFix fix = git.memory("144Mi").fix();
+
+    assertThat(fix)
+        .extracting(TraceFault.GitFix::field, TraceFault.GitFix::from, TraceFault.GitFix::to)
+        .containsExactly(
+            "Deployment/api spec.template.spec.containers.api.resources.limits.memory",
+            "96Mi",
+            "144Mi");
+    assertThat(git.propose(fix)).containsOnlyKeys("apps/base/api.yaml");
+    Look first = git.preview(fix);
+    assertThat(first.effects()).contains("ALSO changes apps/staging/");
+
+    git.addApplication("preview", "path: apps/base");
+    Look second = git.preview(fix);
+
+    assertThat(second.effects())
+        .anyMatch(line -> line.matches("ALSO changes .*/preview, apps/staging/"));
+    assertThat(second.facts().get(MergeFix.OTHERS))
+        .isNotEqualTo(first.facts().get(MergeFix.OTHERS));
+    assertThat(second.facts().get(MergeFix.RENDERED))
+        .isEqualTo(first.facts().get(MergeFix.RENDERED));
+  }
+
+  @Test
+  void aFixThatALaterCommitOverridesIsNotMerged() throws IOException {
+    deployOverlay();
+    TraceFault.GitFix fix = git.memory("144Mi").fix();
+    git.propose(fix);
+    String patch =
+        "patches:\n  - target: { name: api }\n    patch: '- {op: add, path: /spec/template/spec/containers/0/resources/limits/memory, value: 96Mi}'\n";
+    git.commit("dana", "Pin the limit", Map.of("apps/prod/kustomization.yaml", OVERLAY + patch));
+
+    assertThatThrownBy(() -> git.preview(fix)).hasMessageContaining("would still render as 96Mi");
+  }
+
+  @Test
+  void aValueOfAChartIsSetWhereItWins() throws IOException {
     deployChart();
     String values = VALUES.replaceFirst("v2", "v9");
     String bad =
@@ -244,21 +314,96 @@ class TraceFaultIT {
     assertThat(git.replicas(4).fix())
         .extracting(TraceFault.GitFix::file, TraceFault.GitFix::field, TraceFault.GitFix::to)
         .containsExactly("apps/shop/values-prod.yaml", "api.replicaCount", "4");
-    assertThat(git.memory("144Mi").note().english())
-        .contains("was not found in Git", "in apps/shop/");
+    assertThat(git.propose(git.release().fix()))
+        .isEqualTo(
+            Map.of(
+                "apps/shop/values-prod.yaml", values.replace("v2", "v9").replaceFirst("v9", "v2")));
   }
 
   @Test
-  void aChangedTemplateIsBlamedByItsTimeAndThatIsSaid() throws IOException {
+  void aValueOfTheApplicationItselfIsHandedOverByItsName() throws IOException {
+    deploy(
+        "path: apps/shop, helm: { valuesObject: { api: { replicaCount: 2 } } }",
+        Map.of(
+            CHART,
+            CHART_FILE,
+            TEMPLATE_FILE,
+            TEMPLATE,
+            "apps/shop/values.yaml",
+            VALUES.replaceFirst("Count: 2", "Count: 1")));
+
+    assertThat(git.replicas(4).way()).isEqualTo("pause");
+    assertThat(git.replicas(4).note().english())
+        .contains("spec.source.helm.valuesObject.api.replicaCount of Application");
+  }
+
+  @Test
+  void aFaultInATemplateIsUndoneAloneWhateverDiffersAtEachRendering() throws IOException {
     deployChart();
+    String secret =
+        "apiVersion: v1\nkind: Secret\nmetadata: { name: api }\nstringData: { key: {{ randAlphaNum 24 }} }\n";
+    String probe = "          readinessProbe:\n            tcpSocket: { port: 9 }\n";
     String bad =
         git.commit(
-            "chen", "Refactor", Map.of("apps/shop/templates/api.yaml", TEMPLATE + "# other\n"));
-    git.commit("dana", "Explain", Map.of("apps/shop/README.md", "A chart."));
+            "chen",
+            "Refactor",
+            Map.of(
+                TEMPLATE_FILE,
+                TEMPLATE + "          {{- if true }}\n" + probe + "          {{- end }}\n",
+                "apps/shop/templates/secret.yaml",
+                secret));
+    git.sync(GOOD + probe);
+
+    TraceFault.Output found = git.release();
+
+    assertThat(found.note().english()).contains("revert all of commit " + bad, "wholeCommit=true");
+    assertThat(git.propose(found.fix())).isEqualTo(Map.of(TEMPLATE_FILE, TEMPLATE));
+    Look approval = git.preview(found.fix());
+    assertThat(approval.effects()).noneMatch(line -> line.contains("Secret"));
+    assertThat(git.preview(found.fix()).facts()).isEqualTo(approval.facts());
+  }
+
+  @Test
+  void whatCannotBeRenderedGetsNoPullRequest() throws IOException {
+    deploy(
+        "path: apps/shop", Map.of(CHART, CHART_FILE, TEMPLATE_FILE, "{{ fail \"no cluster\" }}"));
+    git.commit("chen", "Refactor", Map.of(TEMPLATE_FILE, "{{ fail \"still no cluster\" }}"));
     git.sync(BAD);
 
-    assertThat(git.release().fix().revert()).startsWith(bad);
-    assertThat(git.release().origin().english()).contains("Only its time links it");
+    TraceFault.Output found = git.release();
+
+    assertThat(found.fix()).isEqualTo(TraceFault.GitFix.NONE);
+    assertThat(found.note().english()).contains("cannot render Application", "still no cluster");
+    assertThat(found.origin().english()).contains("with the sync from").doesNotContain("chen");
+  }
+
+  @Test
+  void aPauseEndsOnlyWhenNoBadValueIsRendered() throws IOException {
+    deployChart();
+    String file = "apps/shop/values-prod.yaml";
+    for (String tag : List.of("v9", "v10")) {
+      git.commit("chen", "Release " + tag, Map.of(file, VALUES.replaceFirst("v2", tag)));
+      git.sync(GOOD.replace(":v2", ":" + tag));
+    }
+    TraceFault.GitFix fix = git.release().fix();
+
+    git.commit("dana", "Explain", Map.of("README.md", "A chart."));
+    assertThat(git.pauseStatus(fix).summary().english()).contains("still has the fault", "api:v10");
+    git.commit("chen", "Go back", Map.of(file, VALUES.replaceFirst("v2", "v9")));
+    assertThat(git.pauseStatus(fix).state()).isEqualTo("faulty");
+    git.commit(
+        "chen",
+        "Release v11",
+        Map.of(
+            file,
+            VALUES.replaceFirst("v2", "v11"),
+            "apps/shop/templates/banner.yaml",
+            "apiVersion: v1\nkind: ConfigMap\nmetadata: { name: banner }\n"));
+    ReadPauseStatus.Output status = git.pauseStatus(fix);
+
+    assertThat(status.state()).isEqualTo("corrected");
+    assertThat(status.seen()).isTrue();
+    assertThat(status.released()).containsExactly("ConfigMap/banner", "Deployment/api");
   }
 
   @Test
@@ -274,15 +419,6 @@ class TraceFaultIT {
   }
 
   @Test
-  void aValueInTwoPlacesIsLeftToAPerson() throws IOException {
-    deploy("path: apps/shop", Map.of(FILE, GOOD, "apps/shop/patch.yaml", GOOD));
-
-    assertThat(git.memory("144Mi").way()).isEqualTo("pause");
-    assertThat(git.memory("144Mi").note().english())
-        .contains(FILE + ":18", "apps/shop/patch.yaml:18");
-  }
-
-  @Test
   void aChangeByHandBlamesNoCommit() throws IOException {
     deployManifest();
     release(GOOD.replace("replicas: 2", "replicas: 3"));
@@ -291,7 +427,7 @@ class TraceFaultIT {
     assertThat(git.replicas(3).way()).isEqualTo("corrected");
     assertThat(git.replicas(3).origin().english()).isEmpty();
     assertThat(git.replicas(3).note().english())
-        .contains("Git has another value than the cluster: 3, at " + FILE + ":6");
+        .contains("Git has another value of spec.replicas than the cluster: 3");
   }
 
   @Test
@@ -299,13 +435,13 @@ class TraceFaultIT {
     String settings =
         "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: edge\ndata:\n  mode: fast\n  proxy.cfg: |\n    defaults\n      timeout server 30s\n";
     deploy("path: apps/shop", Map.of(FILE, GOOD, "apps/shop/edge.yaml", settings));
-    assertThat(git.editOf(settings).fix()).isEqualTo(TraceFault.GitFix.NONE);
+    assertThat(git.editOf(settings).way()).isEqualTo("pause");
 
     String typo = settings.replace("30s", "30");
     String bad = git.commit("chen", "Tune the edge", Map.of("apps/shop/edge.yaml", typo));
     TraceFault.Output found = git.editOf(typo);
     assertThat(found.fix().revert()).startsWith(bad);
-    assertThat(found.origin().english())
-        .contains("changed data.proxy.cfg, at apps/shop/edge.yaml:7");
+    assertThat(found.origin().english()).contains("changed data.proxy.cfg.");
+    assertThat(git.propose(found.fix())).isEqualTo(Map.of("apps/shop/edge.yaml", settings));
   }
 }

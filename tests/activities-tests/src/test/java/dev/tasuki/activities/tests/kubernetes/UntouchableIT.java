@@ -279,7 +279,7 @@ class UntouchableIT {
             (namespace, name) -> new ResumeAutosync.Input(name, namespace)),
         new Asked<>(
             EndPause.CONTRACT,
-            (namespace, name) -> new EndPause.Input(name, namespace, "", List.of())),
+            (namespace, name) -> new EndPause.Input(name, namespace, "", List.of(), "")),
         new Asked<>(
             RestoreAutosync.CONTRACT,
             (namespace, name) -> new RestoreAutosync.Input(name, namespace)),

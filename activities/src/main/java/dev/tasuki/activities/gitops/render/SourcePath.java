@@ -7,8 +7,12 @@ package dev.tasuki.activities.gitops.render;
  * @param revision as it was given there
  * @param path empty for the root
  */
-public record Input(String url, String revision, String path) {
+public record SourcePath(String url, String revision, String path) {
   public boolean covers(String file) {
+    return covers(path, file);
+  }
+
+  public static boolean covers(String path, String file) {
     return path.isEmpty() || file.equals(path) || file.startsWith(path + "/");
   }
 }

@@ -1,0 +1,174 @@
+package dev.tasuki.activities.gitops;
+
+import dev.tasuki.activities.gitops.compare.FieldHistory;
+import dev.tasuki.activities.gitops.compare.ObjectField;
+import dev.tasuki.activities.gitops.compare.RenderedApplication;
+import dev.tasuki.activities.gitops.compare.RenderedDifference;
+import dev.tasuki.activities.gitops.compare.RenderedObjects;
+import dev.tasuki.activities.gitops.compare.RenderedState;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.eclipse.jgit.revwalk.RevCommit;
+
+/**
+ * The commits at which the faulty fields took their bad values.
+ *
+ * @param changes all that changed those fields since they were good, the latest first
+ * @param wanted the value that each field has to get back; none if no good one was found
+ * @param kept the other fields that the release changed
+ */
+record Blame(
+    List<FieldHistory.Change> changes,
+    FieldHistory.Change named,
+    Optional<RevCommit> merged,
+    Map<ObjectField, String> wanted,
+    List<ObjectField> kept) {
+  /** Unless a release is blamed, what has been deployed for longer has worked, and stays. */
+  static final Duration RECENT = Duration.ofDays(1);
+
+  private static final int MOST_CHANGES = 12;
+
+  Blame {
+    changes = List.copyOf(changes);
+    wanted = Collections.unmodifiableMap(new LinkedHashMap<>(wanted));
+    kept = List.copyOf(kept);
+  }
+
+  /** Goes back until each field has the value of the last good release. */
+  static Optional<Blame> ofRelease(
+      RenderedApplication application,
+      RenderedState start,
+      List<FaultyFields.Field> fields,
+      List<ObjectField> kept)
+      throws IOException {
+    FieldHistory history = history(application, start, fields, Instant.MIN);
+    List<FieldHistory.Change> changes = new ArrayList<>();
+    List<FaultyFields.Field> open = new ArrayList<>(fields);
+    Map<ObjectField, String> wanted = new LinkedHashMap<>();
+    Optional<FieldHistory.Change> named = Optional.empty();
+    for (int seen = 0; !open.isEmpty() && seen < MOST_CHANGES; seen++) {
+      Optional<FieldHistory.Change> next = history.next();
+      if (next.isEmpty()) {
+        break;
+      }
+      FieldHistory.Change change = next.get();
+      List<FaultyFields.Field> changed =
+          open.stream().filter(field -> change.changes(field.field())).toList();
+      if (changed.stream().anyMatch(field -> field.is(change.after(), field.faulty()))) {
+        named = next;
+      }
+      if (!changed.isEmpty()) {
+        changes.add(change);
+      }
+      for (FaultyFields.Field field : changed) {
+        if (field.is(change.before(), field.earlier())) {
+          open.remove(field);
+          wanted.putAll(restored(field.field(), change));
+        }
+      }
+    }
+    if (changes.isEmpty()) {
+      return Optional.empty();
+    }
+    // A field that no commit changed does not come from Git.
+    open.removeIf(field -> changes.stream().noneMatch(change -> change.changes(field.field())));
+    FieldHistory.Change culprit = named.orElse(changes.getLast());
+    return Optional.of(
+        new Blame(
+            changes, culprit, history.within(culprit), open.isEmpty() ? wanted : Map.of(), kept));
+  }
+
+  /**
+   * Blames the last change of the fields, or the last ones if the wanted values stood before them.
+   * If no values are known, it lists all recent changes, and wants nothing unless there is only
+   * one.
+   */
+  static Optional<Blame> ofValues(
+      RenderedApplication application,
+      RenderedState start,
+      List<FaultyFields.Field> fields,
+      Instant now,
+      Predicate<FieldHistory.Change> isRecent)
+      throws IOException {
+    FieldHistory history = history(application, start, fields, now.minus(RECENT));
+    List<FieldHistory.Change> recent = new ArrayList<>();
+    boolean amounts = fields.stream().allMatch(field -> field.field().isAmount());
+    boolean unknown = fields.size() > 1 && fields.stream().allMatch(one -> one.wanted().isEmpty());
+    boolean reached = false;
+    while (!reached && recent.size() < (amounts ? 1 : 4)) {
+      Optional<FieldHistory.Change> change = history.next().filter(isRecent);
+      if (change.isEmpty()) {
+        break;
+      }
+      recent.add(change.get());
+      reached = fields.stream().allMatch(field -> field.is(change.get().before(), field.wanted()));
+    }
+    if (recent.isEmpty()) {
+      return Optional.empty();
+    }
+    List<FieldHistory.Change> changes = reached || unknown ? recent : recent.subList(0, 1);
+    Map<ObjectField, String> wanted = new LinkedHashMap<>();
+    for (FaultyFields.Field field : fields) {
+      String before = changes.getLast().before().manifests().value(field.field());
+      if (!before.equals(start.manifests().value(field.field()))) {
+        if (!field.isHelpedBy(before)) {
+          return Optional.empty();
+        }
+        wanted.put(field.field(), before);
+      }
+    }
+    FieldHistory.Change last = changes.getFirst();
+    boolean doubt = unknown && changes.size() > 1;
+    return Optional.of(
+        new Blame(changes, last, history.within(last), doubt ? Map.of() : wanted, List.of()));
+  }
+
+  private static FieldHistory history(
+      RenderedApplication application,
+      RenderedState start,
+      List<FaultyFields.Field> fields,
+      Instant since) {
+    return new FieldHistory(
+        application, start, fields.stream().map(FaultyFields.Field::field).toList(), since);
+  }
+
+  /**
+   * For a checksum or a generated name, the settings behind it: later commits may change others.
+   */
+  private static Map<ObjectField, String> restored(ObjectField field, FieldHistory.Change change) {
+    RenderedObjects before = change.before().manifests();
+    RenderedObjects after = change.after().manifests();
+    Map<ObjectField, String> values = new LinkedHashMap<>();
+    if (field.isDerived(before.value(field), after.value(field))) {
+      RenderedDifference.raw(before, after).fields().stream()
+          .filter(one -> one.object().matches("(ConfigMap|Secret)/.*"))
+          .filter(one -> !one.path().isEmpty() && !one.path().getFirst().equals("metadata"))
+          .filter(one -> after.refers(field, one))
+          .forEach(one -> values.put(one, before.value(one)));
+    }
+    return values.isEmpty() ? Map.of(field, before.value(field)) : values;
+  }
+
+  /** The fields that the named commit changed, the wanted ones if it has any. */
+  List<ObjectField> shownFields(List<ObjectField> faulty) {
+    List<ObjectField> own = wanted.keySet().stream().filter(named::changes).toList();
+    return own.isEmpty() ? faulty.stream().filter(named::changes).toList() : own;
+  }
+
+  /** The values that a field has had since it was good, the oldest first. */
+  List<String> badValues(ObjectField field) {
+    return changes.reversed().stream()
+        .map(change -> change.after().manifests().value(field))
+        .filter(value -> !value.equals(wanted.get(field)))
+        .distinct()
+        .toList();
+  }
+}
