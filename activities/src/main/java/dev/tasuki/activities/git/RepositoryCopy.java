@@ -13,7 +13,9 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -67,6 +69,9 @@ public final class RepositoryCopy {
   private final DeclaredRepository declared;
   private final SmartHttp http;
   private final InMemoryRepository git;
+  private final Map<String, Integer> deepened = new HashMap<>();
+
+  /** Every fetch asks for this many commits, because a shallower one would cut the history. */
   private volatile int depth = FIRST_DEPTH;
 
   RepositoryCopy(DeclaredRepository declared, SmartHttp http) throws IOException {
@@ -120,18 +125,22 @@ public final class RepositoryCopy {
       remote = connection.getRef(name);
     }
     if (remote != null && !git.getObjectDatabase().has(remote.getObjectId())) {
-      remote = fetch(name);
+      remote = fetch(name, depth);
     }
     return remote == null ? Optional.empty() : Optional.of(git.parseCommit(remote.getObjectId()));
   }
 
   /** Fetches earlier commits of a branch. Returns false if it has all that will be kept. */
   public boolean deepen(String branch) throws IOException {
-    if (depth >= GREATEST_DEPTH) {
+    int wanted = Math.max(depth, 10 * deepened.getOrDefault(branch, FIRST_DEPTH));
+    if (wanted > GREATEST_DEPTH) {
       return false;
     }
-    depth *= 10;
-    return fetch(Constants.R_HEADS + branch) != null;
+    boolean found = fetch(Constants.R_HEADS + branch, wanted) != null;
+    // Only now: a history that is too large to fetch must not break every later fetch.
+    deepened.put(branch, wanted);
+    depth = wanted;
+    return found;
   }
 
   /** The same as {@link #commit}, for one that may be earlier on the branch than was fetched. */
@@ -143,9 +152,9 @@ public final class RepositoryCopy {
     return commit;
   }
 
-  private @Nullable Ref fetch(String name) throws IOException {
+  private @Nullable Ref fetch(String name, int commits) throws IOException {
     try (Transport transport = http.open(git, Optional.empty())) {
-      transport.setDepth(depth);
+      transport.setDepth(commits);
       transport.setTagOpt(TagOpt.NO_TAGS);
       return transport
           .fetch(NullProgressMonitor.INSTANCE, List.of(specOf(name)))

@@ -30,6 +30,10 @@ final class ReleaseSuspects {
   }
 
   private static boolean pointsAt(String cause, FaultyFields.Field field) {
+    if (cause.matches("wrong-address|config-changed")) {
+      return field.field().path().stream().anyMatch(key -> key.matches("env|envFrom|args"))
+          || field.field().isDerived(field.earlier(), field.faulty());
+    }
     // A higher limit does not cause a kill.
     return !(cause.matches("memory-limit|cpu-throttled") && isInert(field))
         && KEYS.entrySet().stream()

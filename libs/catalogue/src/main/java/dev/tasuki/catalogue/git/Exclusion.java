@@ -3,12 +3,14 @@ package dev.tasuki.catalogue.git;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
+import dev.tasuki.catalogue.TypeName;
 import java.util.List;
 
 /**
  * Versions that a program which updates Git must skip. It says what to exclude and where, and never
  * what to write, because {@code git.commit} pushes it without an approval.
  */
+@TypeName("git.Exclusion")
 public record Exclusion(
     @Describe(value = "The program that must skip the versions.", example = "flux") Program program,
     @Describe(value = "The file that configures it.", example = "clusters/prod/policies.yaml")
