@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.activities.git.ShortHash;
 import dev.tasuki.activities.gitops.compare.RenderingContext;
 import dev.tasuki.activities.gitops.compare.Renderings;
+import dev.tasuki.activities.gitops.render.NotRendered;
 import dev.tasuki.activities.kubernetes.control.Control;
 import dev.tasuki.activities.kubernetes.control.Controller;
 import dev.tasuki.activities.kubernetes.control.ControllerSearch;
@@ -44,7 +45,8 @@ public record Tracer(Renderings renderings, ActionCall call, InstantSource clock
 
   /** Reads only the cluster, and says why. */
   TraceFault.Output without(TraceFault.Input input, SystemFailure ofGit) {
-    return trace(input, false, Text.of("trace.unread", ofGit.how().text()));
+    Text why = ofGit.how().text();
+    return trace(input, false, NotRendered.mayPass(why) ? why : Text.of("trace.unread", why));
   }
 
   private TraceFault.Output follow(TraceFault.Input input, boolean withGit, Text unread) {

@@ -5,6 +5,7 @@ import dev.tasuki.activities.gitops.render.NotRendered;
 import dev.tasuki.activities.gitops.render.SourcePath;
 import dev.tasuki.activities.kubernetes.control.Controller;
 import dev.tasuki.activities.outbound.OutsideText;
+import dev.tasuki.activities.outbound.SystemFailure;
 import dev.tasuki.values.json.Json;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -156,7 +157,7 @@ public final class OtherApplications {
         changed.add(name);
         addChildren(difference, others);
       }
-    } catch (NotRendered unknown) {
+    } catch (NotRendered | SystemFailure unknown) {
       possible.add(name);
     }
   }

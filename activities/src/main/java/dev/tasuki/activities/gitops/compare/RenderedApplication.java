@@ -2,11 +2,13 @@ package dev.tasuki.activities.gitops.compare;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tasuki.activities.dispatch.TargetFailure;
 import dev.tasuki.activities.gitops.render.NotRendered;
 import dev.tasuki.activities.gitops.render.Recipe;
 import dev.tasuki.activities.gitops.render.SourcePath;
 import dev.tasuki.activities.kubernetes.control.Control;
 import dev.tasuki.activities.kubernetes.control.Controller;
+import dev.tasuki.activities.outbound.SystemFailure;
 import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -95,7 +97,21 @@ public record RenderedApplication(List<Controller> chain, RenderingContext conte
     }
   }
 
+  /**
+   * A failure that may pass must not count as a broken commit, or as an edit that does not work.
+   */
   private RenderedState render(GitState state, boolean anew) throws NotRendered {
+    try {
+      return renderLevels(state, anew);
+    } catch (NotRendered e) {
+      if (NotRendered.mayPass(e.why())) {
+        throw new SystemFailure(new TargetFailure.Unanswered(e.why()));
+      }
+      throw e;
+    }
+  }
+
+  private RenderedState renderLevels(GitState state, boolean anew) throws NotRendered {
     List<RenderedState.Level> levels = new ArrayList<>();
     List<JsonNode> ofParents = new ArrayList<>();
     for (Controller controller : chain.reversed()) {

@@ -17,6 +17,7 @@ import dev.tasuki.catalogue.gitops.MergeFix;
 import dev.tasuki.catalogue.gitops.TraceFault;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.sandbox.git.FakeGitServer;
 import dev.tasuki.sandbox.git.HostedProject;
@@ -46,6 +47,9 @@ final class DeployedFromGit implements AutoCloseable {
   private static final String API = "Deployment/api";
   private static final String BRANCH = "tasuki/fix";
 
+  /** A declared Helm repository that does not answer. */
+  final String deadCharts = "http://127.0.0.1:" + Ports.free();
+
   private final Shop shop;
   private final CustomResources applications;
   private final FakeGitServer server = new FakeGitServer(FakeGitServer.Product.GITHUB);
@@ -65,8 +69,9 @@ final class DeployedFromGit implements AutoCloseable {
       outbound: { allow-loopback: true }
       systems:
         git: { kind: github, url: "%s", token: "env:TOKEN", repositories: { deploy: { project: acme/deploy, paths: [apps] } } }
+        charts: { kind: helm, url: "%s" }
       """
-            .formatted(server.url());
+            .formatted(server.url(), deadCharts);
     Path file = Files.writeString(folder.resolve("tasuki.yml"), systems);
     TasukiConfiguration configuration =
         ConfigurationReader.read(file, new TreeMap<>()).configuration().orElseThrow();

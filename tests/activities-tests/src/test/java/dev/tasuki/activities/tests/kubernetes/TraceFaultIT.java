@@ -378,6 +378,24 @@ class TraceFaultIT {
   }
 
   @Test
+  void aChartThatCannotBeFetchedIsNotTakenForABrokenCommit() throws IOException {
+    deployChart();
+    String dependency = "dependencies: [{ name: cache, version: 1.0.0, repository: '%s' }]\n";
+    git.commit(
+        "dana",
+        "Add a cache",
+        Map.of(
+            CHART,
+            CHART_FILE + dependency.formatted(git.deadCharts),
+            "apps/shop/values-prod.yaml",
+            VALUES.replace("v2", "v9")));
+    git.commit("chen", "Drop the cache", Map.of(CHART, CHART_FILE));
+    git.sync(BAD);
+
+    assertThatThrownBy(git::release).hasMessageContaining("The chart cache could not be fetched");
+  }
+
+  @Test
   void aPauseEndsOnlyWhenNoBadValueIsRendered() throws IOException {
     deployChart();
     String file = "apps/shop/values-prod.yaml";
