@@ -29,7 +29,8 @@ request.title: プルリクエストを作成
 running.title: 実行中の同期が修正を妨げないか確認
 unblock.title: 実行中の同期が修正を妨げる
 fix.title: 修正をマージ
-fix.gate: プルリクエスト ${steps.request.url} を ${vars.edit.base} にマージし、${vars.deployer.kind} ${vars.deployer.name} にデプロイさせますか？${vars.reasons.ja}${vars.valueChange}
+fix.gate: >-
+  プルリクエスト ${steps.request.url} を ${vars.edit.base} にマージし、${vars.deployer.kind} ${vars.deployer.name} にデプロイさせますか？${vars.reasons.ja}${vars.valueChange}${vars.whole ? "指定に従い、この実行では代わりにコミット全体をリバートします。" : ""}
 soon.title: プルリクエストをマージできるか確認
 soon.status: ${result.summary.ja}
 tell.title: プルリクエストが待っているものをオーナーに通知
@@ -54,5 +55,3 @@ fixed.message: ${vars.object} の修正をマージし、同期しました（${
 pods.title: 修正を Pod に反映
 gone.message: 障害はすでに解消しているため、何も変更していません。
 byHand.message: ${steps.trace.origin.ja}
-words:
-  "As asked, this run reverts the whole commit instead.": "指定に従い、この実行では代わりにコミット全体をリバートします。"

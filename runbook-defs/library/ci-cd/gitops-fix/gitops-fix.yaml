@@ -156,8 +156,7 @@ act:
       # Merge, after approval.
       - set:
           reasons: >-
-            translated([vars.cause.summary.en, steps.trace.origin.en, steps.trace.note.en,
-            vars.whole ? "As asked, this run reverts the whole commit instead." : ""].filter(s, s != "").join(" "))
+            translated([vars.cause.summary.en, steps.trace.origin.en, steps.trace.note.en].filter(s, s != "").join(" "))
           valueChange: >-                 # the difference that approvers see hides the value of a variable
             vars.edit.revert == "" ? " (" + vars.edit.from + " → " + vars.newValue + ")" : ""
       - id: running
@@ -171,7 +170,7 @@ act:
         title: Merge the fix
         gate: >-
           Merge the pull request ${steps.request.url} into ${vars.edit.base}, for ${vars.deployer.kind}
-          ${vars.deployer.name} to deploy? ${vars.reasons.en}${vars.valueChange}
+          ${vars.deployer.name} to deploy? ${vars.reasons.en}${vars.valueChange}${vars.whole ? " As asked, this run reverts the whole commit instead." : ""}
         guards:
           - memory-fits: { limitMi: "${vars.memoryLimitMi}", moreMi: 0 }
         steps:
