@@ -399,7 +399,9 @@ public final class ActionActivity implements DynamicActivity {
                 context.getWorkflowClient(),
                 call.run().workflowId(),
                 info.getTaskToken(),
-                call.execution().isPresent() || ofTeam(handler)),
+                call.execution().isPresent()
+                    || ofTeam(handler)
+                    || handler instanceof CancellableHandler),
             pass,
             new LineReports(line -> tell(call, line, context), System::nanoTime),
             info.getStartToCloseTimeout(),

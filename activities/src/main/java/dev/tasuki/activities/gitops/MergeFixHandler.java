@@ -1,5 +1,6 @@
 package dev.tasuki.activities.gitops;
 
+import dev.tasuki.activities.dispatch.CancellableHandler;
 import dev.tasuki.activities.git.RemoteRepository;
 import dev.tasuki.activities.git.SourceTree;
 import dev.tasuki.activities.git.pull.MergeProof;
@@ -37,7 +38,7 @@ import java.util.stream.Stream;
 
 /** Merges a fix, with what it renders as part of its approval. */
 public record MergeFixHandler(Renderings renderings)
-    implements PreparingHandler<MergeFix.Input, MergePullRequest.Output> {
+    implements PreparingHandler<MergeFix.Input, MergePullRequest.Output>, CancellableHandler {
   private static final int FIELDS_SHOWN = 5;
   private static final int NAMES_SHOWN = 8;
 

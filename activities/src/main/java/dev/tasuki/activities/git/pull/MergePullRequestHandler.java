@@ -1,5 +1,6 @@
 package dev.tasuki.activities.git.pull;
 
+import dev.tasuki.activities.dispatch.CancellableHandler;
 import dev.tasuki.activities.git.GitRepositories;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
@@ -10,7 +11,8 @@ import dev.tasuki.catalogue.git.MergePullRequest;
 
 /** Merges a pull request at the head, and with the difference, that were approved. */
 public record MergePullRequestHandler(GitRepositories repositories)
-    implements PreparingHandler<GitContracts.Branches, MergePullRequest.Output> {
+    implements PreparingHandler<GitContracts.Branches, MergePullRequest.Output>,
+        CancellableHandler {
   @Override
   public ActionContract<GitContracts.Branches, MergePullRequest.Output> contract() {
     return MergePullRequest.CONTRACT;

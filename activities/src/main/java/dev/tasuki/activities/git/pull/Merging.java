@@ -21,7 +21,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.eclipse.jgit.revwalk.RevCommit;
 
-/** Merges a pull request at the head, and with the difference, that were approved. */
+/**
+ * Merges a pull request at the head, and with the difference, that were approved. A handler that
+ * uses it must be a {@code CancellableHandler}, so that an abort leaves the merge queue.
+ */
 public record Merging(GitRepositories repositories) {
   /** An approval request has room for 20 lines, and says more than the change. */
   private static final int ROOM = 16;

@@ -131,6 +131,8 @@ final class ShownConfigurationTest {
       case "" -> !WITH_PLAIN_BLOCKS.contains(block.page());
       // ActionsPageTest compares these blocks with compiled code.
       case "java" -> !block.page().equals("docs/write/actions.md");
+      // These blocks show what Tasuki itself writes, and are not for users to copy.
+      case "diff" -> !block.page().equals("docs/operate/updaters.md");
       case "sh", "console" -> block.text().contains("<<");
       case "json" -> !OWN_JSON.matcher(block.text()).lookingAt();
       case "yaml" ->
