@@ -84,7 +84,7 @@ record LackingRights(
         .argoCd(target.name())
         .management()
         .filter(_ -> !roles.read().isEmpty())
-        .map(configuration.clusters()::get)
+        .map(management -> configuration.clusters().get(management))
         .stream()
         .flatMap(
             management ->

@@ -137,14 +137,14 @@ record FixProposal(FixPlan plan, RenderedState head, SmallestEdit search) {
         OutsideText.line(Masks.over(field), 800),
         sets ? first.removed() : "",
         sets ? first.splice().word() : "",
-        plan.blame().map(blame -> subject(blame, edit)).orElse(""),
+        plan.blame().map(FixProposal::subject).orElse(""),
         head.state().commit(branch).name(),
         splices,
         exclusions,
         plan.faults());
   }
 
-  private static String subject(Blame blame, SmallestEdit.Found edit) {
+  private static String subject(Blame blame) {
     ObjectField field = blame.wanted().keySet().iterator().next();
     return OutsideText.line(
         blame.wanted().size() == 1

@@ -37,7 +37,7 @@ record ManagementRights(ClusterSettings cluster, Map<String, List<Permission.Rba
         .argoCd()
         .management()
         .filter(_ -> !byRole.isEmpty())
-        .map(configuration.clusters()::get)
+        .map(management -> configuration.clusters().get(management))
         .map(cluster -> new ManagementRights(cluster, byRole));
   }
 

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
@@ -183,7 +184,7 @@ final class InitCommandTest {
     assertThat(run.out.substring(run.out.indexOf("tasuki-change-gitops-fix.argocd")))
         .contains("patch applications.argoproj.io")
         .doesNotContain("deployments.apps");
-    assertThat(written().clusters().get("hub").change()).isPresent();
+    assertThat(Objects.requireNonNull(written().clusters().get("hub")).change()).isPresent();
     assertThat(written().policy().may().getLast().targets()).containsExactly("lab");
     assertThat(CommandRun.of(environment, "permissions", "gitops-fix", "--format", "argocd").out)
         .contains("tasuki-argocd-read", "tasuki-argocd-change", "applicationsets")

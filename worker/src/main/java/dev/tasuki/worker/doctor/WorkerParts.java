@@ -178,7 +178,7 @@ final class WorkerParts implements AutoCloseable {
       cluster
           .argoCd()
           .management()
-          .map(configuration.clusters()::get)
+          .map(management -> configuration.clusters().get(management))
           .map(
               management ->
                   new ManagementCheckup(cluster, management, clusters, roles::join, language))

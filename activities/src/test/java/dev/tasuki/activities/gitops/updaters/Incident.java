@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.eclipse.jgit.dircache.DirCache;
@@ -107,10 +108,11 @@ final class Incident {
     Updaters.Found found = find();
     Map<String, String> texts = Updaters.apply(found.exclusions(), tree());
     assertThat(texts).as(found.note().english()).containsOnlyKeys(path);
-    SourceTree after = tree().with(Map.of(path, Optional.of(texts.get(path))));
+    SourceTree after =
+        tree().with(Map.of(path, Optional.of(Objects.requireNonNull(texts.get(path)))));
     assertThat(Updaters.apply(found.exclusions(), after)).isEmpty();
     assertThat(found.note().english()).contains("also excludes", path).doesNotContain("Warning");
-    return texts.get(path);
+    return Objects.requireNonNull(texts.get(path));
   }
 
   /** The note, which must be a warning in place of an edit. */

@@ -380,13 +380,15 @@ class TraceFaultIT {
   @Test
   void aChartThatCannotBeFetchedIsNotTakenForABrokenCommit() throws IOException {
     deployChart();
-    String dependency = "dependencies: [{ name: cache, version: 1.0.0, repository: '%s' }]\n";
+    String dependency =
+        "dependencies: [{ name: cache, version: 1.0.0, repository: '%s' }]\n"
+            .formatted(git.deadCharts);
     git.commit(
         "dana",
         "Add a cache",
         Map.of(
             CHART,
-            CHART_FILE + dependency.formatted(git.deadCharts),
+            CHART_FILE + dependency,
             "apps/shop/values-prod.yaml",
             VALUES.replace("v2", "v9")));
     git.commit("chen", "Drop the cache", Map.of(CHART, CHART_FILE));
