@@ -1,6 +1,7 @@
 package dev.tasuki.activities.gitops;
 
 import dev.tasuki.activities.gitops.compare.FieldHistory;
+import dev.tasuki.activities.gitops.compare.FieldItems;
 import dev.tasuki.activities.gitops.compare.ObjectField;
 import dev.tasuki.activities.gitops.compare.RenderedApplication;
 import dev.tasuki.activities.gitops.compare.RenderedDifference;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +37,7 @@ record Blame(
   static final Duration RECENT = Duration.ofDays(1);
 
   private static final int MOST_CHANGES = 12;
+  private static final int MOST_RECENT = 4;
 
   Blame {
     changes = List.copyOf(changes);
@@ -53,6 +56,7 @@ record Blame(
     List<FieldHistory.Change> changes = new ArrayList<>();
     List<FaultyFields.Field> open = new ArrayList<>(fields);
     Map<ObjectField, String> wanted = new LinkedHashMap<>();
+    Map<FaultyFields.Field, RenderedState> released = new HashMap<>();
     Optional<FieldHistory.Change> named = Optional.empty();
     for (int seen = 0; !open.isEmpty() && seen < MOST_CHANGES; seen++) {
       Optional<FieldHistory.Change> next = history.next();
@@ -62,16 +66,18 @@ record Blame(
       FieldHistory.Change change = next.get();
       List<FaultyFields.Field> changed =
           open.stream().filter(field -> change.changes(field.field())).toList();
-      if (changed.stream().anyMatch(field -> field.is(change.after(), field.faulty()))) {
-        named = next;
-      }
       if (!changed.isEmpty()) {
         changes.add(change);
       }
       for (FaultyFields.Field field : changed) {
+        if (field.is(change.after(), field.faulty())) {
+          named = next;
+          released.put(field, change.after());
+        }
         if (field.is(change.before(), field.earlier())) {
           open.remove(field);
-          wanted.putAll(restored(field.field(), change));
+          RenderedState bad = released.getOrDefault(field, change.after());
+          wanted.putAll(restored(field.field(), change.before().manifests(), bad.manifests()));
         }
       }
     }
@@ -101,34 +107,56 @@ record Blame(
     FieldHistory history = history(application, start, fields, now.minus(RECENT));
     List<FieldHistory.Change> recent = new ArrayList<>();
     boolean amounts = fields.stream().allMatch(field -> field.field().isAmount());
-    boolean unknown = fields.size() > 1 && fields.stream().allMatch(one -> one.wanted().isEmpty());
+    boolean unknown = FaultyFields.areGuesses(fields);
     boolean reached = false;
-    while (!reached && recent.size() < (amounts ? 1 : 4)) {
+    while (!reached && recent.size() < MOST_RECENT) {
       Optional<FieldHistory.Change> change = history.next().filter(isRecent);
       if (change.isEmpty()) {
         break;
       }
       recent.add(change.get());
-      reached = fields.stream().allMatch(field -> field.is(change.get().before(), field.wanted()));
+      RenderedState before = change.get().before();
+      // An amount may have been raised again, but not far enough.
+      reached =
+          amounts
+              ? fields.stream()
+                  .anyMatch(one -> one.isHelpedBy(before.manifests().value(one.field())))
+              : fields.stream().allMatch(field -> field.is(before, field.wanted()));
     }
     if (recent.isEmpty()) {
       return Optional.empty();
     }
     List<FieldHistory.Change> changes = reached || unknown ? recent : recent.subList(0, 1);
+    RenderedObjects good = changes.getLast().before().manifests();
     Map<ObjectField, String> wanted = new LinkedHashMap<>();
     for (FaultyFields.Field field : fields) {
-      String before = changes.getLast().before().manifests().value(field.field());
+      String before = good.value(field.field());
       if (!before.equals(start.manifests().value(field.field()))) {
-        if (!field.isHelpedBy(before)) {
+        if (!field.isHelpedBy(before) || isInNewItem(field, good, start.manifests())) {
           return Optional.empty();
         }
         wanted.put(field.field(), before);
       }
     }
-    FieldHistory.Change last = changes.getFirst();
+    FieldHistory.Change named = amounts ? changes.getLast() : changes.getFirst();
     boolean doubt = unknown && changes.size() > 1;
     return Optional.of(
-        new Blame(changes, last, history.within(last), doubt ? Map.of() : wanted, List.of()));
+        new Blame(changes, named, history.within(named), doubt ? Map.of() : wanted, List.of()));
+  }
+
+  /** A new container or port has no earlier value: it needs the one that the diagnosis wants. */
+  private static boolean isInNewItem(
+      FaultyFields.Field faulty, RenderedObjects before, RenderedObjects now) {
+    ObjectField field = faulty.field();
+    for (int end = 1; end < field.path().size() && !faulty.wanted().isEmpty(); end++) {
+      List<String> path = new ArrayList<>(field.path().subList(0, end));
+      path.add("name");
+      ObjectField name = new ObjectField(field.namespace(), field.object(), path);
+      if (now.value(name).equals(path.get(end - 1)) && before.value(name).isEmpty()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static FieldHistory history(
@@ -143,9 +171,8 @@ record Blame(
   /**
    * For a checksum or a generated name, the settings behind it: later commits may change others.
    */
-  private static Map<ObjectField, String> restored(ObjectField field, FieldHistory.Change change) {
-    RenderedObjects before = change.before().manifests();
-    RenderedObjects after = change.after().manifests();
+  private static Map<ObjectField, String> restored(
+      ObjectField field, RenderedObjects before, RenderedObjects after) {
     Map<ObjectField, String> values = new LinkedHashMap<>();
     if (field.isDerived(before.value(field), after.value(field))) {
       RenderedDifference.raw(before, after).fields().stream()
@@ -163,12 +190,41 @@ record Blame(
     return own.isEmpty() ? faulty.stream().filter(named::changes).toList() : own;
   }
 
+  /** The wanted values, with the lines and list items that later commits have changed. */
+  Map<ObjectField, String> wantedIn(RenderedState later) {
+    return FieldItems.rebased(wanted, named.after().manifests(), later.manifests());
+  }
+
+  /** What was rendered before the first of the commits. */
+  RenderedObjects good() {
+    return changes.getLast().before().manifests();
+  }
+
   /** The values that a field has had since it was good, the oldest first. */
   List<String> badValues(ObjectField field) {
-    return changes.reversed().stream()
-        .map(change -> change.after().manifests().value(field))
+    return since().stream()
+        .map(objects -> objects.value(field))
         .filter(value -> !value.equals(wanted.get(field)))
         .distinct()
         .toList();
+  }
+
+  /** What was rendered after each of the commits. */
+  List<RenderedObjects> since() {
+    return changes.reversed().stream().map(change -> change.after().manifests()).toList();
+  }
+
+  /**
+   * Whether an edit harms a field that these commits left alone. It may change only one that has
+   * since come to use the bad value too.
+   */
+  boolean isHarmed(ObjectField field, RenderedState head, RenderedState edited) {
+    return changes.stream().allMatch(one -> areAlike(field, one.before().manifests(), one.after()))
+        && (areAlike(field, good(), edited) || areAlike(field, good(), head));
+  }
+
+  private static boolean areAlike(ObjectField field, RenderedObjects one, RenderedState other) {
+    return one.holds(field) == other.manifests().holds(field)
+        && one.value(field).equals(other.manifests().value(field));
   }
 }

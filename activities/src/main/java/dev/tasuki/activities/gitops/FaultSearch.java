@@ -60,7 +60,8 @@ record FaultSearch(FaultyFields fault, Control control, RenderingContext context
             .orElse(Text.EMPTY);
     FixPlan plan = new FixPlan(application, shown.get().rendering(), fields, blame);
     try {
-      return plan.at(application.at(heads)).blaming(origin, sync);
+      Text pinned = PinnedSources.inGit(control, context.revisions());
+      return plan.at(application.at(heads), pinned).blaming(origin, sync);
     } catch (NotRendered e) {
       return plan.none(Text.of("trace.not-rendered", application.nearest().shown(), e.why()))
           .blaming(origin, sync);

@@ -23,6 +23,7 @@ import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -92,7 +93,38 @@ record FaultyFields(
 
   /** Those of some fields that a fix has to change. */
   List<Field> suspects(List<Field> shown) {
-    return rollBack ? ReleaseSuspects.among(shown, cause) : shown;
+    if (!rollBack) {
+      return shown;
+    }
+    List<Field> pointed = ReleaseSuspects.among(shown, cause);
+    return shown.stream()
+        .filter(
+            field ->
+                pointed.contains(field)
+                    || pointed.stream().anyMatch(one -> areOneItem(one, field, shown)))
+        .toList();
+  }
+
+  /** Whether nothing is known of these fields but that one of them, or a line in one, is wrong. */
+  static boolean areGuesses(List<Field> fields) {
+    return fields.stream().allMatch(one -> one.wanted().isEmpty() && one.earlier().isEmpty())
+        && (fields.size() > 1 || fields.getFirst().field().object().startsWith("ConfigMap/"));
+  }
+
+  /** A variable, a volume, and any item that came or went, are of no use with half their fields. */
+  private static boolean areOneItem(Field one, Field other, List<Field> changed) {
+    List<String> path = one.field().path();
+    int shared = Arrays.mismatch(path.toArray(), other.field().path().toArray());
+    for (int end = 2; end <= shared; end++) {
+      List<String> name = Stream.concat(path.stream().limit(end), Stream.of("name")).toList();
+      if (path.get(end - 2).matches("env|volumes")
+          || changed.stream()
+              .filter(field -> field.field().path().equals(name))
+              .anyMatch(field -> field.earlier().isEmpty() || field.faulty().isEmpty())) {
+        return true;
+      }
+    }
+    return false;
   }
 
   boolean isGoodIn(RenderedState rendering) {

@@ -3,8 +3,10 @@ package dev.tasuki.activities.gitops;
 import dev.tasuki.activities.git.FixCommits;
 import dev.tasuki.activities.git.ShortHash;
 import dev.tasuki.activities.gitops.compare.Branch;
+import dev.tasuki.activities.gitops.compare.FaultDigests;
 import dev.tasuki.activities.gitops.compare.ObjectField;
 import dev.tasuki.activities.gitops.compare.RenderedApplication;
+import dev.tasuki.activities.gitops.compare.RenderedObjects;
 import dev.tasuki.activities.gitops.compare.RenderedState;
 import dev.tasuki.activities.gitops.edit.SmallestEdit;
 import dev.tasuki.activities.gitops.edit.Undoing;
@@ -13,7 +15,6 @@ import dev.tasuki.catalogue.gitops.FaultyValue;
 import dev.tasuki.catalogue.gitops.TraceFault;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,19 +33,31 @@ record FixPlan(
     Optional<Blame> blame) {
   private static final int MOST_FAULTS = 20;
 
-  GitFinding at(RenderedState head) throws NotRendered, IOException {
+  /**
+   * The fix, or why there is none.
+   *
+   * @param pinned says that the application follows no branch; empty if it does
+   */
+  GitFinding at(RenderedState head, Text pinned) throws NotRendered, IOException {
     List<FaultyValue> faults = faults();
-    // Whoever has changed a part of the faulty fields may have corrected the fault.
-    if (head.still(faults).size() < faults.size()) {
+    List<FaultyValue> left = head.still(faults);
+    if (left.size() < faults.size()) {
       Branch branch =
           blame.map(one -> one.named().branch()).orElseGet(() -> faulty.branches().getFirst());
-      return GitFinding.corrected(
-          Text.of(
-              "trace.corrected", branch.name(), ShortHash.of(head.state().commit(branch).name())),
-          TraceFault.GitFix.without(faults));
+      String commit = ShortHash.of(head.state().commit(branch).name());
+      // Whoever has changed a part of the faulty fields may have corrected the fault.
+      return left.isEmpty()
+          ? GitFinding.corrected(
+              Text.of("trace.corrected", branch.name(), commit), TraceFault.GitFix.without(faults))
+          : none(
+              Text.of(
+                  "trace.partly-corrected",
+                  branch.name(),
+                  commit,
+                  BlameText.some(left.stream().map(fault -> ObjectField.of(fault).shown()))));
     }
     try {
-      return blame.isPresent() ? restore(blame.get(), head) : set(head);
+      return blame.isPresent() ? restore(blame.get(), head) : set(head, pinned);
     } catch (SmallestEdit.TooManyTries e) {
       return none(Text.of("trace.too-many-tries"));
     }
@@ -69,16 +82,26 @@ record FixPlan(
                   BlameText.commits(blamed.changes().reversed()))
               : Text.of("trace.never-good"));
     }
-    SmallestEdit search = new SmallestEdit(application, head, branch, blamed.wanted());
+    SmallestEdit search = new SmallestEdit(application, head, branch, blamed.wantedIn(head));
     Optional<SmallestEdit.Found> edit =
-        search.restoring(
-            Undoing.of(head, blamed.changes()), blamed.changes().getLast().before().manifests());
-    return edit.isEmpty()
-        ? none(Text.of("trace.no-edit", blamed.wanted().keySet().iterator().next().shown()))
-        : new FixProposal(this, head, search).of(edit.get());
+        search.restoring(Undoing.of(head, blamed.changes()), blamed.good());
+    if (edit.isEmpty()) {
+      return none(Text.of("trace.no-edit", blamed.wanted().keySet().iterator().next().shown()));
+    }
+    List<ObjectField> harmed =
+        edit.get().side().stream()
+            .filter(field -> blamed.isHarmed(field, head, edit.get().after()))
+            .toList();
+    return harmed.isEmpty()
+        ? new FixProposal(this, head, search).of(edit.get())
+        : none(
+            Text.of(
+                "trace.changes-others",
+                BlameText.some(
+                    harmed.stream().map(field -> (field.object() + " " + field.shown()).strip()))));
   }
 
-  private GitFinding set(RenderedState head) throws NotRendered, IOException {
+  private GitFinding set(RenderedState head, Text pinned) throws NotRendered, IOException {
     FaultyFields.Field field = fields.getFirst();
     if (fields.size() == 1 && !field.wanted().isEmpty()) {
       if (!head.manifests().value(field.field()).isEmpty()
@@ -98,42 +121,34 @@ record FixPlan(
         DeployerSettings.thatMake(application, head, field.field())
             .orElseGet(
                 () ->
-                    field.wanted().isEmpty()
-                        ? Text.of("trace.no-commit", field.field().object())
-                        : Text.of(
-                            "trace.no-place", field.field().shown(), field.field().object())));
+                    !pinned.isEmpty()
+                        ? pinned
+                        : field.wanted().isEmpty()
+                            ? Text.of("trace.no-commit", field.field().object())
+                            : Text.of(
+                                "trace.no-place", field.field().shown(), field.field().object())));
   }
 
   /** None if it is not known which of several fields is at fault. */
   List<FaultyValue> faults() {
-    if (blame.filter(one -> !one.wanted().isEmpty()).isEmpty()
-        && fields.size() > 1
-        && fields.stream().allMatch(one -> one.wanted().isEmpty() && one.earlier().isEmpty())) {
+    Map<ObjectField, String> wanted = blame.map(one -> one.wantedIn(faulty)).orElse(Map.of());
+    if (wanted.isEmpty() && FaultyFields.areGuesses(fields)) {
       return List.of();
     }
-    Collection<ObjectField> named =
-        blame
-            .<Collection<ObjectField>>map(one -> one.wanted().keySet())
-            .filter(wanted -> !wanted.isEmpty())
-            .orElseGet(() -> fields.stream().map(FaultyFields.Field::field).toList());
-    return named.stream()
-        .limit(MOST_FAULTS)
-        .map(
+    Stream<ObjectField> named =
+        wanted.isEmpty()
+            ? fields.stream().map(FaultyFields.Field::field)
+            : wanted.keySet().stream()
+                .filter(field -> !faulty.manifests().value(field).equals(wanted.get(field)));
+    List<RenderedObjects> earlier =
+        blame.filter(_ -> !wanted.isEmpty()).map(Blame::since).orElse(List.of());
+    String namespace = fields.getFirst().field().namespace();
+    return named
+        .flatMap(
             field ->
-                new FaultyValue(
-                    field.namespace().isEmpty()
-                        ? fields.getFirst().field().namespace()
-                        : field.namespace(),
-                    field.object(),
-                    field.path(),
-                    Stream.concat(
-                            Stream.of(faulty.manifests().value(field)),
-                            blame.stream()
-                                .filter(one -> !one.wanted().isEmpty())
-                                .flatMap(one -> one.badValues(field).stream()))
-                        .map(field::digest)
-                        .distinct()
-                        .toList()))
+                FaultDigests.of(field, wanted, faulty.manifests(), earlier, namespace).stream())
+        .distinct()
+        .limit(MOST_FAULTS)
         .toList();
   }
 }

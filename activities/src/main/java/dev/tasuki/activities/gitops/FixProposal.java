@@ -37,9 +37,12 @@ record FixProposal(FixPlan plan, RenderedState head, SmallestEdit search) {
     Branch branch = smallest.branch();
     SourceTree tree = head.state().tree(branch);
     Controller reader = reader(smallest);
+    Controller nearest = plan.application().nearest();
     Optional<SmallestEdit.Found> deployable =
-        FluxChartVersion.isNeeded(reader)
-            ? FluxChartVersion.raised(reader, smallest, tree, search)
+        FluxChartVersion.isNeeded(nearest)
+                && smallest.files().stream()
+                    .anyMatch(file -> head.levels().getFirst().reads(branch, file))
+            ? FluxChartVersion.raised(nearest, smallest, tree, search)
             : Optional.of(smallest);
     if (deployable.isEmpty()) {
       return plan.none(Text.of("trace.needs-version", places(smallest)));
@@ -89,9 +92,12 @@ record FixProposal(FixPlan plan, RenderedState head, SmallestEdit search) {
 
   private List<Text> ofCommit(Blame blame, SmallestEdit.Found edit) throws IOException {
     List<Text> notes = new ArrayList<>();
-    if (!blame.kept().isEmpty()) {
-      notes.add(
-          Text.of("trace.kept", BlameText.some(blame.kept().stream().map(ObjectField::shown))));
+    List<ObjectField> kept =
+        blame.kept().stream()
+            .filter(one -> head.manifests().value(one).equals(edit.after().manifests().value(one)))
+            .toList();
+    if (!kept.isEmpty()) {
+      notes.add(Text.of("trace.kept", BlameText.some(kept.stream().map(ObjectField::shown))));
     }
     RepositoryCopy copy = edit.branch().copy();
     if (edit.files().stream().anyMatch(file -> file.matches("(.*/)?templates/.*"))

@@ -1,6 +1,7 @@
 package dev.tasuki.activities.gitops;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.activities.gitops.compare.FaultDigests;
 import dev.tasuki.activities.gitops.compare.ObjectField;
 import dev.tasuki.activities.gitops.compare.RenderedObjects;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
@@ -27,7 +28,7 @@ public record ReadFixStatusHandler(KubernetesClients clients)
       ObjectField field = ObjectField.of(fault);
       RenderedObjects object =
           live.computeIfAbsent(field.namespace() + "/" + field.object(), _ -> read(client, field));
-      if (object.has(field) && fault.digests().contains(field.digest(object.value(field)))) {
+      if (object.has(field) && FaultDigests.isIn(fault, object)) {
         return new ReadFixStatus.Output(
             false, Text.of("gitops.not-arrived", field.object(), field.shown()));
       }

@@ -51,12 +51,17 @@ record RenderedPause(Control control, RenderingContext context, List<FaultyValue
     GitState heads = GitState.heads(context.revisions());
     RenderedApplication alone = new RenderedApplication(List.of(application()), context);
     // A parent may not have passed its correction on yet, or may be about to pass the fault on.
-    for (RenderedApplication one :
-        List.of(RenderedApplication.renderable(control, context, heads), alone)) {
+    RenderedApplication whole = RenderedApplication.renderable(control, context, heads);
+    for (RenderedApplication one : List.of(whole, alone)) {
       RenderedState head = one.at(heads);
       List<FaultyValue> left = head.still(faults);
       if (!faults.stream().map(ObjectField::of).allMatch(head.manifests()::has)) {
         return new Verdict("unknown", Text.of("pause.object-gone"), Optional.empty());
+      }
+      if (!left.isEmpty() && !one.equals(whole)) {
+        Text waiting =
+            Text.of("pause.in-parent", whole.chain().get(1).shown(), application().shown());
+        return new Verdict("faulty", waiting, Optional.empty());
       }
       if (!left.isEmpty()) {
         ObjectField field = ObjectField.of(left.getFirst());

@@ -128,7 +128,9 @@ public record Tracer(Renderings renderings, ActionCall call, InstantSource clock
                 source -> renderings.repositories().at(source.url(), call.target()).isPresent());
     if (!declared) {
       return GitFinding.nothing(
-          control.sources().isEmpty() ? Text.EMPTY : Text.of("trace.undeclared"));
+          control.sources().isEmpty()
+              ? PinnedSources.chart(control.chain().getFirst())
+              : Text.of("trace.undeclared"));
     }
     return new FaultSearch(fault, control, context, clock.instant()).find();
   }

@@ -48,6 +48,15 @@ public final class FetchedRevisions {
     }
   }
 
+  /** Whether the revision is a tag or a commit of a declared repository. */
+  public boolean isPinned(String url, String revision) {
+    try {
+      return resolve(url, revision).branch().isEmpty();
+    } catch (NotRendered notInGit) {
+      return false;
+    }
+  }
+
   public Branch branch(RemoteRepository repository, String name) throws NotRendered {
     return resolve(repository.identity(), Constants.R_HEADS + name).branch().orElseThrow();
   }

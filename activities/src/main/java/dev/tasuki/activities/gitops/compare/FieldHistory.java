@@ -50,7 +50,9 @@ public final class FieldHistory {
     }
 
     public boolean changes(ObjectField field) {
-      return !before.manifests().value(field).equals(after.manifests().value(field));
+      return !field
+          .digest(before.manifests().value(field))
+          .equals(field.digest(after.manifests().value(field)));
     }
   }
 
@@ -181,8 +183,9 @@ public final class FieldHistory {
         .filter(rendering -> fields.stream().allMatch(rendering.manifests()::has));
   }
 
+  /** An amount that is written in another unit is the same. */
   private List<String> values(RenderedState rendering) {
-    return fields.stream().map(rendering.manifests()::value).toList();
+    return fields.stream().map(field -> field.digest(rendering.manifests().value(field))).toList();
   }
 
   /** The wanted step, or else the last one that there is. It fetches only if that is known. */

@@ -51,6 +51,11 @@ public final class RenderedObjects {
     return key(field).isPresent();
   }
 
+  /** Whether it has the field itself, and not only its object. */
+  public boolean holds(ObjectField field) {
+    return field.path().isEmpty() ? has(field) : !value(field).isEmpty();
+  }
+
   /** Empty if the field or its object is absent. */
   public String value(ObjectField field) {
     return key(field).map(this::scalarsOf).orElse(Map.of()).getOrDefault(field.path(), "");

@@ -60,12 +60,6 @@ public record RenderedState(GitState state, List<Level> levels) {
 
   /** The faults that it still has. */
   public List<FaultyValue> still(List<FaultyValue> faults) {
-    return faults.stream()
-        .filter(
-            fault -> {
-              ObjectField field = ObjectField.of(fault);
-              return fault.digests().contains(field.digest(manifests().value(field)));
-            })
-        .toList();
+    return faults.stream().filter(fault -> FaultDigests.isIn(fault, manifests())).toList();
   }
 }

@@ -5,6 +5,7 @@ import dev.tasuki.catalogue.git.Splice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.eclipse.jgit.diff.Edit;
 
@@ -33,7 +34,7 @@ record FilePieces(String file, TextItems now, String source, TextItems earlier) 
     return List.of(new Piece(all.splice(), all.removed(), earlier, pieces, true));
   }
 
-  /** TextItems with the same key are one changed line. */
+  /** Lines with the same key are one changed line. */
   private List<Piece> ofHunk(Edit hunk) {
     List<Piece> pieces = new ArrayList<>();
     int line = hunk.getBeginA();
@@ -61,9 +62,7 @@ record FilePieces(String file, TextItems now, String source, TextItems earlier) 
   private Piece changedLine(int line, int old) {
     FilePieces words = new FilePieces(file, now.words(line), source, earlier.words(old));
     List<Piece> parts =
-        words.now.differences(words.earlier).stream()
-            .map(edit -> words.piece(edit, List.of(), true))
-            .toList();
+        words.changedWords().stream().map(edit -> words.piece(edit, List.of(), true)).toList();
     boolean writable =
         parts.stream()
             .map(part -> part.text().orElseThrow())
@@ -72,6 +71,20 @@ record FilePieces(String file, TextItems now, String source, TextItems earlier) 
         new Edit(line, line + 1, old, old + 1),
         writable && parts.size() > 1 ? parts : List.of(),
         false);
+  }
+
+  /**
+   * Of one line. A comment that was added is a part of its own, but a word that changed in one,
+   * such as the version of a digest, goes with the line.
+   */
+  private List<Edit> changedWords() {
+    Edit values = new Edit(0, now.beforeComment(), 0, earlier.beforeComment());
+    Edit comments = new Edit(values.getEndA(), now.size(), values.getEndB(), earlier.size());
+    List<Edit> edits = new ArrayList<>(now.differences(earlier, values, UnaryOperator.identity()));
+    now.differences(earlier, comments, UnaryOperator.identity()).stream()
+        .filter(edit -> edit.getLengthA() != 1 || edit.getLengthB() != 1)
+        .forEach(edits::add);
+    return edits;
   }
 
   /** A block loses its first line only together with all below it. */

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A part of an edit that is tried by itself.
@@ -41,6 +42,12 @@ public record Piece(
     return (removed + "\n" + text.orElse(""))
         .lines()
         .allMatch(line -> line.strip().matches("(#.*|---|\\{\\{-? *(if|else|end|with|/\\*).*}})?"));
+  }
+
+  /** Its smallest parts that mean something by themselves. */
+  Stream<Piece> innermost() {
+    return parts.stream()
+        .flatMap(part -> part.whole || part.parts.isEmpty() ? Stream.of(part) : part.innermost());
   }
 
   /** The line at which it begins, from 1. */

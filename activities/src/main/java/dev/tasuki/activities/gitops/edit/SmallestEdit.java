@@ -23,12 +23,16 @@ import java.util.stream.Stream;
 public final class SmallestEdit {
   private static final int MOST_TRIES = 120;
   private static final int TRIED_ALONE = 4;
+  private static final int MOST_INNERMOST = 16;
 
   private final RenderedApplication application;
   private final RenderedState head;
   private final Branch branch;
   private final Map<ObjectField, String> wanted;
   private final Map<Set<Piece>, Optional<RenderedState>> tried = new HashMap<>();
+
+  /** What was rendered before the fault, while earlier lines are being tried. */
+  private Optional<RenderedObjects> earlier = Optional.empty();
 
   /**
    * An edit that renders the wanted values.
@@ -40,6 +44,10 @@ public final class SmallestEdit {
     public Found {
       pieces = Piece.sorted(pieces);
       side = List.copyOf(side);
+    }
+
+    private boolean isOneLine() {
+      return pieces.size() == 1 && pieces.getFirst().removed().lines().count() <= 1;
     }
 
     public List<String> files() {
@@ -64,10 +72,10 @@ public final class SmallestEdit {
    * earlier values over the bad ones, and last it takes back lines of later commits too.
    */
   public Optional<Found> restoring(Undoing undoing, RenderedObjects good) throws NotRendered {
+    earlier = Optional.of(good);
     Optional<Found> undone = undoing(undoing.ofCommits());
     // One changed line that also feeds other fields cannot be made any smaller.
-    if (undone.isPresent()
-        && (undone.get().side().isEmpty() || undone.get().pieces().size() == 1)) {
+    if (undone.isPresent() && (undone.get().side().isEmpty() || undone.get().isOneLine())) {
       return undone;
     }
     Optional<Found> written =
@@ -176,9 +184,11 @@ public final class SmallestEdit {
   private List<Piece> refined(List<Piece> kept, Piece piece, boolean alsoWhole) {
     if (piece.parts().isEmpty()
         || (piece.whole() && !alsoWhole)
-        || !Splices.holdsSettings(head.state().tree(branch), piece.file())
-        || !works(plus(kept, piece.parts()))) {
+        || !Splices.holdsSettings(head.state().tree(branch), piece.file())) {
       return List.of(piece);
+    }
+    if (!works(plus(kept, piece.parts()))) {
+      return alsoWhole ? innermost(kept, piece) : List.of(piece);
     }
     List<Piece> some = needed(kept, piece.parts());
     List<Piece> finer = new ArrayList<>();
@@ -189,6 +199,18 @@ public final class SmallestEdit {
     boolean allNeeded =
         piece.parts().stream().allMatch(part -> part.isInert() || finer.contains(part));
     return allNeeded ? List.of(piece) : finer;
+  }
+
+  /** A key that has lost all its lines is null, with which Helm drops the chart's default too. */
+  private List<Piece> innermost(List<Piece> kept, Piece block) {
+    List<ObjectField> open = wanted.keySet().stream().filter(one -> !gives(kept, one)).toList();
+    List<Piece> lines =
+        block
+            .innermost()
+            .limit(MOST_INNERMOST)
+            .filter(line -> open.stream().anyMatch(one -> gives(plus(kept, List.of(line)), one)))
+            .toList();
+    return works(plus(kept, lines)) ? lines : List.of(block);
   }
 
   /**
@@ -229,7 +251,19 @@ public final class SmallestEdit {
   }
 
   private boolean works(List<Piece> pieces) {
-    return !pieces.isEmpty() && render(pieces).filter(this::hasAll).isPresent();
+    return !pieces.isEmpty()
+        && render(pieces).filter(this::hasAll).filter(this::isSound).isPresent();
+  }
+
+  /** Old lines among newly indented ones may be valid YAML that has lost or invented fields. */
+  private boolean isSound(RenderedState rendering) {
+    return earlier.isEmpty()
+        || head.manifests().differing(rendering.manifests()).stream()
+            .filter(field -> wanted.keySet().stream().noneMatch(field::isSame))
+            .allMatch(
+                field ->
+                    Stream.of(head.manifests(), earlier.get())
+                        .anyMatch(one -> one.holds(field) == rendering.manifests().holds(field)));
   }
 
   private boolean gives(List<Piece> pieces, ObjectField field) {

@@ -47,6 +47,17 @@ final class TextItems extends Sequence {
     return items.get(item).group();
   }
 
+  /** How many words of a line stand before its comment or its end. */
+  int beforeComment() {
+    int word = 0;
+    while (word < size()
+        && !get(word).matches("[\r\n]")
+        && !(get(word).equals(" ") && text.startsWith("#", start(word + 1)))) {
+      word++;
+    }
+    return word;
+  }
+
   String between(int from, int to) {
     return text.substring(start(from), start(to));
   }

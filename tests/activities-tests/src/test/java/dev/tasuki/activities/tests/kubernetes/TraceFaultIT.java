@@ -150,6 +150,7 @@ class TraceFaultIT {
     git.sync(BAD);
 
     assertThat(git.release().way()).isEqualTo("pause");
+    assertThat(git.release().note().english()).contains("follows shop main, which is no branch");
     assertThat(git.release().origin().english()).contains("from 1.7.0 to 1.8.0-rc.12");
     assertThat(git.release().deployer().goodSync()).isZero();
   }
@@ -436,6 +437,70 @@ class TraceFaultIT {
     assertThat(git.memory("192Mi").fix())
         .extracting(TraceFault.GitFix::revert, TraceFault.GitFix::from, TraceFault.GitFix::to)
         .containsExactly("", "128Mi", "192Mi");
+  }
+
+  @Test
+  void anAmountThatWasRaisedOnlyHalfwayGoesBackToTheGoodOne() throws IOException {
+    deployManifest();
+    String lowered = release(GOOD.replace("96Mi", "16Mi"));
+    release(GOOD.replace("96Mi", "32Mi"));
+
+    TraceFault.GitFix fix = git.memory("48Mi").fix();
+
+    assertThat(fix.revert()).startsWith(lowered);
+    assertThat(git.propose(fix)).isEqualTo(Map.of(FILE, GOOD));
+  }
+
+  @Test
+  void aNewOverrideIsRemovedWithoutTheOneBesideIt() throws IOException {
+    String values = "apps/shop/values-prod.yaml";
+    String block = "web: {}\napi:\n  limits:\n    memory: 16Mi\n    cpu: 2\n";
+    String limits =
+        "memory: {{ .Values.api.limits.memory }}\n              cpu: {{ .Values.api.limits.cpu }}";
+    deploy(
+        "path: apps/shop, helm: { valueFiles: [values-prod.yaml] }",
+        Map.of(
+            CHART,
+            CHART_FILE,
+            TEMPLATE_FILE,
+            GOOD.replace("memory: 96Mi", limits),
+            "apps/shop/values.yaml",
+            "api: { limits: { memory: 96Mi, cpu: 1 } }\n",
+            values,
+            "web: {}\n"));
+    git.commit("chen", "Set limits", Map.of(values, block));
+    git.sync(GOOD.replace("96Mi", "16Mi"));
+
+    assertThat(git.propose(git.memory("24Mi").fix()))
+        .isEqualTo(Map.of(values, block.replace("    memory: 16Mi\n", "")));
+  }
+
+  @Test
+  void aVariableIsRestoredWholeAndAPartialCorrectionIsCalledOne() throws IOException {
+    deployManifest();
+    String bad =
+        GOOD.replace("value: first-word", "valueFrom: { secretKeyRef: { name: a, key: b } }");
+    release(bad);
+    assertThat(git.propose(git.release("config-missing").fix())).isEqualTo(Map.of(FILE, GOOD));
+
+    git.commit("chen", "Try another key", Map.of(FILE, bad.replace("key: b", "key: c")));
+    assertThat(git.release().note().english()).contains("some of the faulty fields, but not");
+  }
+
+  @Test
+  void aFileThatWasIndentedAnewLosesNothingByTheFix() throws IOException {
+    deployManifest();
+    String lacking = GOOD.substring(0, GOOD.indexOf("          env:"));
+    release(lacking);
+    release(lacking.replace("\n        ", "\n      ").replace("replicas: 2", "replicas: 3"));
+
+    TraceFault.GitFix fix = git.release().fix();
+    git.propose(fix);
+
+    assertThat(git.preview(fix).effects())
+        .filteredOn(line -> line.startsWith("once rendered"))
+        .hasSize(2)
+        .allMatch(line -> line.contains("env.PAYMENTS"));
   }
 
   @Test
