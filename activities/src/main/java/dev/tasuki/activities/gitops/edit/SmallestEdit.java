@@ -69,7 +69,8 @@ public final class SmallestEdit {
 
   /**
    * Takes back as little of the faulty commits as it can. Where their lines are gone, it writes the
-   * earlier values over the bad ones, and last it takes back lines of later commits too.
+   * earlier values over the bad ones or removes added fields, and last it takes back lines of later
+   * commits too.
    */
   public Optional<Found> restoring(Undoing undoing, RenderedObjects good) throws NotRendered {
     earlier = Optional.of(good);
@@ -84,7 +85,31 @@ public final class SmallestEdit {
         Stream.of(undone, written)
             .flatMap(Optional::stream)
             .min(Comparator.comparingInt(found -> found.side().size()));
-    return best.isPresent() ? best : undoing(undoing.all());
+    if (best.isPresent()) {
+      return best;
+    }
+    Optional<Found> removed = removing(undoing.all().stream().map(Piece::file).distinct().toList());
+    return removed.isPresent() ? removed : undoing(undoing.all());
+  }
+
+  /**
+   * Removes the blocks that make fields which have to be absent, if that changes no other field.
+   */
+  private Optional<Found> removing(List<String> files) throws NotRendered {
+    List<Piece> chosen = new ArrayList<>();
+    for (ObjectField field : wanted.keySet()) {
+      if (wanted.values().stream().allMatch(String::isEmpty) && !gives(chosen, field)) {
+        Removals.of(field, head, branch, files).stream()
+            .filter(one -> chosen.stream().noneMatch(one::overlaps))
+            .filter(one -> gives(plus(chosen, List.of(one)), field))
+            .filter(one -> render(plus(chosen, List.of(one))).filter(this::isSound).isPresent())
+            .findFirst()
+            .ifPresent(chosen::add);
+      }
+    }
+    return works(chosen)
+        ? Optional.of(found(chosen)).filter(found -> found.side().isEmpty())
+        : Optional.empty();
   }
 
   /** Writes each wanted value at the place that makes its field. */

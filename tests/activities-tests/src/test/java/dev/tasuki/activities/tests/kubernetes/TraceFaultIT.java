@@ -504,6 +504,17 @@ class TraceFaultIT {
   }
 
   @Test
+  void anAddedBlockIsRemovedAfterItsFileWasIndentedAnew() throws IOException {
+    deployManifest();
+    String probed = GOOD + "          readinessProbe:\n            tcpSocket: { port: 9 }\n";
+    release(probed);
+    release(probed.replace("  ", "    ").replace("- name", "-   name"));
+
+    assertThat(git.propose(git.release().fix()))
+        .isEqualTo(Map.of(FILE, GOOD.replace("  ", "    ").replace("- name", "-   name")));
+  }
+
+  @Test
   void aChangeByHandBlamesNoCommit() throws IOException {
     deployManifest();
     release(GOOD.replace("replicas: 2", "replicas: 3"));
