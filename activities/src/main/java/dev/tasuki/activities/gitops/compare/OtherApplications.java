@@ -18,6 +18,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Finds what else an edit changes: the other applications of the same controller, and the
@@ -119,6 +120,11 @@ public final class OtherApplications {
                       source.path("repoURL").asText(),
                       source.path("targetRevision").asText(),
                       main));
+    }
+    // Only a rendering shows what these are made of.
+    if (Stream.of("/spec/sourceRef/kind", "/spec/chartRef/kind")
+        .anyMatch(kind -> other.object().at(kind).asText().matches("ExternalArtifact|HelmChart"))) {
+      return true;
     }
     return other.object().path("spec").findValues("sourceRef").stream()
         .filter(source -> source.path("kind").asText().equals("GitRepository"))

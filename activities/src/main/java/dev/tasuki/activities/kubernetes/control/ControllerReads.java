@@ -48,6 +48,8 @@ final class ControllerReads {
           "HelmRepository", "source.toolkit.fluxcd.io",
           "OCIRepository", "source.toolkit.fluxcd.io",
           "HelmChart", "source.toolkit.fluxcd.io",
+          "ExternalArtifact", "source.toolkit.fluxcd.io",
+          "ArtifactGenerator", "source.extensions.fluxcd.io",
           "ImagePolicy", "image.toolkit.fluxcd.io",
           "ImageRepository", "image.toolkit.fluxcd.io",
           "ImageUpdateAutomation", "image.toolkit.fluxcd.io",

@@ -6,13 +6,10 @@ import dev.tasuki.diagnosis.snapshot.ApiFields;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Reads from the objects of Argo CD and Flux what they deploy from Git, and when they did. */
 final class GitSources {
@@ -25,7 +22,7 @@ final class GitSources {
   static List<GitSource> of(Controller deployer, ControllerReads reads) {
     return deployer.tool() == Controller.Tool.ARGOCD
         ? ofApplication(deployer)
-        : ofFlux(deployer, reads).stream().toList();
+        : FluxSources.of(deployer, reads);
   }
 
   private static List<GitSource> ofApplication(Controller application) {
@@ -96,68 +93,12 @@ final class GitSources {
         .toList();
   }
 
-  private static Optional<GitSource> ofFlux(Controller deployer, ControllerReads reads) {
-    boolean helm = deployer.kind().equals(Controller.HELM_RELEASE);
-    JsonNode spec = deployer.object().at(helm ? "/spec/chart/spec" : "/spec");
-    if (!spec.at("/sourceRef/kind").asText().equals("GitRepository")) {
-      return Optional.empty();
-    }
-    GitSource.Fetcher fetcher =
-        new GitSource.Fetcher(
-            "GitRepository",
-            spec.at("/sourceRef/namespace").asText(deployer.namespace()),
-            spec.at("/sourceRef/name").asText());
-    JsonNode repository = reads.get(fetcher.kind(), fetcher.namespace(), fetcher.name());
-    if (repository.isMissingNode()) {
-      return Optional.empty();
-    }
-    JsonNode status = deployer.object().path("status");
-    List<GitSource.Sync> syncs =
-        status
-            .path("history")
-            .valueStream()
-            .filter(
-                entry ->
-                    !entry.path("status").asText().equals("failed")
-                        && !entry.path("lastReconciledStatus").asText().endsWith("Failed"))
-            .map(
-                entry -> {
-                  Instant at =
-                      ApiFields.time(entry.path(helm ? "lastDeployed" : "firstReconciled"));
-                  return new GitSource.Sync(
-                      -1, hash(entry.at(helm ? "/chartVersion" : "/metadata/revision")), at, at);
-                })
-            .sorted(Comparator.comparing(GitSource.Sync::ended))
-            .toList();
-    return Optional.of(
-        new GitSource(
-            deployer,
-            repository.at("/spec/url").asText(),
-            followed(repository.at("/spec/ref")),
-            normal(spec.path(helm ? "chart" : "path").asText()),
-            spec.path("valuesFiles").valueStream().map(file -> normal(file.asText())).toList(),
-            false,
-            hash(repository.at("/status/artifact/revision")),
-            hash(status.path("lastAttemptedRevision")),
-            syncs,
-            fetcher));
-  }
-
-  /** Checks the fields of the reference in order of precedence. */
-  private static String followed(JsonNode reference) {
-    return Stream.of("commit", "name", "semver", "tag", "branch")
-        .filter(reference::has)
-        .map(key -> reference.path(key).asText().replaceFirst("^refs/heads/", ""))
-        .findFirst()
-        .orElse("master");
-  }
-
-  private static String hash(JsonNode revision) {
+  static String hash(JsonNode revision) {
     Matcher hash = HASH.matcher(revision.asText());
     return hash.find() ? hash.group(1) : "";
   }
 
-  private static String normal(String path) {
+  static String normal(String path) {
     return Files.simplifyPath("/" + path).substring(1);
   }
 }

@@ -123,3 +123,45 @@ cases:
     deployer: {<<: *kustomization, spec: {sourceRef: {kind: Bucket, name: deploy}}}
     cluster: [{<<: *repository, kind: Bucket}]
     refused: The source is the Bucket deploy.
+  a generated artifact has the folders and files that are copied into it:
+    deployer: &generated {<<: *kustomization, spec: {sourceRef: {kind: ExternalArtifact, name: shop}, path: ./prod}}
+    cluster:
+      - *repository
+      - &artifact
+        kind: ExternalArtifact
+        metadata: {name: shop, namespace: flux-system}
+        spec: {sourceRef: {kind: ArtifactGenerator, name: all}}
+      - kind: ArtifactGenerator
+        metadata: {name: all, namespace: flux-system}
+        spec:
+          sources: &aliases [{alias: repo, kind: GitRepository, name: deploy}]
+          artifacts:
+            - {name: other, copy: [{from: "@repo/other/**", to: "@artifact/"}]}
+            - name: shop
+              copy:
+                - {from: "@repo/shop/base", to: "@artifact/"}
+                - {from: "@repo/shop/tokyo/**", to: "@artifact/prod/"}
+                - {from: "@repo/settings/tokyo.yaml", to: "@artifact/prod/settings.yaml"}
+    files:
+      shop/base/api.yaml: *api
+      shop/base/kustomization.yaml: "resources: [api.yaml]"
+      shop/tokyo/kustomization.yaml: "{resources: [../base, settings.yaml], images: [{name: api, newTag: v2}]}"
+      shop/tokyo/settings.yaml: *broken
+      settings/tokyo.yaml: "{apiVersion: v1, kind: ConfigMap, metadata: {name: tokyo}}"
+      other/a.yaml: *broken
+    objects:
+      Deployment/api: {/spec/template/spec/containers/0/image: "api:v2"}
+      ConfigMap/tokyo: {}
+    inputs: [shop/base/api.yaml, shop/tokyo/kustomization.yaml, settings/tokyo.yaml]
+    unrelated: [other/a.yaml, prod/kustomization.yaml]
+  a generated artifact that merges files is refused:
+    deployer: *generated
+    cluster:
+      - *repository
+      - *artifact
+      - kind: ArtifactGenerator
+        metadata: {name: all, namespace: flux-system}
+        spec:
+          sources: *aliases
+          artifacts: [{name: shop, copy: [{from: "@repo/a.yaml", to: "@artifact/", strategy: Merge}]}]
+    refused: The ArtifactGenerator all uses copy.strategy

@@ -39,6 +39,8 @@ public final class FindControllers {
         .rbac("helm.toolkit.fluxcd.io", "helmreleases", "get")
         .rbac("keda.sh", "scaledobjects", "get", "list")
         .rbac("kustomize.toolkit.fluxcd.io", "kustomizations", "get")
+        .rbac("source.extensions.fluxcd.io", "artifactgenerators", "get")
+        .rbac("source.toolkit.fluxcd.io", "externalartifacts", "get")
         .rbac("source.toolkit.fluxcd.io", "gitrepositories", "get");
   }
 

@@ -31,6 +31,8 @@ public final class RefreshSource {
           .rbac("argoproj.io", "applicationsets", "get")
           .rbac("helm.toolkit.fluxcd.io", "helmreleases", "get")
           .rbac("kustomize.toolkit.fluxcd.io", "kustomizations", "get")
+          .rbac("source.extensions.fluxcd.io", "artifactgenerators", "get")
+          .rbac("source.toolkit.fluxcd.io", "externalartifacts", "get")
           .rbac("source.toolkit.fluxcd.io", "gitrepositories", "get", "patch")
           .approvalRestsOn(UID, SyncApplication.CLUSTER)
           .manual("argocd app get ${input.namespace}/${input.name} --refresh")

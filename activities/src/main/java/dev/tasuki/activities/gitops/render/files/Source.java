@@ -7,12 +7,14 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.tasuki.activities.git.SourceTree;
 import dev.tasuki.activities.git.SourceTree.Kind;
 import dev.tasuki.activities.gitops.render.NotRendered;
+import dev.tasuki.activities.gitops.render.files.Layers.Layer;
 import dev.tasuki.values.message.Text;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
@@ -21,9 +23,7 @@ public final class Source {
   public static final int LARGEST_FILE = 16 << 20;
   private static final int MOST_LINKS = 40;
 
-  private final SourceTree tree;
-  private final Consumer<String> inputs;
-  private final Filter filter;
+  private final Layers layers;
 
   /** Each look-up in Git reads all folders from the root down. */
   private final Map<String, Kind> kinds = new ConcurrentHashMap<>();
@@ -37,13 +37,29 @@ public final class Source {
   }
 
   Source(SourceTree tree, Consumer<String> inputs, Filter filter) {
-    this.tree = tree;
-    this.inputs = inputs;
-    this.filter = filter;
+    this(List.of(new Layer(tree, inputs, filter, "", "")));
   }
 
+  private Source(List<Layer> layers) {
+    this.layers = new Layers(layers);
+  }
+
+  public static Source empty() {
+    return new Source(List.of());
+  }
+
+  /** Of a whole repository. */
   public Source without(Filter hidden) {
-    return new Source(tree, inputs, hidden);
+    Layer whole = layers.all().getFirst();
+    return new Source(whole.tree(), whole.inputs(), hidden);
+  }
+
+  /** The same with a file or folder of a whole repository copied over it. */
+  public Source with(Source repository, String from, String to) {
+    Layer whole = repository.layers.all().getFirst();
+    List<Layer> all = new ArrayList<>(layers.all());
+    all.add(new Layer(whole.tree(), whole.inputs(), whole.filter(), from, to));
+    return new Source(all);
   }
 
   /** The path without links. Only the links on the way become inputs. */
@@ -61,7 +77,7 @@ public final class Source {
         reached = next;
         continue;
       }
-      inputs.accept(next);
+      layers.note(next);
       String target = new String(content(next), UTF_8);
       if (++links > MOST_LINKS || target.startsWith("/")) {
         throw WhyNot.of(Text.of("render.outside", next));
@@ -76,26 +92,21 @@ public final class Source {
     String real = real(path);
     Kind kind = seen(real);
     if (kind != Kind.FOLDER) {
-      inputs.accept(real);
+      layers.note(real);
     }
     return kind;
   }
 
   /** Makes an input of what a path leads to. */
   public void note(String path) throws NotRendered {
-    inputs.accept(real(path));
+    layers.note(real(path));
   }
 
   /** The files, links and submodules at or below a path that has no links. */
   public SortedMap<String, Kind> files(String real) throws NotRendered {
-    inputs.accept(real);
-    SortedMap<String, Kind> files = new TreeMap<>();
-    for (Map.Entry<String, Kind> file : tree.files(real).entrySet()) {
-      kinds.put(file.getKey(), file.getValue());
-      if (!filter.hides(file.getKey(), file.getValue())) {
-        files.put(file.getKey(), file.getValue());
-      }
-    }
+    layers.note(real);
+    SortedMap<String, Kind> files = layers.files(real);
+    kinds.putAll(files);
     return files;
   }
 
@@ -114,17 +125,22 @@ public final class Source {
   }
 
   String fingerprint(String real) {
-    return tree.fingerprint(real);
+    return layers.fingerprint(real);
   }
 
   /** Notes no input, so any thread may call it. */
   byte[] content(String real) throws NotRendered {
-    return tree.bytes(real, LARGEST_FILE)
+    return layers
+        .bytes(real, LARGEST_FILE)
         .orElseThrow(() -> WhyNot.of(Text.of("render.too-large", real)));
   }
 
   private Kind seen(String real) throws NotRendered {
-    Kind kind = kinds.computeIfAbsent(real, tree::kind);
-    return filter.hides(real, kind) ? Kind.MISSING : kind;
+    Kind kind = kinds.get(real);
+    if (kind == null) {
+      kind = layers.kind(real);
+      kinds.put(real, kind);
+    }
+    return kind;
   }
 }

@@ -14,7 +14,14 @@ import java.util.Set;
 /** An object of Flux, and the cluster in which the objects that it refers to are found. */
 record FluxObject(JsonNode object, ClusterFacts cluster) {
   private static final Set<String> READ =
-      Set.of("GitRepository", "HelmRepository", "OCIRepository", "HelmChart", "ConfigMap");
+      Set.of(
+          "GitRepository",
+          "HelmRepository",
+          "OCIRepository",
+          "HelmChart",
+          "ExternalArtifact",
+          "ArtifactGenerator",
+          "ConfigMap");
 
   JsonNode spec() {
     return object.path("spec");

@@ -38,7 +38,11 @@ public final class KustomizationRendering {
   public static Rendering of(JsonNode object, UsedSources sources, ClusterFacts cluster)
       throws NotRendered {
     FluxObject deployer = new FluxObject(object, cluster);
-    Source source = GitArtifact.of(deployer.follow(deployer.spec().path("sourceRef")), sources);
+    FluxObject named = deployer.follow(deployer.spec().path("sourceRef"));
+    Source source =
+        named.kind().equals("ExternalArtifact")
+            ? GeneratedArtifact.of(named, sources)
+            : GitArtifact.of(named, sources);
     Rendering built = build(deployer.spec(), sources, source);
     Substitution substitution = new Substitution(deployer);
     return runner -> deployer.withCommonMetadata(substitution.in(built.objects(runner)));
