@@ -99,7 +99,7 @@ public final class SmallestEdit {
     List<Piece> chosen = new ArrayList<>();
     for (ObjectField field : wanted.keySet()) {
       if (wanted.values().stream().allMatch(String::isEmpty) && !gives(chosen, field)) {
-        Removals.of(field, head, branch, files).stream()
+        RemovableBlocks.of(field, head, branch, files).stream()
             .filter(one -> chosen.stream().noneMatch(one::overlaps))
             .filter(one -> gives(plus(chosen, List.of(one)), field))
             .filter(one -> render(plus(chosen, List.of(one))).filter(this::isSound).isPresent())

@@ -10,10 +10,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The blocks that may make a field, for when the lines that a commit added have been rewritten. */
-final class Removals {
+final class RemovableBlocks {
   private static final int MOST = 8;
 
-  private Removals() {}
+  private RemovableBlocks() {}
 
   /**
    * Those in the files that begin with one of the field's keys and hold its value, outer ones
@@ -32,7 +32,7 @@ final class Removals {
                     head.state().commit(branch).name() + ":" + file,
                     Optional.of(""))
                     .stream())
-        .flatMap(Removals::withParts)
+        .flatMap(RemovableBlocks::withParts)
         .filter(block -> block.removed().contains(value))
         .filter(block -> isNamed(block.removed().lines().findFirst().orElse(""), field, value))
         .limit(MOST)
@@ -45,6 +45,7 @@ final class Removals {
   }
 
   private static Stream<Piece> withParts(Piece block) {
-    return Stream.concat(Stream.of(block), block.parts().stream().flatMap(Removals::withParts));
+    return Stream.concat(
+        Stream.of(block), block.parts().stream().flatMap(RemovableBlocks::withParts));
   }
 }
