@@ -158,7 +158,7 @@ act:
           reasons: >-
             translated([vars.cause.summary.en, steps.trace.origin.en, steps.trace.note.en].filter(s, s != "").join(" "))
           valueChange: >-                 # the difference that approvers see hides the value of a variable
-            vars.edit.revert == "" ? " (" + vars.edit.from + " → " + vars.newValue + ")" : ""
+            vars.edit.revert == "" ? vars.edit.from + " → " + vars.newValue : ""
       - id: running
         title: Check whether a running sync would block the fix
         when: "!vars.inGenerator"
@@ -170,7 +170,7 @@ act:
         title: Merge the fix
         gate: >-
           Merge the pull request ${steps.request.url} into ${vars.edit.base}, for ${vars.deployer.kind}
-          ${vars.deployer.name} to deploy? ${vars.reasons.en}${vars.valueChange}${vars.whole ? " As asked, this run reverts the whole commit instead." : ""}
+          ${vars.deployer.name} to deploy? ${vars.reasons.en}${vars.valueChange == "" ? "" : " It changes the value: " + vars.valueChange + "."}${vars.whole ? " As asked, this run reverts the whole commit instead." : ""}
         guards:
           - memory-fits: { limitMi: "${vars.memoryLimitMi}", moreMi: 0 }
         steps:

@@ -6,6 +6,8 @@ import dev.tasuki.activities.git.pull.CommitLinks;
 import dev.tasuki.activities.gitops.compare.FieldHistory;
 import dev.tasuki.activities.gitops.compare.ObjectField;
 import dev.tasuki.activities.gitops.compare.RenderedDifference;
+import dev.tasuki.activities.gitops.compare.RenderedObjects;
+import dev.tasuki.activities.gitops.compare.RenderedState;
 import dev.tasuki.activities.outbound.OutsideText;
 import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.values.message.ShortList;
@@ -35,6 +37,9 @@ final class BlameText {
             Text.join(
                 "; ",
                 ShortList.ofTexts(fields.stream().map(difference::change).toList(), QUOTED))));
+    if (change.isOfParent()) {
+      parts.add(inDefinition(change));
+    }
     blame.merged().ifPresent(commit -> parts.add(Text.of("trace.within-merge", named(commit))));
     CommitLinks.pullRequest(change.branch().repository(), change.commit().name())
         .ifPresent(url -> parts.add(Text.of("trace.pull-request", url)));
@@ -45,6 +50,21 @@ final class BlameText {
       parts.add(Text.of("trace.other-commits", commits(others)));
     }
     return Text.join(" ", parts);
+  }
+
+  /** What the parent passes on, such as a tag to follow or a value. */
+  private static Text inDefinition(FieldHistory.Change change) {
+    RenderedState.Level before = change.before().levels().getFirst();
+    RenderedDifference definition =
+        RenderedDifference.raw(
+            new RenderedObjects(List.of(before.definition())),
+            new RenderedObjects(List.of(change.after().levels().getFirst().definition())));
+    return Text.of(
+        "trace.in-definition",
+        before.controller().shown(),
+        Text.join(
+            "; ",
+            ShortList.ofTexts(definition.fields().stream().map(definition::change).toList(), 1)));
   }
 
   static Text commits(List<FieldHistory.Change> changes) {

@@ -117,16 +117,21 @@ record FixPlan(
         }
       }
     }
+    Optional<Text> setting = DeployerSettings.thatMake(application, head, field.field());
+    // A rollback also brings the earlier settings of an Application back, but a new value has no
+    // other place to go.
+    if (setting.isPresent() && !field.wanted().isEmpty()) {
+      return GitFinding.notInGit(setting.get());
+    }
     return none(
-        DeployerSettings.thatMake(application, head, field.field())
-            .orElseGet(
-                () ->
-                    !pinned.isEmpty()
-                        ? pinned
-                        : field.wanted().isEmpty()
-                            ? Text.of("trace.no-commit", field.field().object())
-                            : Text.of(
-                                "trace.no-place", field.field().shown(), field.field().object())));
+        setting.orElseGet(
+            () ->
+                !pinned.isEmpty()
+                    ? pinned
+                    : field.wanted().isEmpty()
+                        ? Text.of("trace.no-commit", field.field().object())
+                        : Text.of(
+                            "trace.no-place", field.field().shown(), field.field().object())));
   }
 
   /** None if it is not known which of several fields is at fault. */

@@ -99,7 +99,12 @@ record FixProposal(FixPlan plan, RenderedState head, SmallestEdit search) {
     if (!kept.isEmpty()) {
       notes.add(Text.of("trace.kept", BlameText.some(kept.stream().map(ObjectField::shown))));
     }
-    RepositoryCopy copy = edit.branch().copy();
+    Branch branch = edit.branch();
+    if (blame.merged().isPresent()
+        && !branch.name().equals(head.state().revisions().defaultBranch(branch.repository()))) {
+      notes.add(Text.of("trace.other-branch", branch.name()));
+    }
+    RepositoryCopy copy = branch.copy();
     if (edit.files().stream().anyMatch(file -> file.matches("(.*/)?templates/.*"))
         && new TreeEdits(copy).revert(head.state().commit(edit.branch()), blame.named().commit())
             instanceof NewTree.Made reverted) {

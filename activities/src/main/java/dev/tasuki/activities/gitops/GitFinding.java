@@ -24,6 +24,8 @@ record GitFinding(
   enum Way {
     FIX,
     CORRECTED,
+    /** The value is in a controller's own object, so a pause would never end. */
+    NOT_IN_GIT,
     NOTHING
   }
 
@@ -34,6 +36,16 @@ record GitFinding(
   static GitFinding corrected(Text note, TraceFault.GitFix fault) {
     return new GitFinding(
         Way.CORRECTED, Text.EMPTY, note, fault, Optional.empty(), Optional.empty());
+  }
+
+  static GitFinding notInGit(Text where) {
+    return new GitFinding(
+        Way.NOT_IN_GIT,
+        Text.EMPTY,
+        where,
+        TraceFault.GitFix.NONE,
+        Optional.empty(),
+        Optional.empty());
   }
 
   static GitFinding nothing(Text why) {

@@ -83,6 +83,7 @@ public record Tracer(Renderings renderings, ActionCall call, InstantSource clock
         switch (finding.way()) {
           case FIX -> "git";
           case CORRECTED -> "corrected";
+          case NOT_IN_GIT -> "manual";
           case NOTHING ->
               pauseHolds ? "pause" : control.reverts() || application ? "manual" : "direct";
         };

@@ -78,18 +78,20 @@ record FindingParagraphs(
             : first ? Text.of("diagnosis.in", namespace) : Text.of("diagnosis.also", namespace));
     parts.add(suspect.summary());
     context.revert(suspect).ifPresent(parts::add);
-    parts.addAll(
-        context.evidence(suspect).stream()
-            .filter(one -> !one.equals(harm.text()))
-            .limit(first ? 4 : 2)
-            .toList());
+    // The commit comes last, because evidence may continue the sentence before it.
+    Text commit = context.origin(suspect).commit();
+    suspect.evidence().stream()
+        .filter(one -> !one.equals(harm.text()))
+        .limit((first ? 4 : 2) - (commit.isEmpty() ? 0 : 1))
+        .forEach(parts::add);
+    parts.add(commit);
     cause.symptoms.stream()
         .filter(
             symptom ->
                 first
                     && !suspect.evidence().contains(symptom)
                     && !harm.text().english().contains(symptom.english()))
-        .limit(2)
+        .limit(commit.isEmpty() ? 2 : 1)
         .forEach(parts::add);
     if (first && suspect.kind() == CauseKind.CRASH) {
       parts.add(rivals(suspect));

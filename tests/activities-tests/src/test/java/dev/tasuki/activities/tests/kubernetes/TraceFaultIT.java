@@ -333,7 +333,7 @@ class TraceFaultIT {
             "apps/shop/values.yaml",
             VALUES.replaceFirst("Count: 2", "Count: 1")));
 
-    assertThat(git.replicas(4).way()).isEqualTo("pause");
+    assertThat(git.replicas(4).way()).isEqualTo("manual");
     assertThat(git.replicas(4).note().english())
         .contains("spec.source.helm.valuesObject.api.replicaCount of Application");
   }
