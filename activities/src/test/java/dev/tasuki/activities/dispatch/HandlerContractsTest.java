@@ -48,7 +48,10 @@ class HandlerContractsTest {
             example.put(
                 input.name(),
                 structure.fields().stream()
-                    .collect(Collectors.toMap(field -> field.name(), _ -> "")));
+                    .collect(
+                        Collectors.toMap(
+                            field -> field.name(),
+                            field -> field.type() instanceof ValueType.Listing ? List.of() : "")));
         case ValueType other -> example.put(input.name(), input.example());
       }
     }

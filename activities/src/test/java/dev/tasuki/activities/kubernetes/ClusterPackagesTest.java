@@ -73,7 +73,7 @@ class ClusterPackagesTest {
               Map.entry("aws.sdk", Set.of(AWS_CALL)),
               Map.entry("kubernetes.certmanager", Set.of(ACCESS, VIEW, OBJECT)),
               Map.entry("diagnosis.metrics", Set.of(ACCESS, READ)),
-              Map.entry("diagnosis", Set.of("diagnosis.metrics", ACCESS, VIEW, READ)),
+              Map.entry("diagnosis", Set.of("diagnosis.metrics", ACCESS, VIEW, READ, CONTROL)),
               Map.entry("kubernetes.usage", Set.of(ACCESS, VIEW, READ, OBJECT)),
               Map.entry(
                   "kubernetes.secret", Set.of(ACCESS, VIEW, OBJECT, CONTROL, "kubernetes.usage")),

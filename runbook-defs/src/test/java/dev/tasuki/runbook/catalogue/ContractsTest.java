@@ -144,7 +144,7 @@ class ContractsTest {
             // A server may break a merge off half way when its client hangs up.
             assertThat(timing.request())
                 .isLessThanOrEqualTo(
-                    Duration.ofSeconds(facts.action().equals("git.merge") ? 30 : 10));
+                    Duration.ofSeconds(facts.action().matches("git(ops)?\\.merge") ? 30 : 10));
             if (contract(facts).place() != TargetKind.NONE) {
               assertThat(facts.schema().targetFields()).isNotEmpty();
               assertThat(facts.approvalFacts()).isNotEmpty();

@@ -82,7 +82,7 @@ public final class CommitFix {
               value = "The commit to whose files `splices` refer.",
               example = "5be3d10c1f0e4d5b9a7c3e2f1d0b8a6c4e2f0a1b")
           @Preset("")
-          @Bounds(pattern = "(" + GitContracts.HASH + ")?")
+          @Bounds(max = "40", pattern = "(" + GitContracts.HASH + ")?")
           String at,
       @Describe(
               value =

@@ -12,7 +12,9 @@ import java.util.List;
  */
 @TypeName("git.Exclusion")
 public record Exclusion(
-    @Describe(value = "The program that must skip the versions.", example = "flux") Program program,
+    @Describe(value = "The program that must skip the versions.", example = "flux")
+        @Bounds(max = "16")
+        Program program,
     @Describe(value = "The file that configures it.", example = "clusters/prod/policies.yaml")
         @Bounds(min = "1", max = "400")
         String file,
@@ -28,7 +30,7 @@ public record Exclusion(
         @Bounds(max = "400")
         String alias,
     @Describe(value = "The image without its tag, or the chart.", example = "ghcr.io/acme/api")
-        @Bounds(pattern = NAME)
+        @Bounds(max = "400", pattern = NAME)
         String name,
     @Describe(value = "The tags or the chart's versions to skip.", example = "[1.5.0]")
         @Bounds(min = "1", max = "" + MOST_VERSIONS)
