@@ -1,5 +1,6 @@
 package dev.tasuki.bench;
 
+import dev.tasuki.bench.gitops.FaultyCommit;
 import dev.tasuki.bench.installation.Commands;
 import dev.tasuki.bench.installation.OpenRunLists;
 import dev.tasuki.bench.installation.Sizes;
@@ -17,7 +18,7 @@ import java.util.stream.Stream;
 /**
  * Measures, and writes Markdown: {@code tests/bench/run
  * [all|compare|parked|growth|server|cluster|alert] [rounds] [runs]}, {@code tests/bench/run
- * diagnosis|commands [rounds]}, {@code tests/bench/run lists|scale [rounds] [runs]}, {@code
+ * diagnosis|commands|git [rounds]}, {@code tests/bench/run lists|scale [rounds] [runs]}, {@code
  * tests/bench/run journal|journal-waits ROUNDS RUNS FOLDER [TEMPORAL]}, or {@code tests/bench/run
  * year RUNS FOLDER}.
  */
@@ -59,6 +60,7 @@ public final class BenchApplication {
       case "lists" -> lists(rounds, arguments.length > 2 ? runs : OPEN);
       case "scale" -> scale(rounds, arguments.length > 2 ? runs : TEN_TIMES);
       case "commands" -> commands(rounds * 3);
+      case "git" -> FaultyCommit.print(HOME, rounds, System.out);
       case "journal" ->
           System.out.println(
               JournalCost.table(
@@ -75,7 +77,7 @@ public final class BenchApplication {
       }
       default ->
           throw new IllegalArgumentException(
-              "\"%s\" is no measurement; expected all, compare, parked, growth, server, cluster, alert, diagnosis, commands, lists, scale, journal, journal-waits or year"
+              "\"%s\" is no measurement; expected all, compare, parked, growth, server, cluster, alert, diagnosis, commands, git, lists, scale, journal, journal-waits or year"
                   .formatted(what));
     }
   }
