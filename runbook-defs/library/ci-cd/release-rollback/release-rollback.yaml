@@ -107,6 +107,11 @@ decide:
         !vars.byArgo ? vars.release.previous : params.argoId.orValue(size(vars.causes) == 0 || steps.history.previous.orValue(-1) < 0
         ? steps.history.previous.orValue(-1) : steps.trace.nearest.goodSync.orValue(-1))
       at: steps.history.at.orValue(vars.release.at)
+  - set:                                  # without blame no pull request is opened, but the pause still ends when these values leave Git
+      inGit: >-
+        !steps.trace.hasValue() ? "" : vars.blamed ? toJson(steps.trace.fix.value())
+        : steps.trace.nearest.goodSync.value() != vars.to ? ""
+        : toJson({"repository": dyn(""), "base": dyn(""), "faults": dyn(steps.trace.fix.value().faults)})
   - id: well
     when: vars.rolledOut
     finish: { outcome: no-action, message: "${vars.name} has rolled out after all." }
@@ -156,7 +161,7 @@ act:
             run: argocd-roll-back         # needs approval, pauses auto-sync, rolls back
             with: { namespace: "${vars.argoIn}", application: "${steps.app.managedBy.name}", from: "${vars.from}", to: "${vars.to}",
                     serving: "${steps.app.available}", later: "${steps.trace.nearest.laterSyncs.orValue([]).filter(c, vars.blamed)}", object: "${vars.fix.object.orValue(vars.name)}",
-                    fix: '${vars.blamed && steps.trace.hasValue() ? toJson(steps.trace.fix.value()) : ""}', steady: "${params.steady}" }
+                    fix: "${vars.inGit}", steady: "${params.steady}" }
           - id: back
             title: Roll the workload back
             when: "!vars.byArgo"
