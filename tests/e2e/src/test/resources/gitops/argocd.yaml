@@ -13,4 +13,4 @@ kind: AppProject
 metadata: { name: default }
 spec:
   sourceRepos: ["*"]
-  destinations: [{ server: "https://kubernetes.default.svc", namespace: "*" }]
+  destinations: [{ server: "*", namespace: "*" }]

@@ -11,6 +11,7 @@ data:
     mkdir -p /tmp/www/cgi-bin
     echo ok > /tmp/www/healthz
     { echo '#!/bin/sh'; cat /app/common "/app/$1"; } > /tmp/www/cgi-bin/orders
+    [ ! -f /app/releases ] || . /app/releases
     chmod +x /tmp/www/cgi-bin/orders
     httpd -p "$2" -h /tmp/www
     echo "INFO listening on :$2"

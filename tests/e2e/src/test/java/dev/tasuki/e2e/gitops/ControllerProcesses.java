@@ -7,11 +7,15 @@ import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.e2e.ServerCertificate;
 import dev.tasuki.e2e.containers.NeedsContainers;
 import dev.tasuki.harness.TestTools;
-import dev.tasuki.sandbox.containers.ContainerCluster;
+import dev.tasuki.sandbox.containers.Kubectl;
+import dev.tasuki.sandbox.controlplane.ApiAccess;
+import dev.tasuki.sandbox.controlplane.RunningCluster;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.sandbox.process.ProgramOutput;
+import dev.tasuki.testing.RenderTools;
 import dev.tasuki.values.json.Json;
+import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -31,7 +35,8 @@ import java.util.stream.Stream;
 final class ControllerProcesses implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofMinutes(3);
 
-  private final ContainerCluster cluster;
+  private final Kubectl kubectl;
+  private final ApiAccess admin;
   private final Path folder;
   private final Queue<ChildProcess> running = new ConcurrentLinkedQueue<>();
 
@@ -55,8 +60,12 @@ final class ControllerProcesses implements AutoCloseable {
     }
   }
 
-  ControllerProcesses(ContainerCluster cluster, Path folder) {
-    this.cluster = cluster;
+  ControllerProcesses(RunningCluster cluster, Path folder) throws IOException {
+    this.admin = cluster.admin();
+    this.kubectl =
+        new Kubectl(
+            cluster.forPeople("real").kubectl(),
+            Files.writeString(folder.resolve("kubeconfig"), admin.kubeconfig("real")));
     this.folder = folder;
   }
 
@@ -65,10 +74,9 @@ final class ControllerProcesses implements AutoCloseable {
     Path bin = controller.built().resolve("bin");
     String definitions = "--filename=" + bin.resolveSibling("crds");
     // The definitions are too large for the annotation of a client-side apply.
-    cluster.kubectl().run("apply", "--server-side", definitions);
+    kubectl.run("apply", "--server-side", definitions);
     // It fails at once on a definition that has no conditions yet.
-    List<String> established =
-        cluster.kubectl().command("wait", "--for=condition=Established", definitions);
+    List<String> established = kubectl.command("wait", "--for=condition=Established", definitions);
     assertThat(Await.until(PATIENCE, () -> ProgramOutput.of(established).code() == 0))
         .as("the definitions of %s", controller)
         .isTrue();
@@ -88,7 +96,7 @@ final class ControllerProcesses implements AutoCloseable {
 
   /** Without its API server, which Tasuki does not use. */
   private void startArgoCd(Path bin) throws IOException {
-    cluster.kubectl().apply("argocd", ShopFiles.resource("argocd.yaml"));
+    kubectl.apply("argocd", ShopFiles.resource("argocd.yaml"));
     Path redis = TestTools.fetchRedis(NeedsContainers.TOOLS);
     int cache = Ports.free();
     launch(
@@ -100,6 +108,12 @@ final class ControllerProcesses implements AutoCloseable {
     String data = Files.createDirectories(folder.resolve("argocd")).toString();
     Map<String, String> settings =
         Map.of(
+            "PATH",
+            String.join(
+                File.pathSeparator,
+                RenderTools.path("helm").getParent().toString(),
+                RenderTools.path("kustomize").getParent().toString(),
+                System.getenv("PATH")),
             "ARGOCD_FAKE_IN_CLUSTER",
             "true",
             "ARGOCD_GPG_ENABLED",
@@ -140,7 +154,7 @@ final class ControllerProcesses implements AutoCloseable {
   }
 
   private void startSourceController(Path bin) throws IOException {
-    cluster.kubectl().run("create", "namespace", FluxDeployer.NAMESPACE);
+    kubectl.run("create", "namespace", FluxDeployer.NAMESPACE);
     startOfFlux(
         bin.resolve("source-controller"),
         " --storage-path %s --storage-addr 127.0.0.1:%2$d --storage-adv-addr 127.0.0.1:%2$d"
@@ -197,7 +211,7 @@ final class ControllerProcesses implements AutoCloseable {
       throws IOException {
     String name = program.getFileName().toString();
     Path home = Files.createDirectories(folder.resolve("homes").resolve(name));
-    ObjectNode access = Json.read(cluster.admin().kubeconfig("real"), ObjectNode.class);
+    ObjectNode access = Json.read(admin.kubeconfig("real"), ObjectNode.class);
     access.withObject("/contexts/0/context").put("namespace", namespace);
     SortedMap<String, String> environment = new TreeMap<>(settings);
     environment.put(

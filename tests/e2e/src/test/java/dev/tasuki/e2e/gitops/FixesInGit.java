@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.fake.Barrier;
+import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.util.Map;
 
@@ -38,7 +39,7 @@ final class FixesInGit {
 
   static void onAProtectedBranch(Outage outage) throws IOException {
     Map<String, String> alert = outage.begin(ShopFault.SELECTOR);
-    outage.repository().protect();
+    outage.repository().protect(Json.mapper().createObjectNode());
     RunView asking = outage.respondTo(alert);
     outage.onCall().approve(asking);
     RunView waiting =
@@ -71,18 +72,7 @@ final class FixesInGit {
         .checkOut(outage.repository().pullRequests().getFirst().at("/head/ref").asText());
     outage.expectGone(ShopFault.SELECTOR);
     outage.commit("dana", "Take the new frontend along", Map.of("frontend", "v2"));
-    outage.onCall().approve(first);
-    String approved = first.open().approvals().getFirst().digest();
-    RunView second =
-        Outage.asking(
-            outage
-                .onCall()
-                .await(
-                    first.id(),
-                    "it asks again",
-                    run ->
-                        run.open().approvals().stream()
-                            .anyMatch(request -> !request.digest().equals(approved))));
+    RunView second = outage.approveAndAwaitAnotherRequest(first);
     assertNotMerged(outage);
     assertThat(outage.onCall().requests().getLast()).contains("app:v2");
     outage.finish(second);

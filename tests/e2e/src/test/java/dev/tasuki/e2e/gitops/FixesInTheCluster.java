@@ -93,19 +93,8 @@ final class FixesInTheCluster {
     outage.onCall().alert(outage.begin(fault));
     JsonNode policy = argo.syncPolicy();
     outage.finish(
-        Outage.asking(
-            outage
-                .onCall()
-                .execute(
-                    fault == ShopFault.RAISE ? "pod-oom-eviction-recover" : "release-rollback",
-                    Map.of(
-                        "namespace",
-                        outage.shop().name(),
-                        "workload",
-                        "Deployment/api",
-                        "urgent",
-                        true),
-                    "")));
+        askUrgently(
+            outage, fault == ShopFault.RAISE ? "pod-oom-eviction-recover" : "release-rollback"));
     outage.expectGone(fault);
     assertThat(argo.syncPolicy()).as("while Git has the fault").isNotEqualTo(policy);
     RunView restore = awaitRestore(outage);
@@ -182,6 +171,12 @@ final class FixesInTheCluster {
     outage.assertNothingUntrue("Argo CD", "Flux", "Deployment/api");
   }
 
+  static RunView askUrgently(Outage outage, String runbook) {
+    Map<String, Object> parameters =
+        Map.of("namespace", outage.shop().name(), "workload", "Deployment/api", "urgent", true);
+    return Outage.asking(outage.onCall().execute(runbook, parameters, ""));
+  }
+
   private static RunView assertHandedOver(Outage outage, Map<String, String> alert) {
     RunView run = outage.onCall().followProposals(outage.onCall().alert(alert));
     assertThat(outage.onCall().requests()).isEmpty();
@@ -190,14 +185,14 @@ final class FixesInTheCluster {
     return run;
   }
 
-  private static RunView awaitRestore(Outage outage) {
+  static RunView awaitRestore(Outage outage) {
     TeamShop.await(RESTORE + " has started", () -> !outage.onCall().runsOf(RESTORE).isEmpty());
     List<RunView> runs = outage.onCall().runsOf(RESTORE);
     assertThat(runs).hasSize(1);
     return runs.getFirst();
   }
 
-  private static void assertPauseEnds(Outage outage, RunView restore) {
+  static void assertPauseEnds(Outage outage, RunView restore) {
     RunView ended =
         outage
             .onCall()

@@ -68,7 +68,7 @@ record FluxDeployer(TeamShop shop, TeamRepository repository, boolean helm) impl
         });
   }
 
-  private static boolean isReady(JsonNode condition) {
+  static boolean isReady(JsonNode condition) {
     return condition.path("type").asText().equals("Ready")
         && condition.path("status").asText().equals("True");
   }

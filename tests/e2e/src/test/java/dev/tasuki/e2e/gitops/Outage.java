@@ -20,7 +20,7 @@ final class Outage {
   static final String AUTHOR = "chen";
   static final String SUBJECT = "Tune the api";
 
-  private static final int CUSTOMERS = 4;
+  static final int CUSTOMERS = 4;
 
   /** What was said untruly beside the real tools, and is true in none of the cases. */
   private static final List<String> UNTRUE =
@@ -104,6 +104,16 @@ final class Outage {
     };
   }
 
+  /** Waits for a symptom, and gives the labels of its alert. */
+  Map<String, String> awaitAlert(String symptom) {
+    return switch (symptom) {
+      case "stuck" -> awaitStuckRollout();
+      case "crashes" -> awaitCrashLoop();
+      case "errors" -> awaitErrors();
+      default -> throw new IllegalArgumentException("no symptom is called " + symptom);
+    };
+  }
+
   Map<String, String> awaitErrors() {
     shop.awaitCustomers(2 * CUSTOMERS, false);
     return Map.of("alertname", "HighErrorRate", "namespace", shop.name(), "service", "frontend");
@@ -119,6 +129,18 @@ final class Outage {
         .as("what %s asks. It says: %s", run.runbook(), run.progress().now())
         .isNotEmpty();
     return run;
+  }
+
+  RunView approveAndAwaitAnotherRequest(RunView first) {
+    onCall.approve(first);
+    String approved = first.open().approvals().getFirst().digest();
+    return asking(
+        onCall.await(
+            first.id(),
+            "it asks again",
+            run ->
+                run.open().approvals().stream()
+                    .anyMatch(request -> !request.digest().equals(approved))));
   }
 
   /** Approves. A run that says that it is done must leave a shop that serves. */

@@ -1,6 +1,7 @@
 package dev.tasuki.e2e.gitops;
 
 import dev.tasuki.e2e.gitops.ControllerProcesses.Controller;
+import dev.tasuki.sandbox.controlplane.RealCluster;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
@@ -24,21 +25,32 @@ record OutageCase(String name, Tool tool, Access access, Play play) {
     FLUX,
     HELMRELEASE,
     KEDA,
-    ROLLOUT;
+    ROLLOUT,
+    ARGO_CD_LAYOUT,
+    FLUX_LAYOUT;
+
+    /** Whether a {@link Story} lays the repositories out. */
+    boolean hasLayout() {
+      return this == ARGO_CD_LAYOUT || this == FLUX_LAYOUT;
+    }
 
     List<Controller> controllers() {
       return switch (this) {
-        case APP, SET, CHILD -> List.of(Controller.ARGO_CD);
+        case APP, SET, CHILD, ARGO_CD_LAYOUT -> List.of(Controller.ARGO_CD);
         case HELM -> List.of();
         case FLUX -> List.of(Controller.FLUX_SOURCE, Controller.FLUX_KUSTOMIZE);
         case HELMRELEASE -> List.of(Controller.FLUX_SOURCE, Controller.FLUX_HELM);
+        case FLUX_LAYOUT ->
+            List.of(Controller.FLUX_SOURCE, Controller.FLUX_KUSTOMIZE, Controller.FLUX_HELM);
         case KEDA -> List.of(Controller.KEDA);
         case ROLLOUT -> List.of(Controller.ARGO_ROLLOUTS);
       };
     }
 
-    Deployer deployer(TeamShop shop, TeamRepository repository) {
+    Deployer deployer(TeamShop shop, TeamRepository repository, RealCluster ofControllers) {
       return switch (this) {
+        case ARGO_CD_LAYOUT -> new LayoutDeployer(ofControllers, shop.name(), false);
+        case FLUX_LAYOUT -> new LayoutDeployer(ofControllers, shop.name(), true);
         case APP -> new ArgoDeployer(shop, repository, ArgoDeployer.Maker.TEAM);
         case SET -> new ArgoDeployer(shop, repository, ArgoDeployer.Maker.APPLICATION_SET);
         case CHILD -> new ArgoDeployer(shop, repository, ArgoDeployer.Maker.PARENT_APPLICATION);

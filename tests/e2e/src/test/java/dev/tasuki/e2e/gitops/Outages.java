@@ -20,6 +20,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -48,8 +49,20 @@ final class Outages implements AutoCloseable {
   private final ScenarioSandbox tasuki;
   private final GiteaServer gitea;
   private final GiteaRelay relay;
+  private final Optional<ManagementCluster> management;
+
+  /** Where the controllers run. */
+  enum Controllers {
+    BESIDE_THE_SHOPS,
+    IN_A_MANAGEMENT_CLUSTER
+  }
 
   Outages(Path folder, List<OutageCase> cases)
+      throws IOException, InterruptedException, GeneralSecurityException {
+    this(folder, cases, Controllers.BESIDE_THE_SHOPS);
+  }
+
+  Outages(Path folder, List<OutageCase> cases, Controllers where)
       throws IOException, InterruptedException, GeneralSecurityException {
     this.folder = folder;
     List<Controller> needed =
@@ -64,6 +77,11 @@ final class Outages implements AutoCloseable {
       parts.register(gitea::close);
       relay = new GiteaRelay(gitea.url());
       parts.register(relay::close);
+      management =
+          where == Controllers.IN_A_MANAGEMENT_CLUSTER
+              ? Optional.of(
+                  parts.register(new ManagementCluster(folder.resolve("management"), sandbox())))
+              : Optional.empty();
       start(needed, cases);
     } catch (IOException | RuntimeException | AssertionError e) {
       parts.close();
@@ -109,8 +127,10 @@ final class Outages implements AutoCloseable {
       throws IOException, InterruptedException, GeneralSecurityException {
     ContainerCluster cluster = ContainerCluster.of(sandbox().kubernetes());
     cluster.kubectl().run("delete", "namespace", "shop", "--wait=false");
+    Layout.publishReleases(cluster.registry());
     ControllerProcesses controllers =
-        new ControllerProcesses(cluster, Files.createDirectories(folder.resolve("controllers")));
+        new ControllerProcesses(
+            ofControllers().running(), Files.createDirectories(folder.resolve("controllers")));
     parts.register(controllers::close);
     for (Controller controller : needed) {
       controllers.start(controller);
@@ -138,7 +158,13 @@ final class Outages implements AutoCloseable {
               .put("token", "file:" + token)
               .withObject("/repositories/" + one.name())
               .put("project", project);
-      repository.putArray("paths").add(TeamRepository.PATH);
+      repository.putArray("paths").add(one.tool().hasLayout() ? "." : TeamRepository.PATH);
+      if (one.tool().hasLayout()) {
+        String ending = "-" + StoryRepositories.VALUES;
+        settings
+            .withObject("/systems/git/repositories")
+            .set(one.name() + ending, repository.deepCopy().put("project", project + ending));
+      }
       if (relayed) {
         repository.putArray("addresses").add(gitea.url() + "/" + project + ".git");
       }
@@ -149,7 +175,13 @@ final class Outages implements AutoCloseable {
                 .withObject("/runbook-settings/" + runbook + "/parameters")
                 .put("steady", "5s"));
     settings.withObject("/runbook-settings/argocd-sync-recover/parameters").put("patience", "1m");
+    settings.withObject("/runbook-settings/argocd-autosync-restore/parameters").put("every", "10s");
+    management.ifPresent(one -> one.declareIn(settings));
     return settings;
+  }
+
+  private RealCluster ofControllers() {
+    return management.map(ManagementCluster::cluster).orElse((RealCluster) sandbox().kubernetes());
   }
 
   private Future<?> begin(OutageCase one) {
@@ -165,7 +197,7 @@ final class Outages implements AutoCloseable {
     TeamShop shop = new TeamShop((RealCluster) sandbox().kubernetes(), one.name());
     TeamRepository repository =
         new TeamRepository(gitea, one.name(), folder.resolve("copies").resolve(one.name()));
-    Deployer deployer = one.tool().deployer(shop, repository);
+    Deployer deployer = one.tool().deployer(shop, repository, ofControllers());
     try {
       one.play().play(new Outage(shop, repository, deployer, onCall));
       onCall.print("PASSED");
@@ -179,6 +211,7 @@ final class Outages implements AutoCloseable {
     } finally {
       deployer.remove();
       shop.cluster().editor().delete("/api/v1/namespaces/" + one.name());
+      shop.cluster().editor().delete("/api/v1/namespaces/" + shop.others());
     }
   }
 }

@@ -4,7 +4,9 @@ import com.google.common.io.Resources;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +54,10 @@ final class ShopFiles {
     return files;
   }
 
+  static Path folder(String name) {
+    return Path.of(URI.create(Resources.getResource("gitops/" + name).toString()));
+  }
+
   static String resource(String name) {
     try {
       return Resources.toString(Resources.getResource("gitops/" + name), StandardCharsets.UTF_8);
@@ -84,7 +90,7 @@ final class ShopFiles {
   /** A checksum of the settings in the pod template restarts the pods when the settings change. */
   private static SortedMap<String, String> withChecksum(Map<String, String> values) {
     SortedMap<String, String> all = new TreeMap<>(values);
-    all.put(
+    all.putIfAbsent(
         "checksum", Json.digestOfText(Objects.requireNonNull(values.get("port"))).substring(7, 23));
     return all;
   }

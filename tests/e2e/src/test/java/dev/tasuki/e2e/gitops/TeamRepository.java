@@ -1,6 +1,10 @@
 package dev.tasuki.e2e.gitops;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.collect.Maps;
 import dev.tasuki.harness.GiteaServer;
 import dev.tasuki.sandbox.process.ProgramOutput;
 import java.io.IOException;
@@ -34,6 +38,12 @@ final class TeamRepository {
     git("remote", "add", "origin", url().replace("://", "://sre:" + gitea.token() + "@"));
   }
 
+  /** Creates another, whose name has this ending. */
+  TeamRepository beside(String ending) throws IOException {
+    String name = copy.getFileName() + "-" + ending;
+    return new TeamRepository(gitea, name, copy.resolveSibling(name));
+  }
+
   String url() {
     return gitea.url() + "/" + project + ".git";
   }
@@ -45,10 +55,41 @@ final class TeamRepository {
   /** Writes files, whose names are relative to the shop's folder. */
   void write(Map<String, String> files) throws IOException {
     for (Map.Entry<String, String> file : files.entrySet()) {
-      Path path = shop().resolve(file.getKey()).normalize();
-      Files.createDirectories(path.getParent());
-      Files.writeString(path, file.getValue());
+      put(PATH + "/" + file.getKey(), file.getValue());
     }
+  }
+
+  void put(String file, String text) throws IOException {
+    Path path = copy.resolve(file).normalize();
+    Files.createDirectories(path.getParent());
+    Files.writeString(path, text);
+  }
+
+  void replace(String file, String from, String to) throws IOException {
+    String text = Files.readString(copy.resolve(file));
+    assertThat(text).as(file).containsOnlyOnce(from);
+    put(file, text.replace(from, to));
+  }
+
+  void tag(String name) {
+    git("push", "origin", "HEAD:refs/tags/" + name);
+  }
+
+  /** Checks a branch out, which begins at the present commit if it is new. */
+  void turnTo(String branch) {
+    if (git("ls-remote", "--heads", "origin", branch).isBlank()) {
+      git("push", "origin", "HEAD:refs/heads/" + branch);
+    }
+    checkOut(branch);
+  }
+
+  /** The removed and added lines of each file, since the working copy last had this branch. */
+  Map<String, List<String>> changedByOthers(String branch) {
+    git("fetch", "origin");
+    String range = branch + "..origin/" + branch;
+    return Maps.toMap(
+        git("diff", "--name-only", range).lines().toList(),
+        file -> changedLines(git("diff", "--unified=0", range, "--", file)));
   }
 
   /** Commits what was written, pushes it, and gives its hash. */
@@ -81,11 +122,7 @@ final class TeamRepository {
    */
   List<String> differenceOfWritten() {
     git("add", ".");
-    List<String> lines =
-        git("diff", "--cached", "--unified=0", "-R")
-            .lines()
-            .filter(line -> line.matches("[-+](?![-+]{2} ).*"))
-            .toList();
+    List<String> lines = changedLines(git("diff", "--cached", "--unified=0", "-R"));
     git("reset", "--hard");
     return lines;
   }
@@ -108,21 +145,17 @@ final class TeamRepository {
   }
 
   /** From now on a merge needs a review, and only the team may push. */
-  void protect() {
-    call(
-        "POST",
-        "/branch_protections",
-        Map.of(
-            "rule_name",
-            "main",
-            "required_approvals",
-            1,
-            "enable_push",
-            true,
-            "enable_push_whitelist",
-            true,
-            "push_whitelist_usernames",
-            List.of("sre")));
+  void protect(JsonNode moreRules) {
+    ObjectNode rules = moreRules.deepCopy();
+    rules.put("rule_name", "main").put("required_approvals", 1);
+    rules.put("enable_push", true).put("enable_push_whitelist", true);
+    rules.putArray("push_whitelist_usernames").add("sre");
+    call("POST", "/branch_protections", rules);
+  }
+
+  /** Opens a pull request. */
+  JsonNode propose(String branch, String base, String title) {
+    return call("POST", "/pulls", Map.of("head", branch, "base", base, "title", title));
   }
 
   void review(JsonNode pullRequest) {
@@ -138,6 +171,10 @@ final class TeamRepository {
         "Gitea has checked the pull request",
         () -> call("GET", path, Map.of()).path("mergeable").asBoolean());
     call("POST", path + "/merge", Map.of("Do", "merge"));
+  }
+
+  private static List<String> changedLines(String difference) {
+    return difference.lines().filter(line -> line.matches("[-+](?![-+]{2} ).*")).toList();
   }
 
   private JsonNode call(String method, String path, Object body) {

@@ -40,6 +40,11 @@ final class TeamShop {
     return name;
   }
 
+  /** The namespace of the team's other applications. */
+  String others() {
+    return name + "-others";
+  }
+
   RealCluster cluster() {
     return cluster;
   }
@@ -99,7 +104,7 @@ final class TeamShop {
         .contains("ProgressDeadlineExceeded");
   }
 
-  /** The name of a pod of the api that has been killed for its memory more than once. */
+  /** The name of a pod of the api that has been restarted more than once. */
   Optional<String> crashingPod() {
     return pods("api").stream()
         .filter(pod -> pod.at("/status/containerStatuses/0/restartCount").asInt() > 1)

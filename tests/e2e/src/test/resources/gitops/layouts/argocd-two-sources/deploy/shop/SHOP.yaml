@@ -1,0 +1,3 @@
+image: 1.4.1
+frontend: 2.0.0
+checksum: none

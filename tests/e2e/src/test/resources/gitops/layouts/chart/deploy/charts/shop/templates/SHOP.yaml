@@ -1,0 +1,5 @@
+image: "{{ .Values.api.image.tag }}"
+limit: "{{ .Values.api.resources.limits.memory }}"
+frontend: "{{ .Values.frontend.image.tag }}"
+port: "{{ .Values.config.storePort }}"
+checksum: "{{ .Values.config | toJson | sha256sum }}"

@@ -1,0 +1,29 @@
+apiVersion: source.toolkit.fluxcd.io/v1
+kind: GitRepository
+metadata:
+  name: <name>-release
+  namespace: flux-system
+spec:
+  interval: 1h
+  url: <deploy>
+  ref:
+    tag: v1.4.1
+---
+apiVersion: helm.toolkit.fluxcd.io/v2
+kind: HelmRelease
+metadata:
+  name: <name>
+  namespace: flux-system
+spec:
+  interval: 1h
+  releaseName: shop
+  targetNamespace: <name>
+  storageNamespace: <name>
+  driftDetection: { mode: enabled }
+  upgrade: { timeout: 90s }
+  chart:
+    spec:
+      chart: charts/shop
+      reconcileStrategy: Revision
+      sourceRef: { kind: GitRepository, name: <name>-release }
+      valuesFiles: [charts/shop/values.yaml, charts/shop/values-prod.yaml]

@@ -1,0 +1,3 @@
+image: 1.0.0
+frontend: 1.0.0
+checksum: none

@@ -1,0 +1,5 @@
+resources:
+  - program.yaml
+  - frontend.yaml
+  - api.yaml
+  - store.yaml
