@@ -15,6 +15,7 @@ import dev.tasuki.catalogue.gitops.FaultyValue;
 import dev.tasuki.catalogue.gitops.TraceFault;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -83,8 +84,7 @@ record FixPlan(
               : Text.of("trace.never-good"));
     }
     SmallestEdit search = new SmallestEdit(application, head, branch, blamed.wantedIn(head));
-    Optional<SmallestEdit.Found> edit =
-        search.restoring(Undoing.of(head, blamed.changes()), blamed.good());
+    Optional<SmallestEdit.Found> edit = restoring(search, blamed, head);
     if (edit.isEmpty()) {
       return none(Text.of("trace.no-edit", blamed.wanted().keySet().iterator().next().shown()));
     }
@@ -99,6 +99,22 @@ record FixPlan(
                 "trace.changes-others",
                 BlameText.some(
                     harmed.stream().map(field -> (field.object() + " " + field.shown()).strip()))));
+  }
+
+  private Optional<SmallestEdit.Found> restoring(
+      SmallestEdit search, Blame blamed, RenderedState head) throws NotRendered, IOException {
+    Undoing undoing = Undoing.of(head, blamed.changes());
+    Optional<SmallestEdit.Found> edit = search.restoring(undoing, blamed.good());
+    Map<ObjectField, String> marks =
+        edit.map(one -> RolloutMarks.leftBy(blamed, one.after().manifests())).orElse(Map.of());
+    if (marks.isEmpty()) {
+      return edit;
+    }
+    Map<ObjectField, String> all = new LinkedHashMap<>(blamed.wantedIn(head));
+    all.putAll(marks);
+    return new SmallestEdit(application, head, blamed.named().branch(), all)
+        .restoring(undoing, blamed.good())
+        .or(() -> edit);
   }
 
   private GitFinding set(RenderedState head, Text pinned) throws NotRendered, IOException {

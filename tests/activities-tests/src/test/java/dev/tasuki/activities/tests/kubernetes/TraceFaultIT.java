@@ -527,6 +527,27 @@ class TraceFaultIT {
   }
 
   @Test
+  void aChecksumThatWasChangedByHandGoesBackWithItsSetting() throws IOException {
+    String settings =
+        "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: edge\ndata:\n  port: '7000'\n";
+    String api =
+        GOOD.replace(
+                "metadata: { labels: { app: api } }",
+                "metadata:\n      labels: { app: api }\n      annotations:\n        checksum/edge: one\n        team: shop")
+            + "          envFrom: [{ configMapRef: { name: edge } }]\n";
+    deploy("path: apps/shop", Map.of(FILE, api, "apps/shop/edge.yaml", settings));
+    String bad = settings.replace("7000", "7001");
+    String renamed = api.replace("team: shop", "team: checkout");
+    git.commit(
+        "chen",
+        "Move the port",
+        Map.of(FILE, renamed.replace(": one", ": two"), "apps/shop/edge.yaml", bad));
+
+    assertThat(git.propose(git.editOf(bad).fix()))
+        .isEqualTo(Map.of(FILE, renamed, "apps/shop/edge.yaml", settings));
+  }
+
+  @Test
   void theEditOfAFileInAConfigMapIsReverted() throws IOException {
     String settings =
         "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: edge\ndata:\n  mode: fast\n  proxy.cfg: |\n    defaults\n      timeout server 30s\n";
