@@ -22,7 +22,11 @@ import java.util.stream.Stream;
 /** Tries edits of one branch, and renders each, until some fields have the wanted values. */
 public final class SmallestEdit {
   private static final int MOST_TRIES = 120;
-  private static final int TRIED_ALONE = 4;
+  private static final int TRIED_ALONE = 6;
+
+  /** A commit with more pieces has probably reformatted its files. */
+  private static final int FEW_PIECES = 12;
+
   private static final int MOST_INNERMOST = 16;
 
   private final RenderedApplication application;
@@ -32,6 +36,8 @@ public final class SmallestEdit {
   private final Map<Set<Piece>, Optional<RenderedState>> tried = new HashMap<>();
 
   /** What was rendered before the fault, while earlier lines are being tried. */
+  private Optional<UnchangedValues> unchanged = Optional.empty();
+
   private Optional<RenderedObjects> earlier = Optional.empty();
 
   /**
@@ -74,13 +80,23 @@ public final class SmallestEdit {
    */
   public Optional<Found> restoring(Undoing undoing, RenderedObjects good) throws NotRendered {
     earlier = Optional.of(good);
-    Optional<Found> undone = undoing(undoing.ofCommits());
+    unchanged = Optional.of(undoing.unchanged());
+    boolean plain = wanted.keySet().stream().allMatch(good::isPlain);
+    List<Piece> pieces = undoing.ofCommits();
+    if (plain
+        && pieces.size() > FEW_PIECES
+        && likely(pieces).map(List::of).noneMatch(this::works)) {
+      Optional<Found> written = writing().filter(found -> found.side().isEmpty());
+      if (written.isPresent()) {
+        return written;
+      }
+    }
+    Optional<Found> undone = undoing(pieces);
     // One changed line that also feeds other fields cannot be made any smaller.
     if (undone.isPresent() && (undone.get().side().isEmpty() || undone.get().isOneLine())) {
       return undone;
     }
-    Optional<Found> written =
-        wanted.keySet().stream().allMatch(good::isPlain) ? writing() : Optional.empty();
+    Optional<Found> written = plain ? writing() : Optional.empty();
     Optional<Found> best =
         Stream.of(undone, written)
             .flatMap(Optional::stream)
@@ -124,6 +140,7 @@ public final class SmallestEdit {
           new Substitutions(field, head.manifests().value(field), goal.getValue())
               .in(head, branch).stream()
                   .filter(one -> chosen.stream().noneMatch(one::touches))
+                  .filter(one -> unchanged.filter(values -> values.isAt(one)).isEmpty())
                   .filter(one -> gives(plus(chosen, List.of(one)), field))
                   .findFirst();
       if (place.isEmpty()) {
@@ -137,7 +154,9 @@ public final class SmallestEdit {
   /** The same edit with more pieces, if it still renders the wanted values. */
   public Optional<Found> with(Found edit, Piece more) throws NotRendered {
     List<Piece> all = plus(edit.pieces(), List.of(more));
-    return works(all) ? Optional.of(found(all)) : Optional.empty();
+    return render(all).filter(this::hasAll).isPresent()
+        ? Optional.of(found(all))
+        : Optional.empty();
   }
 
   /** Whether these files in place of the head's would render the wanted values. */
@@ -163,21 +182,24 @@ public final class SmallestEdit {
         works(tidy) && found(tidy).side().equals(found.side()) ? found(tidy) : found);
   }
 
-  /** The pieces that bring a wanted value back, or take a present one away. */
+  /** The pieces that take a present value away or bring a wanted one back, the shortest first. */
   private Stream<Piece> likely(List<Piece> candidates) {
     return candidates.stream()
-        .filter(
-            piece ->
-                wanted.entrySet().stream()
-                    .anyMatch(
-                        goal ->
-                            !new Substitutions(
-                                    goal.getKey(),
-                                    head.manifests().value(goal.getKey()),
-                                    goal.getValue())
-                                .in(piece.file(), piece.removed())
-                                .isEmpty()))
+        .filter(piece -> wanted.keySet().stream().anyMatch(field -> concerns(piece, field)))
+        .sorted(
+            Comparator.comparingInt(
+                piece -> piece.removed().length() + piece.text().orElse("").length()))
         .limit(TRIED_ALONE);
+  }
+
+  private boolean concerns(Piece piece, ObjectField field) {
+    String present = head.manifests().value(field);
+    String good = wanted.getOrDefault(field, "");
+    return !new Substitutions(field, present, good).in(piece.file(), piece.removed()).isEmpty()
+        || (piece.removed().isEmpty()
+            && !new Substitutions(field, good, present)
+                .in(piece.file(), piece.text().orElse(""))
+                .isEmpty());
   }
 
   /** Those of the candidates that the kept pieces cannot do without, found by halving. */
@@ -277,7 +299,17 @@ public final class SmallestEdit {
 
   private boolean works(List<Piece> pieces) {
     return !pieces.isEmpty()
+        && keepsOtherValues(pieces)
         && render(pieces).filter(this::hasAll).filter(this::isSound).isPresent();
+  }
+
+  private boolean keepsOtherValues(List<Piece> pieces) {
+    return unchanged.stream()
+        .allMatch(
+            values ->
+                values.areIn(
+                    Piece.applied(pieces, head.state().tree(branch)),
+                    pieces.stream().map(Piece::file).distinct().toList()));
   }
 
   /** Old lines among newly indented ones may be valid YAML that has lost or invented fields. */

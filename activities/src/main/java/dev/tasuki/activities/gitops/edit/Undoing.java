@@ -1,6 +1,7 @@
 package dev.tasuki.activities.gitops.edit;
 
 import dev.tasuki.activities.git.RepositoryCopy;
+import dev.tasuki.activities.git.SourceTree;
 import dev.tasuki.activities.gitops.compare.Branch;
 import dev.tasuki.activities.gitops.compare.FieldHistory;
 import dev.tasuki.activities.gitops.compare.RenderedState;
@@ -25,7 +26,7 @@ import org.eclipse.jgit.revwalk.RevCommit;
  * @param all also those that undo later commits
  * @param ofCommits those that touch a line which a faulty commit added or removed
  */
-public record Undoing(List<Piece> all, List<Piece> ofCommits) {
+public record Undoing(List<Piece> all, List<Piece> ofCommits, UnchangedValues unchanged) {
   private static final int MOST_FILES = 300;
 
   public Undoing {
@@ -75,7 +76,15 @@ public record Undoing(List<Piece> all, List<Piece> ofCommits) {
         }
       }
     }
-    return new Undoing(all, ofCommits);
+    SourceTree now = head.state().tree(branch);
+    List<String> gone =
+        files.stream()
+            .map(DiffEntry::getOldPath)
+            .filter(
+                file ->
+                    !file.equals(DiffEntry.DEV_NULL) && now.kind(file) == SourceTree.Kind.MISSING)
+            .toList();
+    return new Undoing(all, ofCommits, new UnchangedValues(now, good.state().tree(branch), gone));
   }
 
   private static List<Piece> pieces(
