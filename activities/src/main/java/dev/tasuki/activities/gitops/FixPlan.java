@@ -90,7 +90,10 @@ record FixPlan(
     }
     List<ObjectField> harmed =
         edit.get().side().stream()
-            .filter(field -> blamed.isHarmed(field, head, edit.get().after()))
+            .filter(
+                field ->
+                    edit.get().takesOthersAlong(blamed.wanted().size())
+                        || blamed.isHarmed(field, head, edit.get().after()))
             .toList();
     return harmed.isEmpty()
         ? new FixProposal(this, head, search).of(edit.get())

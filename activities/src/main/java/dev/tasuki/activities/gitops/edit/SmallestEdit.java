@@ -56,6 +56,24 @@ public final class SmallestEdit {
       return pieces.size() == 1 && pieces.getFirst().removed().lines().count() <= 1;
     }
 
+    /**
+     * Whether its other fields may come only from lines that it takes along, as in a block that has
+     * been indented anew, and not from the faulty value or block itself.
+     */
+    public boolean takesOthersAlong(int wanted) {
+      boolean fewLines =
+          pieces.size() <= 2 * wanted
+              && pieces.stream()
+                  .allMatch(
+                      one ->
+                          one.removed().lines().count() <= 1
+                              && one.text().orElse("").lines().count() <= 1);
+      return !side.isEmpty()
+          && !fewLines
+          && !pieces.stream().allMatch(one -> one.removed().isEmpty())
+          && !pieces.stream().allMatch(one -> one.text().orElse("").isEmpty());
+    }
+
     public List<String> files() {
       return pieces.stream().map(Piece::file).distinct().toList();
     }
