@@ -111,8 +111,8 @@ final class ControllerProcesses implements AutoCloseable {
             "PATH",
             String.join(
                 File.pathSeparator,
-                RenderTools.path("helm").getParent().toString(),
-                RenderTools.path("kustomize").getParent().toString(),
+                String.valueOf(RenderTools.path("helm").getParent()),
+                String.valueOf(RenderTools.path("kustomize").getParent()),
                 System.getenv("PATH")),
             "ARGOCD_FAKE_IN_CLUSTER",
             "true",

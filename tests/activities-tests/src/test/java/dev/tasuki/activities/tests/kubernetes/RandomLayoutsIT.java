@@ -56,7 +56,9 @@ class RandomLayoutsIT {
   @TempDir private Path folder;
 
   static LongStream seeds() {
-    return LongStream.range(FIRST, FIRST + COUNT);
+    // In these two, an edit that is right for production would harm staging.
+    return LongStream.concat(LongStream.range(FIRST, FIRST + COUNT), LongStream.of(42, 96))
+        .distinct();
   }
 
   @AfterAll
