@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-final class ChartVersionsTest {
+final class ChartVersionsIT {
   private static final List<String> VERSIONS =
       List.of(
           "0.0.3",

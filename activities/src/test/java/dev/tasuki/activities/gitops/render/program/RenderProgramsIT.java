@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The real programs run without a network namespace here, as they do in a restricted pod. */
-final class RenderProgramsTest {
+final class RenderProgramsIT {
   private static final Confinement NO_NAMESPACE = new Confinement(List::of);
   private static final String MAP = "{apiVersion: v1, kind: ConfigMap, metadata: {name: %s}}\n";
 
