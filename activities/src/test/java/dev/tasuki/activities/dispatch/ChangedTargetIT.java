@@ -75,6 +75,7 @@ class ChangedTargetIT {
               Map.entry("argocd.end-pause", "ControllersIT"),
               Map.entry("argocd.pause-autosync", ARGO_CD),
               Map.entry("argocd.restore-autosync", "ControllersIT"),
+              Map.entry("gitops.merge", "TraceFaultIT"),
               Map.entry("gitops.refresh", "ControllersIT"),
               Map.entry("argocd.resume-autosync", ARGO_CD),
               Map.entry("argocd.rollback", "ArgocdRollbackIT"),

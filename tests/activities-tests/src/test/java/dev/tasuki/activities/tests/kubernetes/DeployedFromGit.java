@@ -230,11 +230,18 @@ final class DeployedFromGit implements AutoCloseable {
       project().open(BRANCH, "main", "tasuki", "Fix", "");
       opened = true;
     }
-    return new MergeFixHandler(renderings)
-        .look(
-            new MergeFix.Input(
-                "deploy", "main", BRANCH, "Application", shop.namespace(), APP, fix.faults()),
-            RealAttempt.ungated());
+    return new MergeFixHandler(renderings).look(merging(fix), RealAttempt.ungated());
+  }
+
+  void merge(TraceFault.GitFix fix, Look approved) {
+    var _ =
+        new MergeFixHandler(renderings)
+            .act(merging(fix), RealAttempt.approved(Json.tree(approved.facts())));
+  }
+
+  private MergeFix.Input merging(TraceFault.GitFix fix) {
+    return new MergeFix.Input(
+        "deploy", "main", BRANCH, "Application", shop.namespace(), APP, fix.faults());
   }
 
   /** Another Application that deploys a folder of the repository. */

@@ -1,5 +1,6 @@
 package dev.tasuki.activities.tests.kubernetes;
 
+import static dev.tasuki.activities.tests.kubernetes.Refusals.assertStale;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -281,6 +282,46 @@ class TraceFaultIT {
         .isNotEqualTo(first.facts().get(MergeFix.OTHERS));
     assertThat(second.facts().get(MergeFix.RENDERED))
         .isEqualTo(first.facts().get(MergeFix.RENDERED));
+  }
+
+  @Test
+  void aLongerListOfOthersAsksAgainAndAShorterOneDoesNot() throws IOException {
+    deployOverlay();
+    TraceFault.GitFix fix = git.memory("144Mi").fix();
+    git.propose(fix);
+    Look first = git.preview(fix);
+    git.commit("dana", "Add a preview", Map.of("apps/preview/kustomization.yaml", OVERLAY));
+
+    assertStale(() -> git.merge(fix, first), "others", "apps/preview/");
+
+    Look second = git.preview(fix);
+    git.commit(
+        "dana", "Empty the staging", Map.of("apps/staging/kustomization.yaml", "resources: []\n"));
+    assertThat(git.preview(fix).effects()).contains("ALSO changes apps/preview/");
+    git.merge(fix, second);
+
+    assertThat(git.memory("144Mi").way()).isEqualTo("corrected");
+  }
+
+  @Test
+  void theSameLinesWithAnotherRenderedDifferenceAskAgain() throws IOException {
+    deployChart();
+    git.commit(
+        "chen",
+        "Release v9",
+        Map.of("apps/shop/values-prod.yaml", VALUES.replaceFirst("v2", "v9")));
+    git.sync(BAD);
+    TraceFault.GitFix fix = git.release().fix();
+    git.propose(fix);
+    Look approved = git.preview(fix);
+    git.commit(
+        "dana",
+        "Add a worker",
+        Map.of("apps/shop/templates/worker.yaml", TEMPLATE.replace("name: api", "name: worker")));
+
+    assertThat(git.preview(fix).facts())
+        .containsEntry("difference", approved.facts().get("difference"));
+    assertStale(() -> git.merge(fix, approved), "rendered");
   }
 
   @Test
