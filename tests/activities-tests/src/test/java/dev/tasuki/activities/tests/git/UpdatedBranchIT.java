@@ -52,7 +52,15 @@ final class UpdatedBranchIT {
     try (GitFixture on = HOSTS.on("gitea")) {
       on.team.requireUpToDate();
       on.useToken(((RepositoryOnGitea) on.team).addWriter("tasuki"));
-      var merge = behindAndReviewed(on);
+      // Gitea notes at once only that a new pull request is behind. Otherwise it may still merge
+      // it.
+      on.revert().act();
+      on.team.commit("main", "Write a note", Map.of(NOTES, "Note\n"));
+      on.open().act();
+      var merge = on.merge();
+      merge.approve();
+      on.team.approve(1);
+      on.team.passCheck(1);
       assertThat(on.merge().approve()).anyMatch(line -> line.startsWith("not known beforehand"));
       on.awaitState("ready");
 
