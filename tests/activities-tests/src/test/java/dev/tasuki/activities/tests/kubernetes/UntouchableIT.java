@@ -350,6 +350,8 @@ class UntouchableIT {
                 .filter(contract -> contract.risk().changes())
                 .map(ActionContract::name)
                 .filter(name -> name.matches("(kubernetes|argocd|gitops)\\..*"))
+                // It only reads the cluster, and changes Git.
+                .filter(name -> !name.equals("gitops.merge"))
                 .filter(name -> !LISTED.contains(name))
                 // Every Secret is guarded, which SecretHandlersIT asks about.
                 .filter(name -> !name.equals("kubernetes.rotate-secret"))
