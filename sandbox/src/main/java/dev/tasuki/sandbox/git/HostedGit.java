@@ -13,6 +13,7 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.zip.GZIPInputStream;
+import org.eclipse.jgit.errors.MissingObjectException;
 import org.eclipse.jgit.lib.Repository;
 import org.eclipse.jgit.revwalk.RevCommit;
 import org.eclipse.jgit.transport.PacketLineOut;
@@ -44,14 +45,22 @@ final class HostedGit {
       return typed(service + "-advertisement", out);
     }
     if (call.is("POST .*/" + FETCH)) {
-      try (UploadPack upload = upload()) {
-        upload.upload(body(call.http()), out, null);
-      }
+      fetch(out);
       return typed(FETCH + "-result", out);
     }
     ForgeCall.check(call.is("POST .*/" + PUSH), 404, "Not Found");
     receive().receive(body(call.http()), out, null);
     return typed(PUSH + "-result", out);
+  }
+
+  /** Git refuses a commit that it lacks within the protocol, and does not cut the connection. */
+  private void fetch(ByteArrayOutputStream out) throws IOException {
+    try (UploadPack upload = upload()) {
+      upload.uploadWithExceptionPropagation(body(call.http()), out, null);
+    } catch (MissingObjectException e) {
+      out.reset();
+      new PacketLineOut(out).writeString("ERR upload-pack: not our ref " + e.getObjectId().name());
+    }
   }
 
   private void advertise(String service, ByteArrayOutputStream out) throws IOException {

@@ -243,7 +243,8 @@ final class GitActionsIT {
   @OnEachServer
   void anotherRepositoryUnderTheSameNameVoidsIt(GitFixture on) {
     try (GitFixture other = HOSTS.on(on.team.kind())) {
-      // A revert would name a commit that the other has only if both were made in one second.
+      // Two repositories that are made in one second would otherwise have the same commits.
+      other.team.commit("main", "Describe the shop", Map.of("README.md", "Another shop.\n"));
       for (GitFixture each : List.of(other, on)) {
         each.setReplicas(API, "3", "4").act();
         each.open().act();
