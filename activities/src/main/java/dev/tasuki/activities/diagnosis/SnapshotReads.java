@@ -165,7 +165,7 @@ record SnapshotReads(
           last.set(line.at());
           digest.add(line);
         });
-    return digest.events();
+    return digest.eventsOfAllRoles();
   }
 
   private static ResourceDefinitionContext definition(String kind, String namespace) {

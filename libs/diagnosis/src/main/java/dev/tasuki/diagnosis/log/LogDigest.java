@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Reads a log line by line, and keeps its errors grouped by template, its failed requests, and its
@@ -27,6 +28,7 @@ public final class LogDigest {
   private static final int SHOWN = 600;
   private static final int TEMPLATES = 300;
   private static final int ERRORS = 20;
+  private static final int REMARKS = 20;
   private static final int LAST_ENTRIES = 3;
   private static final Pattern COLOUR = Pattern.compile("\\e\\[[0-9;]*m");
 
@@ -37,12 +39,20 @@ public final class LogDigest {
     Group(LogEntry first) {
       latest = first;
     }
+
+    LogEvent event(Instant watched) {
+      Optional<Instant> surge = times.surge(watched);
+      Instant since = surge.orElse(times.first());
+      return LogDigest.event(latest, latest.level(), since, times.since(since), surge.isPresent());
+    }
   }
 
   private final ErrorTable table;
   private final RequestCounts requests = new RequestCounts();
   private final RecentlyUsed<String, Boolean> isError = new RecentlyUsed<>(TEMPLATES);
   private final RecentlyUsed<String, Group> errors = new RecentlyUsed<>(TEMPLATES);
+  private final RecentlyUsed<String, Group> remarks = new RecentlyUsed<>(TEMPLATES);
+  private final LastLines lastLines = new LastLines();
   private final Deque<LogEntry> last = new ArrayDeque<>();
   private Optional<LogEntry> first = Optional.empty();
   private Optional<LogEntry> open = Optional.empty();
@@ -59,7 +69,7 @@ public final class LogDigest {
     }
     LogDigest digest = new LogDigest(ErrorTable.shipped());
     stored.forEach(line -> digest.add(new LogLine(line.at(), line.text())));
-    return digest.events();
+    return digest.eventsOfAllRoles();
   }
 
   public void add(LogLine written) {
@@ -73,7 +83,10 @@ public final class LogDigest {
     ParsedLine parsed = ParsedLine.of(text);
     if (parsed.access().isPresent()) {
       addRequest(written.at(), parsed, parsed.access().get());
-    } else if (open.isEmpty() || !open.get().take(new LogLine(written.at(), text), parsed)) {
+      return;
+    }
+    lastLines.add(written.at(), parsed);
+    if (open.isEmpty() || !open.get().take(new LogLine(written.at(), text), parsed)) {
       open.ifPresent(this::count);
       open = Optional.of(begin(written.at(), parsed));
     }
@@ -116,11 +129,10 @@ public final class LogDigest {
   private void count(LogEntry entry) {
     String context = entry.context();
     String template = entry.level() + LogTemplate.of(entry.text()) + LogTemplate.of(context);
-    if (isError.get(template, () -> isError(entry))) {
-      Group group = errors.get(template, () -> new Group(entry));
-      group.times.add(entry.at());
-      group.latest = entry;
-    }
+    boolean error = isError.get(template, () -> isError(entry));
+    Group group = (error ? errors : remarks).get(template, () -> new Group(entry));
+    group.times.add(entry.at());
+    group.latest = entry;
   }
 
   private boolean isError(LogEntry entry) {
@@ -131,7 +143,27 @@ public final class LogDigest {
     return ShortText.of(entry.text(), SHOWN) + " " + ShortText.of(entry.context(), SHOWN);
   }
 
-  /** Ends the log. The event that was seen last comes last. */
+  /** Ends the log, and returns all that a snapshot keeps of it. */
+  public List<LogEvent> eventsOfAllRoles() {
+    List<LogEvent> summary = events();
+    return first.map(LogEntry::at).stream()
+        .flatMap(watched -> Stream.of(summary.stream(), remarks(watched), lastLines.events()))
+        .flatMap(some -> some)
+        .toList();
+  }
+
+  /** Prefers those that are repeated, then those above the level INFO, then the latest. */
+  private Stream<LogEvent> remarks(Instant watched) {
+    return List.copyOf(remarks.all().values()).reversed().stream()
+        .sorted(
+            Comparator.comparing((Group group) -> group.times.total() < Outages.TELLING)
+                .thenComparing(group -> group.latest.level() == LogLevel.INFO))
+        .limit(REMARKS)
+        .map(group -> group.event(watched).as(LogEvent.Role.REMARK))
+        .sorted(Comparator.comparing(LogEvent::at));
+  }
+
+  /** Ends the log, and returns its summary. The event that was seen last comes last. */
   public List<LogEvent> events() {
     open.ifPresent(this::count);
     open = Optional.empty();
@@ -144,16 +176,7 @@ public final class LogDigest {
     Map<LogEntry, LogEvent> ofEntries = new LinkedHashMap<>();
     ofEntries.put(first.get(), isError(first.get()) ? LogEvent.mark(watched) : single(first.get()));
     for (Group group : kept) {
-      Optional<Instant> surge = group.times.surge(watched);
-      Instant since = surge.orElse(group.times.first());
-      ofEntries.put(
-          group.latest,
-          event(
-              group.latest,
-              group.latest.level(),
-              since,
-              group.times.since(since),
-              surge.isPresent()));
+      ofEntries.put(group.latest, group.event(watched));
     }
     for (LogEntry entry : last) {
       LogEvent event = ofEntries.remove(entry);
@@ -212,18 +235,14 @@ public final class LogDigest {
         Optional.empty());
   }
 
-  /**
-   * Masked, on one line and bounded. Of a long text the middle is left out, since causes stand
-   * last.
-   */
+  /** Masked, on one line and bounded. */
   static String shown(String text) {
-    String masked =
-        Masks.overLog(ShortText.of(text, LONGEST_PART)).replaceAll("\\s*\\R\\s*", " ").strip();
-    if (masked.length() <= SHOWN || text.length() > LONGEST_PART) {
-      return ShortText.of(masked, SHOWN);
+    int read = Math.max(0, TellingPart.failureIn(text)) + LONGEST_PART;
+    String masked = Masks.overLog(ShortText.of(text, read)).replaceAll("\\s*\\R\\s*", " ").strip();
+    if (text.length() > read) {
+      // The cut may have left the beginning of a secret unmasked.
+      masked = ShortText.of(masked, Math.max(SHOWN, masked.length() - LONGEST_PART + SHOWN));
     }
-    int end = masked.length() - SHOWN / 2;
-    return ShortText.of(masked, SHOWN / 2)
-        + masked.substring(Character.isLowSurrogate(masked.charAt(end)) ? end + 1 : end);
+    return TellingPart.of(masked, SHOWN);
   }
 }

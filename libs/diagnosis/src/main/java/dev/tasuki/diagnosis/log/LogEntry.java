@@ -98,8 +98,12 @@ final class LogEntry {
     return true;
   }
 
+  static boolean continuesAStatement(String message) {
+    return message.contains(":  ") && STATEMENT.matcher(message).find();
+  }
+
   private boolean continues(String line, ParsedLine parsed) {
-    if (parsed.message().contains(":  ") && STATEMENT.matcher(parsed.message()).find()) {
+    if (continuesAStatement(parsed.message())) {
       return true;
     }
     // The message of an exception may itself name a level.

@@ -1,5 +1,6 @@
 package dev.tasuki.diagnosis.log;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
@@ -24,12 +25,39 @@ public record LogEvent(
     Instant since,
     long count,
     boolean surged,
-    Optional<Answers> answers) {
+    Optional<Answers> answers,
+    Role role) {
+  /** Why a digest has kept an event. One line may be kept for several reasons. */
+  public enum Role {
+    /** An error, a count of requests, or the entry with which the log begins or ends. */
+    @JsonProperty("summary")
+    SUMMARY,
+    /** One of the last lines, whatever its level. */
+    @JsonProperty("last-line")
+    LAST_LINE,
+    /** Similar lines that are neither errors nor requests. */
+    @JsonProperty("remark")
+    REMARK
+  }
+
+  public LogEvent(
+      Instant at,
+      String text,
+      String context,
+      LogLevel level,
+      Instant since,
+      long count,
+      boolean surged,
+      Optional<Answers> answers) {
+    this(at, text, context, level, since, count, surged, answers, Role.SUMMARY);
+  }
+
   /** Snapshots of format 1 have only a time and a line. */
   public LogEvent {
     context = Objects.requireNonNullElse(context, "");
     level = Objects.requireNonNullElse(level, LogLevel.NONE);
     since = Objects.requireNonNullElse(since, at);
+    role = Objects.requireNonNullElse(role, Role.SUMMARY);
   }
 
   /**
@@ -65,6 +93,10 @@ public record LogEvent(
   /** It says only that the log had begun by then. */
   static LogEvent mark(Instant at) {
     return new LogEvent(at, "", "", LogLevel.INFO, at, 1, false, Optional.empty());
+  }
+
+  LogEvent as(Role other) {
+    return new LogEvent(at, text, context, level, since, count, surged, answers, other);
   }
 
   public String whole() {

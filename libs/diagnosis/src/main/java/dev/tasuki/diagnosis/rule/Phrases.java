@@ -8,6 +8,7 @@ import dev.tasuki.diagnosis.change.WorkloadRelease;
 import dev.tasuki.diagnosis.change.Writes;
 import dev.tasuki.diagnosis.errors.KnownError;
 import dev.tasuki.diagnosis.log.LogEvent;
+import dev.tasuki.diagnosis.log.TellingPart;
 import dev.tasuki.diagnosis.path.Address;
 import dev.tasuki.diagnosis.path.Call;
 import dev.tasuki.diagnosis.path.ErrorLine;
@@ -18,7 +19,6 @@ import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Pod;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.ShortList;
-import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -43,12 +43,7 @@ public final class Phrases {
    * last.
    */
   public static Text quoted(String text) {
-    String line = text.strip();
-    String cut =
-        line.length() <= QUOTED
-            ? line
-            : ShortText.of(line, QUOTED / 2) + line.substring(line.length() - QUOTED / 2);
-    return Text.of("diagnosis.quoted", cut);
+    return Text.of("diagnosis.quoted", TellingPart.of(text.strip(), QUOTED));
   }
 
   /** The first three, and how many more there are. */

@@ -101,6 +101,13 @@ public final class Cluster {
   }
 
   public List<LogEvent> log(Pod pod, Container container, boolean previous) {
-    return snapshot.logs().getOrDefault(pod.log(container, previous).key(), List.of());
+    return log(pod, container, previous, LogEvent.Role.SUMMARY);
+  }
+
+  /** The oldest first. Snapshots of releases up to 0.4.0 have only summaries. */
+  public List<LogEvent> log(Pod pod, Container container, boolean previous, LogEvent.Role role) {
+    return snapshot.logs().getOrDefault(pod.log(container, previous).key(), List.of()).stream()
+        .filter(event -> event.role() == role)
+        .toList();
   }
 }

@@ -135,6 +135,40 @@ class LogDigestTest {
         .anyMatch(event -> event.text().contains("no space left") && event.count() == 50);
   }
 
+  private Stream<LogEvent> kept(LogEvent.Role role) {
+    return digest.eventsOfAllRoles().stream().filter(event -> event.role() == role);
+  }
+
+  @Test
+  void theLastLinesAndRepeatedRemarksAreKeptWithoutTheDataOfRows() {
+    for (int second = 0; second < 50; second++) {
+      write(second, "db:5432 - no response");
+    }
+    write(
+        50,
+        "ERROR:  duplicate key\nDETAIL:  Key (name)=(Sato) exists.\nGiving up.\nSee the manual.");
+
+    assertThat(kept(LogEvent.Role.LAST_LINE).map(LogEvent::text))
+        .hasSize(20)
+        .endsWith("ERROR:  duplicate key", "Giving up.", "See the manual.");
+    assertThat(kept(LogEvent.Role.REMARK))
+        .extracting(LogEvent::text, LogEvent::count, LogEvent::since)
+        .contains(tuple("db:5432 - no response", 50L, START));
+  }
+
+  @Test
+  void theTellingPartOfALongLineSurvives() {
+    write(
+        0,
+        "[Tue Jan 05 03:00:00.577632 2027] [php:error] [pid 14:tid 14] [client 10.0.0.8:52510] PHP Fatal error:  Uncaught Error: Class \"Cart\" not found in /srv/a.php:2\\nStack trace:"
+            + "\\n#0 /srv/index.php(17): require()".repeat(30));
+    write(5, "ERROR " + "item ".repeat(2_000) + "failed: shelf not found " + "item ".repeat(2_000));
+
+    assertThat(errors())
+        .hasSize(2)
+        .allMatch(event -> TellingPart.of(event.text(), 240).contains(" not found "));
+  }
+
   @Test
   void noSecretIsKeptWhereverItStands() {
     write(0, "-----BEGIN PRIVATE KEY-----\nMIIEvQIBADANBgkq\n-----END PRIVATE KEY-----");
@@ -145,7 +179,9 @@ class LogDigestTest {
             + "redis://:hunter2hunter2@cache\",\"password\":\"hunter2\"}");
     write(2, "\"GET /reset?token=hunter2 HTTP/1.1\" 500 1");
 
-    assertThat(Json.write(digest.events())).doesNotContain("hunter2", "MIIEvQ").contains("/reset");
+    assertThat(Json.write(digest.eventsOfAllRoles()))
+        .doesNotContain("hunter2", "MIIEvQ")
+        .contains("/reset");
   }
 
   @ParameterizedTest

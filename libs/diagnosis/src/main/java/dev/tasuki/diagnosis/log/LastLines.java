@@ -1,0 +1,49 @@
+package dev.tasuki.diagnosis.log;
+
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Keeps the last lines of a log, in which a dying program says why it ends. */
+final class LastLines {
+  private static final int KEPT = 20;
+
+  private record Line(Instant at, ParsedLine parsed) {}
+
+  private final Deque<Line> lines = new ArrayDeque<>();
+  private boolean afterFatal;
+  private boolean inStatement;
+
+  /** PostgreSQL's further lines hold the data of rows, unless they explain why it cannot go on. */
+  void add(Instant at, ParsedLine parsed) {
+    String text = parsed.message();
+    if (LogEntry.continuesAStatement(text)) {
+      inStatement = !afterFatal || !(text.contains("DETAIL:  ") || text.contains("HINT:  "));
+    } else if (!text.startsWith("\t")) {
+      inStatement = false;
+      afterFatal = text.contains("FATAL:  ");
+    }
+    if (!inStatement) {
+      Outages.append(lines, new Line(at, parsed), KEPT);
+    }
+  }
+
+  /** In the order in which they were written. */
+  Stream<LogEvent> events() {
+    return lines.stream()
+        .map(
+            line ->
+                new LogEvent(
+                        line.at(),
+                        LogDigest.shown(line.parsed().message()),
+                        "",
+                        line.parsed().level(),
+                        line.at(),
+                        1,
+                        false,
+                        Optional.empty())
+                    .as(LogEvent.Role.LAST_LINE));
+  }
+}
