@@ -26,10 +26,8 @@ import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
 import java.util.Collection;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
@@ -154,7 +152,7 @@ public final class Diagnoser {
             .distinct()
             .limit(4)
             .toList(),
-        missingSignals().stream().map(Signal::word).toList(),
+        MetricReads.missing(cluster.snapshot()).stream().map(Signal::word).toList(),
         cluster.snapshot().unchecked().stream().limit(10).toList(),
         causes.stream()
             .filter(FoundCause::isRelated)
@@ -182,14 +180,6 @@ public final class Diagnoser {
         && snapshot.unchecked().stream()
             .filter(Read.Metrics::isOf)
             .allMatch(one -> one.why() == Unread.Why.DENIED);
-  }
-
-  /** The calls and limits only serve other signals. */
-  private List<Signal> missingSignals() {
-    Set<Signal> missing =
-        EnumSet.complementOf(EnumSet.of(Signal.CALLS, Signal.CONNECTION_LIMIT, Signal.VOLUME_SIZE));
-    cluster.snapshot().series().forEach(one -> missing.remove(one.signal()));
-    return List.copyOf(missing);
   }
 
   private List<Change> changes(List<ApiObject> services) {

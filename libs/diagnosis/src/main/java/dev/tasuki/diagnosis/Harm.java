@@ -1,12 +1,11 @@
 package dev.tasuki.diagnosis;
 
 import dev.tasuki.catalogue.kubernetes.diagnosis.KeptSeries;
-import dev.tasuki.diagnosis.metrics.Rise;
-import dev.tasuki.diagnosis.metrics.SeriesExcerpt;
 import dev.tasuki.diagnosis.metrics.Signal;
 import dev.tasuki.diagnosis.path.FailingRequests;
 import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.Phrases;
+import dev.tasuki.diagnosis.rule.metrics.MeasuredHarm;
 import dev.tasuki.diagnosis.rule.metrics.SnapshotMetrics;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
@@ -35,9 +34,9 @@ record Harm(boolean seen, boolean ofRequests, Text text, Optional<KeptSeries> se
         situation.traffic().failing().stream()
             .filter(one -> situation.depth(one.workload()) >= 0)
             .toList();
-    Optional<Rise> rise = measured.harmOfUsers();
+    Optional<MeasuredHarm> rise = measured.harmOfUsers();
     if (!failing.isEmpty()) {
-      return new Harm(true, true, ofRequests(situation, failing), rise.map(SeriesExcerpt::of));
+      return new Harm(true, true, ofRequests(situation, failing), rise.map(MeasuredHarm::series));
     }
     List<Workload> down =
         situation.path().stream().filter(one -> one.desired() > 0 && one.available() == 0).toList();
@@ -45,7 +44,7 @@ record Harm(boolean seen, boolean ofRequests, Text text, Optional<KeptSeries> se
       return new Harm(true, Text.of("diagnosis.harm-down", Phrases.some(down)));
     }
     if (rise.isPresent()) {
-      return new Harm(true, true, rise.get().text(), rise.map(SeriesExcerpt::of));
+      return new Harm(true, true, rise.get().text(), rise.map(MeasuredHarm::series));
     }
     Optional<List<FailingRequests>> ended =
         situation.path().stream()

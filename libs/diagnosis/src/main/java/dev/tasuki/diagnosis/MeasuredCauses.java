@@ -3,6 +3,7 @@ package dev.tasuki.diagnosis;
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Fix;
 import dev.tasuki.diagnosis.rule.Suspect;
+import dev.tasuki.diagnosis.rule.metrics.GrowingQueue;
 import dev.tasuki.diagnosis.rule.metrics.MetricRules;
 import dev.tasuki.diagnosis.rule.metrics.SnapshotMetrics;
 import dev.tasuki.diagnosis.snapshot.Workload;
@@ -42,6 +43,32 @@ record MeasuredCauses(
       if (suspect.kind() == CauseKind.TRAFFIC) {
         failingCallers(workload).forEach(caller -> explain(caller, cause));
       }
+    }
+    measured.harmfulQueues().forEach(this::add);
+  }
+
+  /** If a fault of the consumer is known, the backlog is its symptom. */
+  private void add(GrowingQueue queue) {
+    Suspect suspect = queue.suspect(measured);
+    Workload workload = suspect.workload().orElseThrow();
+    List<FoundCause> causes =
+        found.values().stream()
+            .filter(
+                one ->
+                    causesOf(workload).contains(one)
+                        || one.suspect.workload().equals(suspect.workload()))
+            .filter(one -> !one.isVague() && !AHEAD.contains(one.suspect.kind()))
+            .toList();
+    causes.forEach(cause -> cause.symptoms.add(queue.trend().text()));
+    if (causes.isEmpty()) {
+      // The consumer's own errors say more than its backlog does, so they must not be hidden.
+      Suspect added =
+          causesOf(workload).stream().anyMatch(FoundCause::isVague) ? suspect.vague() : suspect;
+      causes = List.of(found.computeIfAbsent(FoundCause.key(added), _ -> new FoundCause(added)));
+    }
+    for (FoundCause cause : causes) {
+      cause.depth = Math.max(cause.depth, 0);
+      cause.failsRequests |= !cause.isVague();
     }
   }
 

@@ -1,14 +1,20 @@
 package dev.tasuki.diagnosis;
 
 import dev.tasuki.diagnosis.metrics.MetricScope;
+import dev.tasuki.diagnosis.metrics.Signal;
 import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.metrics.SnapshotMetrics;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Pod;
 import dev.tasuki.diagnosis.snapshot.Read;
+import dev.tasuki.diagnosis.snapshot.Snapshot;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -44,7 +50,11 @@ final class MetricReads {
         reads.add(
             new Read.Metrics(
                 new MetricScope(
-                    namespace, objects(situation, workloads), nodes(workloads), List.of())));
+                    namespace,
+                    objects(situation, workloads),
+                    nodes(workloads),
+                    List.of(),
+                    addresses(situation, workloads))));
       }
       List<Workload> slower =
           measured.slower().stream().filter(one -> one.namespace().equals(namespace)).toList();
@@ -80,6 +90,42 @@ final class MetricReads {
     return Stream.of(workloads.stream().map(Workload::toString), services, claims)
         .flatMap(some -> some)
         .toList();
+  }
+
+  /** The address of a pod in its node's network is also that of other programs. */
+  private static Map<String, String> addresses(Situation situation, List<Workload> workloads) {
+    Map<String, String> addresses = new HashMap<>();
+    for (Workload workload : workloads) {
+      workload.live().stream()
+          .map(Pod::resource)
+          .filter(pod -> !pod.at("/spec/hostNetwork").asBoolean())
+          .takeWhile(_ -> addresses.size() < PODS)
+          .forEach(pod -> addresses.put(pod.text("/status/podIP"), workload.toString()));
+      situation
+          .services()
+          .of(workload)
+          .forEach(service -> addresses.put(service.text("/spec/clusterIP"), service.id()));
+    }
+    addresses.keySet().removeAll(Set.of("", "None"));
+    return addresses;
+  }
+
+  /** The signals of which a snapshot has no series, without those that only serve others. */
+  static List<Signal> missing(Snapshot snapshot) {
+    Set<Signal> missing = EnumSet.allOf(Signal.class);
+    snapshot.series().forEach(one -> missing.remove(one.signal()));
+    if (!missing.contains(Signal.TIMED)) {
+      missing.removeAll(Set.of(Signal.REQUESTS, Signal.LATENCY));
+    }
+    missing.removeAll(
+        Set.of(
+            Signal.CALLS,
+            Signal.CONNECTION_LIMIT,
+            Signal.VOLUME_SIZE,
+            Signal.CONSUMERS,
+            Signal.TIMED,
+            Signal.TIME_SPENT));
+    return List.copyOf(missing);
   }
 
   private static SortedMap<String, String> nodes(List<Workload> workloads) {

@@ -1,5 +1,6 @@
 package dev.tasuki.diagnosis;
 
+import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
 import dev.tasuki.diagnosis.log.LogEvent;
 import dev.tasuki.diagnosis.metrics.Series;
 import dev.tasuki.diagnosis.metrics.Signal;
@@ -13,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.DoubleUnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A recording of the healthy shop, three hours on, with noisy series for its last half hour. Node
@@ -60,7 +63,13 @@ final class MeasuredShop {
   MeasuredShop with(Signal signal, String name, String part, DoubleUnaryOperator valueAt) {
     List<Long> times = new ArrayList<>();
     List<Double> values = new ArrayList<>();
-    double noise = signal == Signal.MEMORY || signal.subject() == Signal.Subject.CLAIM ? .002 : .25;
+    double noise =
+        signal == Signal.MEMORY
+                || signal == Signal.TIMED
+                || signal.subject() == Signal.Subject.QUEUE
+                || signal.subject() == Signal.Subject.CLAIM
+            ? .002
+            : .25;
     for (int seconds = MINUTES * 60; seconds >= 0; seconds -= 10) {
       double value = valueAt.applyAsDouble(seconds / 60.0) * (1 + noise * random.nextDouble(-1, 1));
       if (!Double.isNaN(value)) {
@@ -79,6 +88,50 @@ final class MeasuredShop {
             times,
             values);
     series.put(one.key(), one);
+    return this;
+  }
+
+  /** A series of a workload's own histogram, with labels such as "route=/a,plan=free". */
+  MeasuredShop timed(String name, String labels, DoubleUnaryOperator seconds) {
+    return timed(
+        name, labels, ago -> Double.isNaN(seconds.applyAsDouble(ago)) ? Double.NaN : 2, seconds);
+  }
+
+  MeasuredShop timed(
+      String name, String labels, DoubleUnaryOperator rate, DoubleUnaryOperator seconds) {
+    return with(Signal.TIMED, name, "work_seconds", rate)
+        .with(
+            Signal.TIME_SPENT,
+            name,
+            "work_seconds",
+            ago -> rate.applyAsDouble(ago) * seconds.applyAsDouble(ago))
+        .labelling("work_seconds", labels);
+  }
+
+  /** Labels the series of this part that have no labels yet. */
+  MeasuredShop labelling(String part, String labels) {
+    Map<String, String> parsed =
+        Stream.of(labels.split(",", -1))
+            .map(label -> label.split("=", 2))
+            .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
+    for (Series one : List.copyOf(series.values())) {
+      if (one.part().equals(part) && one.labels().isEmpty()) {
+        series.remove(one.key());
+        series.put(one.labelled(parsed).key(), one.labelled(parsed));
+      }
+    }
+    return this;
+  }
+
+  MeasuredShop asking(String of) {
+    objects =
+        new Snapshot(
+            objects.at(),
+            new Diagnose.Input(objects.asked().namespace(), of, objects.asked().recent()),
+            objects.objects(),
+            objects.logs(),
+            objects.answered(),
+            objects.unread());
     return this;
   }
 

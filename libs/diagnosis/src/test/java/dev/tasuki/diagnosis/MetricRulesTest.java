@@ -37,7 +37,7 @@ final class MetricRulesTest {
   private static final String CALLS_REDIS = "[{'name':'REDIS_URL','value':'redis://redis:6379'}]";
   private static final double MI = 1 << 20;
 
-  private static void expect(UnaryOperator<MeasuredShop> change, String... causes) {
+  static void expect(UnaryOperator<MeasuredShop> change, String... causes) {
     for (long seed = 1; seed <= 4; seed++) {
       Snapshot snapshot = change.apply(new MeasuredShop(seed)).snapshot();
       assertThat(Recordings.causes(snapshot)).as("seed %d", seed).containsExactly(causes);

@@ -17,10 +17,12 @@ final class ClusterDiagnosisText {
   private static final int LONGEST = 600;
 
   private final Locale language;
+  private final NoMetrics noMetrics;
   private final StringBuilder text = new StringBuilder();
 
-  ClusterDiagnosisText(Locale language) {
+  ClusterDiagnosisText(Locale language, NoMetrics noMetrics) {
     this.language = language;
+    this.noMetrics = noMetrics;
   }
 
   String write(ClusterDiagnosis found, String source) {
@@ -90,8 +92,14 @@ final class ClusterDiagnosisText {
       }
     }
     if (found.namespaces().stream()
-        .allMatch(one -> one.diagnosis().missingSignals().contains(Signal.CPU.word()))) {
-      line(1, "- " + Text.of("diagnose.metrics.none").in(language));
+        .allMatch(
+            one ->
+                one.diagnosis()
+                    .missingSignals()
+                    .containsAll(
+                        List.of(
+                            Signal.CPU.word(), Signal.LATENCY.word(), Signal.BACKLOG.word())))) {
+      line(1, "- " + noMetrics.because(!unchecked.isEmpty()).in(language));
     }
     line(1, "- " + Text.of("diagnose.unchecked.always").in(language));
     return text.toString();

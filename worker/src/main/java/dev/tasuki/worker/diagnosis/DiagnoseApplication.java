@@ -165,7 +165,7 @@ public final class DiagnoseApplication {
     out.print(
         request.json()
             ? Json.write(found) + "\n"
-            : new ClusterDiagnosisText(language)
+            : new ClusterDiagnosisText(language, new NoMetrics(request.prometheus()))
                 .write(
                     found, Text.of("diagnose.source.context", kubeconfig.context()).in(language)));
     out.flush();
@@ -295,7 +295,8 @@ public final class DiagnoseApplication {
     out.print(
         request.json()
             ? Json.write(new Answer(asked.namespace(), asked.of(), snapshot.at(), found)) + "\n"
-            : new DiagnosisText(language, ZoneId.systemDefault(), snapshot)
+            : new DiagnosisText(
+                    language, ZoneId.systemDefault(), snapshot, new NoMetrics(request.prometheus()))
                 .write(found, source, gone));
     out.flush();
     if (!found.causes().isEmpty() || found.harmed()) {

@@ -25,12 +25,14 @@ final class DiagnosisText {
   private static final int LONGEST = 1_700;
 
   private final Locale language;
+  private final NoMetrics noMetrics;
   private final DateTimeFormatter time;
   private final Snapshot snapshot;
   private final StringBuilder text = new StringBuilder();
 
-  DiagnosisText(Locale language, ZoneId zone, Snapshot snapshot) {
+  DiagnosisText(Locale language, ZoneId zone, Snapshot snapshot, NoMetrics noMetrics) {
     this.language = language;
+    this.noMetrics = noMetrics;
     this.time = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss xxx", Locale.ROOT).withZone(zone);
     this.snapshot = snapshot;
   }
@@ -199,10 +201,8 @@ final class DiagnosisText {
       line(
           1,
           "- "
-              + Text.of(
-                      snapshot.unchecked().stream().anyMatch(Read.Metrics::isOf)
-                          ? "diagnose.metrics.unread"
-                          : "diagnose.metrics.none")
+              + noMetrics
+                  .because(snapshot.unchecked().stream().anyMatch(Read.Metrics::isOf))
                   .in(language));
     } else if (!signals.isEmpty()) {
       line(1, "- " + Text.of("diagnose.metrics.missing", String.join(", ", signals)).in(language));

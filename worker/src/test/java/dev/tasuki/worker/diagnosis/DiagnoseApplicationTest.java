@@ -388,7 +388,15 @@ final class DiagnoseApplicationTest {
             () -> asked.incrementAndGet() > 2);
 
     assertThat(found.isBroken()).isTrue();
-    assertThat(new ClusterDiagnosisText(Locale.ENGLISH).write(found, "test"))
+    assertThat(
+            new ClusterDiagnosisText(
+                    Locale.ENGLISH, new NoMetrics(Optional.of("ops/prometheus:9090")))
+                .write(found, "test"))
+        .contains("that Prometheus")
+        .doesNotContain("--prometheus");
+    assertThat(
+            new ClusterDiagnosisText(Locale.ENGLISH, new NoMetrics(Optional.empty()))
+                .write(found, "test"))
         .containsSubsequence(
             "not Ready: n2",
             "shop-redis-maxmemory: POST /cart/*/items",

@@ -27,13 +27,14 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Reads series from Prometheus: it finds out which rows have any, and reads those in a few batches.
  */
 public record PrometheusSource(PrometheusApi api) implements MetricSource {
   private static final String ROW = "tasuki_row";
-  private static final Duration PROBED = Duration.ofMinutes(3);
+  static final Duration PROBED = Duration.ofMinutes(3);
   private static final Duration LATELY = Duration.ofMinutes(10);
   private static final Duration FINE_STEP = Duration.ofSeconds(10);
   private static final Duration HISTORY = Duration.ofHours(2);
@@ -46,7 +47,7 @@ public record PrometheusSource(PrometheusApi api) implements MetricSource {
    * A row that reads more series than this gets no history, and one beyond the second bound is left
    * out.
    */
-  private static final long MOST_FOR_HISTORY = 20_000;
+  static final long MOST_FOR_HISTORY = 20_000;
 
   private static final long MOST_SERIES = 100_000;
 
@@ -73,18 +74,18 @@ public record PrometheusSource(PrometheusApi api) implements MetricSource {
         rows.stream()
             .collect(Collectors.partitioningBy(row -> OF_REQUESTS.contains(row.row().signal())))
             .values();
+    List<Callable<Found>> parts = new ArrayList<>();
+    halves.forEach(some -> parts.add(() -> read(read, some, calls, now)));
+    if (!read.scope().isOfSinglePods()) {
+      parts.add(() -> new DiscoveredSeries(api, read.scope(), now).read(read.key(), table, calls));
+    }
     List<Series> series = new ArrayList<>();
     List<Unread> unchecked = new ArrayList<>();
-    for (Future<Found> half :
-        new BoundedCalls(BoundedCalls.ALL.plusMillis(500))
-            .all(
-                halves.stream()
-                    .<Callable<Found>>map(some -> () -> read(read, some, calls, now))
-                    .toList())) {
+    for (Future<Found> part : new BoundedCalls(BoundedCalls.ALL.plusMillis(500)).all(parts)) {
       Found found =
-          half.state() == Future.State.SUCCESS
-              ? half.resultNow()
-              : new Found(List.of(), List.of(ReadFailures.unread(read.key(), half)));
+          part.state() == Future.State.SUCCESS
+              ? part.resultNow()
+              : new Found(List.of(), List.of(ReadFailures.unread(read.key(), part)));
       series.addAll(found.series());
       unchecked.addAll(found.unchecked());
     }
@@ -170,13 +171,26 @@ public record PrometheusSource(PrometheusApi api) implements MetricSource {
     for (RowQuery row : rows) {
       int input = inputs.indexOf(row.input());
       if (series.containsKey(input) && asked.add(row.expression(1))) {
-        double interval = PROBED.toSeconds() / samples.getOrDefault(readable.indexOf(input), 1.0);
-        present.add(
-            new Present(
-                row, series.get(input).longValue(), Math.clamp(Math.round(3 * interval), 20, 240)));
+        double scrapes = samples.getOrDefault(readable.indexOf(input), 1.0);
+        present.add(new Present(row, series.get(input).longValue(), window(scrapes)));
       }
     }
     return present;
+  }
+
+  /** Long enough for three samples of a series that has so many in {@link #PROBED}. */
+  static long window(double samples) {
+    return Math.clamp(Math.round(3 * PROBED.toSeconds() / samples), 20, 240);
+  }
+
+  /** A series comes twice: with its last minutes, and with the time before. */
+  static List<SystemAnswer> history(PrometheusApi api, String expression, Instant now) {
+    return Stream.of(
+            api.over(expression, now.minus(LATELY), now, FINE_STEP),
+            api.over(
+                expression, now.minus(HISTORY), now.minus(LATELY).minus(COARSE_STEP), COARSE_STEP))
+        .flatMap(result -> bounded(result).stream())
+        .toList();
   }
 
   /** Returns the value of each expression that has one, keyed by the expression's index. */
@@ -228,11 +242,7 @@ public record PrometheusSource(PrometheusApi api) implements MetricSource {
         batch.stream()
             .map(i -> numbered(rows.get(i).query().expression(rows.get(i).window()), i))
             .collect(Collectors.joining(" or "));
-    List<SystemAnswer> result = api.over(all, from, until, step);
-    if (result.size() > MOST_RESULTS) {
-      throw new RunbookException(
-          RunbookError.TARGET_INVALID, Text.of("diagnosis.too-many-series", MOST_RESULTS));
-    }
+    List<SystemAnswer> result = bounded(api.over(all, from, until, step));
     Map<Answered, SortedMap<Long, Double>> points = new HashMap<>();
     result.forEach(
         series ->
@@ -242,11 +252,19 @@ public record PrometheusSource(PrometheusApi api) implements MetricSource {
     return points;
   }
 
-  private static String numbered(String expression, int number) {
+  private static List<SystemAnswer> bounded(List<SystemAnswer> result) {
+    if (result.size() > MOST_RESULTS) {
+      throw new RunbookException(
+          RunbookError.TARGET_INVALID, Text.of("diagnosis.too-many-series", MOST_RESULTS));
+    }
+    return result;
+  }
+
+  static String numbered(String expression, int number) {
     return "label_replace(%s, \"%s\", \"%d\", \"\", \"\")".formatted(expression, ROW, number);
   }
 
-  private static int number(SystemAnswer series, int bound) {
+  static int number(SystemAnswer series, int bound) {
     long number = series.number("/metric/" + ROW);
     if (number < 0 || number >= bound) {
       throw series.unexpected("/metric/" + ROW);

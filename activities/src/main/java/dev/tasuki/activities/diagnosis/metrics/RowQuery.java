@@ -31,7 +31,7 @@ record RowQuery(MetricRow row, MetricScope scope, Map<String, String> cluster, L
   private static final String HOST = "tasuki_host";
 
   /** The labels that tell the copies of a series apart if its target is scraped more than once. */
-  private static final String SCRAPE = "job,metrics_path,prometheus,prometheus_replica";
+  static final String SCRAPE = "job,metrics_path,prometheus,prometheus_replica";
 
   /** These do so too, but a team's own metric may use them for something else. */
   private static final String USUALLY_SCRAPE = "service,endpoint,replica";
@@ -174,8 +174,7 @@ record RowQuery(MetricRow row, MetricScope scope, Map<String, String> cluster, L
         .formatted(by, origin, origin, scrape, series);
   }
 
-  private static String relabelled(
-      String series, String label, String value, String from, String pattern) {
+  static String relabelled(String series, String label, String value, String from, String pattern) {
     return "label_replace(%s, \"%s\", \"%s\", \"%s\", \"%s\")"
         .formatted(series, label, value, from, pattern);
   }
@@ -205,7 +204,7 @@ record RowQuery(MetricRow row, MetricScope scope, Map<String, String> cluster, L
   }
 
   /** The longest first, since one name may begin with another. */
-  private static String anyOf(Stream<String> names) {
+  static String anyOf(Stream<String> names) {
     return names
         .filter(name -> name.matches("[-A-Za-z0-9.]+"))
         .distinct()

@@ -23,7 +23,13 @@ final class TargetInfo {
 
   /** A matcher for exactly these jobs. Programs choose their names, so they are escaped. */
   static String matcher(List<String> jobs) {
-    return "job=~" + Json.write(jobs.stream().map(Pattern::quote).collect(Collectors.joining("|")));
+    return matcher("job", jobs);
+  }
+
+  static String matcher(String label, List<String> values) {
+    return label
+        + "=~"
+        + Json.write(values.stream().map(Pattern::quote).collect(Collectors.joining("|")));
   }
 
   /**

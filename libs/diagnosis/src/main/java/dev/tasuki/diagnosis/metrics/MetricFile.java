@@ -68,6 +68,8 @@ record MetricFile(List<Source> sources) {
     term(Form.HISTOGRAM, row.histogram()).ifPresent(terms::add);
     if (signal == null
         || terms.size() != 1
+        || (signal.subject() == Signal.Subject.QUEUE
+            && (row.gauge() == null || row.per() != null || row.of() != null))
         || (row.histogram() != null && (row.per() != null || row.of() != null))) {
       throw TableFile.invalid(Text.of("diagnosis.signals-row", index + 1, name(source)));
     }
@@ -111,6 +113,9 @@ record MetricFile(List<Source> sources) {
         MetricLabelNames.KEYS.containsAll(labels.keySet())
             && labels.values().stream()
                 .allMatch(name -> LABEL.matcher(String.valueOf(name)).matches());
+    if (signal.subject() == Signal.Subject.QUEUE) {
+      return wellFormed && !names.queue().isEmpty();
+    }
     boolean needsPart =
         signal.subject() == Signal.Subject.CONTAINER || signal.subject() == Signal.Subject.CALLER;
     return wellFormed

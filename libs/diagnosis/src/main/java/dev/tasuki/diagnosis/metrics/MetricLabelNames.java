@@ -19,7 +19,9 @@ public record MetricLabelNames(
     String caller,
     String claim,
     String node,
-    String info) {
+    String info,
+    String queue,
+    String group) {
   static final List<String> KEYS =
       List.of(
           "namespace",
@@ -30,7 +32,9 @@ public record MetricLabelNames(
           "caller",
           "claim",
           "node",
-          "info");
+          "info",
+          "queue",
+          "group");
 
   static MetricLabelNames of(Map<String, String> labels) {
     UnaryOperator<String> label = key -> labels.getOrDefault(key, "");
@@ -43,7 +47,9 @@ public record MetricLabelNames(
         label.apply("caller"),
         label.apply("claim"),
         label.apply("node"),
-        label.apply("info"));
+        label.apply("info"),
+        label.apply("queue"),
+        label.apply("group"));
   }
 
   /** The label that names the object of a signal. */
@@ -51,7 +57,7 @@ public record MetricLabelNames(
     return switch (signal.subject()) {
       case NODE -> node;
       case CLAIM -> claim;
-      case WORKLOAD, CONTAINER, CALLER ->
+      case WORKLOAD, CONTAINER, CALLER, QUEUE ->
           Stream.of(workload, pod, service).filter(name -> !name.isEmpty()).findFirst().orElse("");
     };
   }
@@ -61,6 +67,7 @@ public record MetricLabelNames(
     return switch (signal.subject()) {
       case CONTAINER -> container;
       case CALLER -> caller;
+      case QUEUE -> queue;
       case WORKLOAD, CLAIM, NODE -> "";
     };
   }

@@ -4,6 +4,7 @@ import dev.tasuki.diagnosis.snapshot.PodNames;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -14,13 +15,24 @@ import java.util.TreeMap;
  * @param objects kind and name of workloads, Services and claims
  * @param nodes the address of each, by its name
  * @param pods if there are any, only their latency and the busiest pods of the nodes are wanted
+ * @param addresses kind and name of the workload or Service behind each IP address
  */
 public record MetricScope(
-    String namespace, List<String> objects, SortedMap<String, String> nodes, List<String> pods) {
+    String namespace,
+    List<String> objects,
+    SortedMap<String, String> nodes,
+    List<String> pods,
+    Map<String, String> addresses) {
+  public MetricScope(
+      String namespace, List<String> objects, SortedMap<String, String> nodes, List<String> pods) {
+    this(namespace, objects, nodes, pods, Map.of());
+  }
+
   public MetricScope {
     objects = List.copyOf(objects);
     nodes = Collections.unmodifiableSortedMap(new TreeMap<>(nodes));
     pods = List.copyOf(pods);
+    addresses = Map.copyOf(addresses);
   }
 
   public boolean isOfSinglePods() {
@@ -53,7 +65,7 @@ public record MetricScope(
   private static boolean fits(MetricRow row, String kind) {
     boolean byService = row.labels().workload().isEmpty() && row.labels().pod().isEmpty();
     return switch (row.signal().subject()) {
-      case NODE -> false;
+      case NODE, QUEUE -> false;
       case CLAIM -> kind.equals("PersistentVolumeClaim");
       case WORKLOAD, CONTAINER, CALLER ->
           !kind.equals("PersistentVolumeClaim") && kind.equals("Service") == byService;

@@ -5,10 +5,13 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
@@ -18,9 +21,12 @@ import java.util.stream.IntStream;
  * @param source the program whose series it comes from
  * @param namespace empty for a node
  * @param object kind and name
- * @param part the container or the caller; for the CPU of a single pod, its node; else empty
+ * @param part the container, the caller or the queue; for the CPU of a single pod, its node; else
+ *     empty
  * @param window the seconds over which each value is an average; 0 for a gauge
  * @param times in seconds since the epoch, the oldest first
+ * @param labels those of a workload's own histogram, whose name is the part; or a queue's {@link
+ *     #GROUP}
  */
 public record Series(
     Signal signal,
@@ -30,10 +36,28 @@ public record Series(
     String part,
     long window,
     List<Long> times,
-    List<Double> values) {
+    List<Double> values,
+    Map<String, String> labels) {
+  /** The label for the consumer group of a queue. */
+  public static final String GROUP = "group";
+
   private static final MathContext KEPT = new MathContext(6);
 
+  /** One without labels. */
+  public Series(
+      Signal signal,
+      String source,
+      String namespace,
+      String object,
+      String part,
+      long window,
+      List<Long> times,
+      List<Double> values) {
+    this(signal, source, namespace, object, part, window, times, values, Map.of());
+  }
+
   public Series {
+    labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels));
     times = List.copyOf(times);
     values = List.copyOf(values);
     if (times.isEmpty()
@@ -58,7 +82,7 @@ public record Series(
           double scaled = value * row.scale();
           if (Double.isFinite(scaled)) {
             times.add(time);
-            values.add(new BigDecimal(scaled, KEPT).doubleValue());
+            values.add(rounded(scaled));
           }
         });
     return times.isEmpty()
@@ -67,9 +91,23 @@ public record Series(
             new Series(row.signal(), row.source(), namespace, object, part, window, times, values));
   }
 
+  /** To the digits that a snapshot keeps. */
+  public static double rounded(double value) {
+    return new BigDecimal(value, KEPT).doubleValue();
+  }
+
   /** Of two series with one key, only one is kept. */
   public String key() {
-    return String.join("/", namespace, object, signal.word(), part);
+    return String.join("/", namespace, object, signal.word(), part)
+        + (labels.isEmpty() ? "" : labels);
+  }
+
+  public Series labelled(Map<String, String> with) {
+    return new Series(signal, source, namespace, object, part, window, times, values, with);
+  }
+
+  public Instant start() {
+    return Instant.ofEpochSecond(times.getFirst());
   }
 
   public Instant end() {
@@ -87,6 +125,10 @@ public record Series(
             i -> times.get(i) >= from.getEpochSecond() && times.get(i) <= until.getEpochSecond())
         .mapToObj(values::get)
         .toList();
+  }
+
+  public double median() {
+    return median(start(), end()).orElseThrow();
   }
 
   /** Absent if it has no value in that time. */
@@ -120,15 +162,38 @@ public record Series(
                 part,
                 window,
                 times.subList(from, to),
-                values.subList(from, to)));
+                values.subList(from, to),
+                labels));
   }
 
   public String shown(double value) {
     return signal.unit().shown(value);
   }
 
+  /** What a series of a workload's own histogram has timed. */
+  public Text operation() {
+    return Text.of(
+        "diagnosis.operation", object, labels.isEmpty() ? part : HistogramLabels.shown(labels));
+  }
+
+  /** The queue that it measures. A broker may only give the total of all. */
+  public Text queue() {
+    if (part.isEmpty()) {
+      return Text.of("diagnosis.queues-all", object);
+    }
+    return labels.containsKey(GROUP)
+        ? Text.of("diagnosis.queue-of-group", part, labels.get(GROUP))
+        : Text.of("diagnosis.queue-named", part);
+  }
+
   /** Such as "the latency of Deployment/api". */
   public Text title() {
+    if (signal.subject() == Signal.Subject.QUEUE) {
+      return signal.of(queue());
+    }
+    if (signal == Signal.LATENCY && !part.isEmpty()) {
+      return Text.of("signal.mean-latency", operation());
+    }
     return signal.of(
         signal.subject() == Signal.Subject.CONTAINER && !object.startsWith("Pod/")
             ? Text.of("diagnosis.container", part, object)

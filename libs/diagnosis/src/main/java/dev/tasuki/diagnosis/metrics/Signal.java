@@ -27,7 +27,13 @@ public enum Signal {
   CONNECTIONS(Unit.COUNT, Subject.WORKLOAD),
   CONNECTION_LIMIT(Unit.COUNT, Subject.WORKLOAD),
   LOCKS(Unit.SHARE, Subject.WORKLOAD),
-  LAG(Unit.SECONDS, Subject.WORKLOAD);
+  LAG(Unit.SECONDS, Subject.WORKLOAD),
+  BACKLOG(Unit.COUNT, Subject.QUEUE),
+  CONSUMERS(Unit.COUNT, Subject.QUEUE),
+  /** The rate of the count of a workload's own histogram. */
+  TIMED(Unit.RATE, Subject.WORKLOAD),
+  /** The rate of its sum. Divided by {@link #TIMED}, it is the mean latency. */
+  TIME_SPENT(Unit.RATE, Subject.WORKLOAD);
 
   /** What one series of a signal belongs to. */
   public enum Subject {
@@ -36,6 +42,8 @@ public enum Signal {
     CONTAINER,
     /** A workload and one that calls it. */
     CALLER,
+    /** A broker or its exporter, and one of its queues. */
+    QUEUE,
     CLAIM,
     NODE
   }
@@ -88,7 +96,17 @@ public enum Signal {
       case CONNECTIONS -> Optional.of(new Sensitivity(1.5, 10));
       case LOCKS -> Optional.of(new Sensitivity(2, 0.2));
       case LAG -> Optional.of(new Sensitivity(3, 30));
-      case CALLS, MEMORY, RESTARTS, VOLUME_FREE, VOLUME_SIZE, NODE_MEMORY_FREE, CONNECTION_LIMIT ->
+      case CALLS,
+          MEMORY,
+          RESTARTS,
+          VOLUME_FREE,
+          VOLUME_SIZE,
+          NODE_MEMORY_FREE,
+          CONNECTION_LIMIT,
+          BACKLOG,
+          CONSUMERS,
+          TIMED,
+          TIME_SPENT ->
           Optional.empty();
     };
   }
@@ -96,9 +114,9 @@ public enum Signal {
   /** Such as "the latency of Deployment/api". */
   public Text of(Object object) {
     return switch (this) {
-      case REQUESTS -> Text.of("signal.requests", object);
+      case REQUESTS, TIMED -> Text.of("signal.requests", object);
       case ERRORS -> Text.of("signal.errors", object);
-      case LATENCY -> Text.of("signal.latency", object);
+      case LATENCY, TIME_SPENT -> Text.of("signal.latency", object);
       case CALLS -> Text.of("signal.calls", object);
       case RECEIVED -> Text.of("signal.received", object);
       case DROPS -> Text.of("signal.drops", object);
@@ -116,6 +134,8 @@ public enum Signal {
       case CONNECTION_LIMIT -> Text.of("signal.connection-limit", object);
       case LOCKS -> Text.of("signal.locks", object);
       case LAG -> Text.of("signal.lag", object);
+      case BACKLOG -> Text.of("signal.backlog", object);
+      case CONSUMERS -> Text.of("signal.consumers", object);
     };
   }
 }

@@ -57,7 +57,7 @@ public record PodSetting(String container, String name, String value, String sou
   }
 
   /** Its command lines, and the files that it mounts from ConfigMaps. */
-  static List<PodSetting> texts(Cluster cluster, Workload workload) {
+  public static List<PodSetting> texts(Cluster cluster, Workload workload) {
     List<PodSetting> all = new ArrayList<>();
     for (JsonNode container : workload.containers()) {
       String line =

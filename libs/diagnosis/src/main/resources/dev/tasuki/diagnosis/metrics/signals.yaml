@@ -124,6 +124,55 @@ sources:
       - { signal: connection-limit, gauge: redis_config_maxclients }
       - { signal: lag, gauge: redis_connected_slave_lag_seconds }
 
+  # A queue belongs to the workload that was scraped, so these need no label for it.
+  - name: RabbitMQ
+    labels: [{ queue: queue }]
+    rows:
+      - { signal: backlog, gauge: rabbitmq_queue_messages }
+      - { signal: backlog, gauge: rabbitmq_queue_messages_ready }
+      - { signal: backlog, gauge: rabbitmq_detailed_queue_messages }
+      - { signal: consumers, gauge: rabbitmq_queue_consumers }
+      - { signal: consumers, gauge: rabbitmq_detailed_queue_consumers }
+  - name: kafka_exporter
+    labels: [{ queue: topic, group: consumergroup }]
+    rows:
+      - { signal: backlog, gauge: kafka_consumergroup_lag }
+      - { signal: consumers, gauge: kafka_consumergroup_members }
+  - name: kafka-lag-exporter
+    labels: [{ queue: topic, group: group }]
+    rows:
+      - { signal: backlog, gauge: kafka_consumergroup_group_lag }
+  - name: KMinion
+    labels: [{ queue: topic_name, group: group_id }]
+    rows:
+      - { signal: backlog, gauge: kminion_kafka_consumer_group_topic_lag }
+  - name: NATS
+    labels: [{ queue: stream_name, group: consumer_name }]
+    rows:
+      - { signal: backlog, gauge: jetstream_consumer_num_pending }
+      - { signal: backlog, gauge: nats_consumer_num_pending }
+  - name: Pulsar
+    labels: [{ queue: topic, group: subscription }]
+    rows:
+      - { signal: backlog, gauge: pulsar_subscription_back_log }
+  - name: Artemis
+    labels: [{ queue: queue }]
+    rows:
+      - { signal: backlog, gauge: artemis_message_count }
+      - { signal: consumers, gauge: artemis_consumer_count }
+  - name: redis_exporter
+    labels: [{ queue: stream, group: group }]
+    rows:
+      - { signal: backlog, gauge: redis_stream_group_lag }
+  - name: celery-exporter
+    labels: [{ queue: queue_name }]
+    rows:
+      - { signal: backlog, gauge: celery_queue_length }
+  - name: Sidekiq
+    labels: [{ queue: queue }]
+    rows:
+      - { signal: backlog, gauge: sidekiq_jobs_waiting_count }
+
   # Datadog has made rates of its counters already. A pod has one of the three workload tags.
   - name: Datadog
     api: datadog

@@ -35,6 +35,13 @@ public final class MetricLeads {
         .flatMap(Optional::stream)
         .filter(rise -> !rise.over())
         .forEach(rise -> own.add(rise.text()));
+    measured
+        .slowRoute(workload)
+        .filter(route -> !route.harms())
+        .ifPresent(route -> own.add(route.harm().text()));
+    GrowingQueue.of(measured, workload).stream()
+        .filter(queue -> !queue.harms(measured.situation()))
+        .forEach(queue -> own.add(queue.trend().text()));
     if (!measured.isWatched(workload)) {
       atCpuLimit(measured, workload).ifPresent(own::add);
     }

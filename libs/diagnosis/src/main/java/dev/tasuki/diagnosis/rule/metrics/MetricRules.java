@@ -1,11 +1,13 @@
 package dev.tasuki.diagnosis.rule.metrics;
 
+import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.diagnosis.metrics.Rise;
 import dev.tasuki.diagnosis.rule.Suspect;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -58,6 +60,7 @@ public final class MetricRules {
       // It may call the workload that is named, in a way that nothing shows.
       found.add(named ? suspect.vague() : suspect);
     }
+    addSlowRoutes(measured, open, found);
     for (Workload workload : measured.workloads()) {
       if (open.test(workload)) {
         ErrorsSinceRelease.check(measured, workload).ifPresent(found::add);
@@ -66,6 +69,43 @@ public final class MetricRules {
     }
     found.addAll(VolumeFills.check(measured));
     return found;
+  }
+
+  /**
+   * A slow route is a cause where nothing that the workload calls is slow, and else at most
+   * evidence.
+   */
+  private static void addSlowRoutes(
+      SnapshotMetrics measured, Predicate<Workload> open, List<Suspect> found) {
+    List<SlowRoute> routes =
+        measured.workloads().stream()
+            .flatMap(one -> measured.slowRoute(one).stream())
+            .filter(SlowRoute::harms)
+            .toList();
+    for (SlowRoute route : routes) {
+      Workload workload = route.workload();
+      List<Workload> called = measured.graph().withAllCallees(workload);
+      Optional<Suspect> named =
+          found.stream()
+              .filter(
+                  one ->
+                      one.kind() == CauseKind.SLOW && one.workload().equals(Optional.of(workload)))
+              .findFirst();
+      boolean waits =
+          routes.stream()
+              .map(SlowRoute::workload)
+              .anyMatch(
+                  other ->
+                      called.contains(other)
+                          && !measured.graph().withAllCallees(other).contains(workload));
+      if (named.isPresent()) {
+        named.get().because(route.harm().text());
+      } else if (open.test(workload)
+          && !waits
+          && called.stream().allMatch(one -> measured.slow(one).isEmpty())) {
+        found.add(route.suspect(measured));
+      }
+    }
   }
 
   /** A fix is of no use for what has ended. */

@@ -26,13 +26,14 @@ public final class SnapshotMetrics {
   /** For so long after its start a program may be slow and busy. */
   static final Duration WARM_UP = Duration.ofMinutes(2);
 
-  private static final int FEWEST_REQUESTS = 20;
+  static final int FEWEST_REQUESTS = 20;
 
   private final Situation situation;
   private final Map<String, List<Series>> byObject;
   private final Map<String, Optional<Rise>> rises = new HashMap<>();
   private final List<Workload> workloads;
   private final CallGraph graph;
+  private final Map<Workload, Optional<SlowRoute>> slowRoutes = new HashMap<>();
 
   public SnapshotMetrics(Situation situation) {
     this.situation = situation;
@@ -202,6 +203,13 @@ public final class SnapshotMetrics {
                 Stream.of(Signal.LATENCY, Signal.ERRORS)
                     .flatMap(signal -> rise(one, signal).stream()))
         .findFirst()
+        .or(
+            () ->
+                Stream.concat(Stream.of(workload), graph.allCallers(workload).stream())
+                    .flatMap(one -> slowRoute(one).stream())
+                    .filter(SlowRoute::hasChanged)
+                    .map(SlowRoute::rise)
+                    .findFirst())
         .or(() -> harmOfUnknownCallers(workload));
   }
 
@@ -233,13 +241,36 @@ public final class SnapshotMetrics {
   }
 
   /** Errors or slowness that go on, of the workload on the path that has the fewest callers. */
-  public Optional<Rise> harmOfUsers() {
-    return workloads.stream()
-        .filter(one -> depth(one) >= 0)
-        .sorted(Comparator.comparingInt(one -> graph.allCallers(one).size()))
+  public Optional<MeasuredHarm> harmOfUsers() {
+    List<Workload> onThePath =
+        workloads.stream()
+            .filter(one -> depth(one) >= 0)
+            .sorted(Comparator.comparingInt(one -> graph.allCallers(one).size()))
+            .toList();
+    return onThePath.stream()
         .flatMap(one -> Stream.concat(rise(one, Signal.ERRORS).stream(), slow(one).stream()))
         .filter(rise -> !rise.over())
-        .findFirst();
+        .findFirst()
+        .map(MeasuredHarm::of)
+        .or(
+            () ->
+                onThePath.stream()
+                    .flatMap(one -> slowRoute(one).stream())
+                    .filter(SlowRoute::harms)
+                    .findFirst()
+                    .map(SlowRoute::harm))
+        .or(() -> harmfulQueues().stream().findFirst().map(GrowingQueue::harm));
+  }
+
+  Optional<SlowRoute> slowRoute(Workload workload) {
+    return slowRoutes.computeIfAbsent(workload, _ -> new SlowRouteSearch(this, workload).find());
+  }
+
+  public List<GrowingQueue> harmfulQueues() {
+    return workloads.stream()
+        .flatMap(one -> GrowingQueue.of(this, one).stream())
+        .filter(queue -> queue.harms(situation))
+        .toList();
   }
 
   /** The latency of its requests, or of its direct callers', would show if they suffered. */

@@ -97,9 +97,14 @@ final class PrometheusReadsIT {
     Stream<String> exporters =
         Stream.concat(
                 LINES.stream(),
-                Stream.of(
-                    "container_memory_rss{namespace=\"crowded\",pod=\"web\",container=\"main\"} 1"))
-            .filter(line -> line.contains("{"))
+                Stream.concat(
+                    Stream.of(
+                        "container_memory_rss{namespace=\"crowded\",pod=\"web\",container=\"main\"} 1"),
+                    IntStream.range(0, 200)
+                        .mapToObj(
+                            "login_seconds_count{namespace=\"own\",pod=\"render-5d8f7c9b6d-x2x7k\",route=\"/login\",user=\"%d\"} +1"
+                                ::formatted)))
+            .filter(line -> line.contains("{") && !line.startsWith("= "))
             .flatMap(PrometheusReadsIT::samples);
     Path samples =
         Files.writeString(
@@ -170,6 +175,26 @@ final class PrometheusReadsIT {
         .containsExactlyInAnyOrder(
             "cAdvisor cpu Pod/web" + POD_SUFFIX + ":n1 0.5",
             "OpenTelemetry latency Pod/plain" + POD_SUFFIX + " 0.45");
+  }
+
+  @Test
+  void ownHistogramsAreFoundAndSplitByTheLabelsThatHaveFewValues() {
+    MetricScope scope =
+        new MetricScope(
+            "own",
+            List.of("StatefulSet/quotes", "Deployment/render", "Service/render"),
+            new TreeMap<>(),
+            List.of(),
+            Map.of("10.1.0.7", "Deployment/render"));
+
+    assertThat(read(MetricTable.shipped(), scope))
+        .map(line -> line.split(" ", 2)[1])
+        .containsExactlyInAnyOrder(
+            "timed StatefulSet/quotes:quote_latency{buyer=***, path=/quote} 4",
+            "time-spent StatefulSet/quotes:quote_latency{buyer=***, path=/quote} 0.5",
+            "timed Deployment/render:render_seconds{version=1} 3",
+            "timed Deployment/render:render_seconds{version=2} 1",
+            "timed Deployment/render:login_seconds{route=/login, tasuki_replica_set=render-5d8f7c9b6d} 200");
   }
 
   @Test
@@ -295,7 +320,9 @@ final class PrometheusReadsIT {
             .toList();
     SortedMap<String, String> nodes =
         new TreeMap<>(Map.of("n1", "10.0.0.1", "n2", "10.0.0.2", "n3", "10.0.0.3"));
-    return read(table, new MetricScope("shop", objects, nodes, List.of()));
+    return read(table, new MetricScope("shop", objects, nodes, List.of())).stream()
+        .filter(line -> !line.matches(".* (timed|time-spent) .*"))
+        .toList();
   }
 
   private List<String> read(MetricTable table, MetricScope scope) {
@@ -308,7 +335,7 @@ final class PrometheusReadsIT {
                     " ",
                     one.source(),
                     one.signal().word(),
-                    one.object() + (one.part().isEmpty() ? "" : ":" + one.part()),
+                    one.object() + (":" + one.part() + one.labels()).replaceFirst(":?[{][}]$", ""),
                     BigDecimal.valueOf(one.last()).stripTrailingZeros().toPlainString()))
         .toList();
   }
