@@ -14,6 +14,7 @@ import dev.tasuki.activities.dispatch.EngineActivity;
 import dev.tasuki.activities.dispatch.HandlerList;
 import dev.tasuki.activities.dispatch.StoreEvidence;
 import dev.tasuki.activities.kubernetes.access.ConfiguredClusters;
+import dev.tasuki.activities.kubernetes.access.Identity;
 import dev.tasuki.activities.kubernetes.access.KubernetesFailures;
 import dev.tasuki.activities.kubernetes.container.PodWorks;
 import dev.tasuki.activities.kubernetes.node.Uploads;
@@ -39,7 +40,9 @@ import dev.tasuki.activities.slack.SlackFailures;
 import dev.tasuki.activities.slack.TellNotice;
 import dev.tasuki.activities.slack.TellOfBreaker;
 import dev.tasuki.activities.systems.monitoring.MonitoringApis;
+import dev.tasuki.activities.systems.monitoring.PolledAlertmanagers;
 import dev.tasuki.activities.systems.pager.PageGroups;
+import dev.tasuki.activities.systems.service.ServiceConnector;
 import dev.tasuki.activities.trust.Credentials;
 import dev.tasuki.activities.trust.ReachableTargets;
 import dev.tasuki.activities.trust.Trust;
@@ -295,6 +298,12 @@ final class HandlerFactory {
             slackApi,
             routing);
     Uploads uploads = new PresignedUploads(accounts, Clock.systemUTC());
+    PolledAlertmanagers polled =
+        new PolledAlertmanagers(
+            () -> configuration.alerts().values(),
+            poll ->
+                ServiceConnector.of(clusters.of(poll.cluster(), Identity.READ), System.getenv()),
+            outbound);
     HandlerList handlers =
         ShippedHandlers.on(
                 clusters,
@@ -303,7 +312,8 @@ final class HandlerFactory {
                 aws,
                 ParameterSecrets.of(configuration, secrets),
                 installation,
-                new MonitoringApis(systems, system -> new SystemSigning(accounts, system)::headers))
+                new MonitoringApis(
+                    systems, system -> new SystemSigning(accounts, system)::headers, polled))
             .with(IncidentHandlers.on(incidents, configuration))
             .with(
                 new WorkflowServices(

@@ -32,6 +32,10 @@ final class NeededSystemsTest {
   @TempDir Path folder;
 
   private void start(String step, Mode mode) throws IOException {
+    start(step, mode, Target.none());
+  }
+
+  private void start(String step, Mode mode, Target target) throws IOException {
     List<SourceText> files =
         List.of(
             new SourceText(
@@ -49,6 +53,9 @@ final class NeededSystemsTest {
             folder.resolve("tasuki.yml"),
             """
             systems: { hub: { kind: github, token: 'env:A', projects: { ops: acme/ops } } }
+            clusters: { prod-a: { in-cluster: true, environment: production } }
+            alerts:
+              main: { source: alertmanager, tokens: [env:C], targets: [prod-a], poll: { cluster: prod-a } }
             runners:
               hosts:
                 ssh: { hosts: [app-1], known-hosts: known_hosts }
@@ -57,7 +64,7 @@ final class NeededSystemsTest {
             """);
     new ConfiguredTargets(
             ConfigurationReader.read(file, new TreeMap<>()).configuration().orElseThrow())
-        .checkSystems(runbook, Target.none(), mode);
+        .checkSystems(runbook, target, mode);
   }
 
   @Test
@@ -106,5 +113,14 @@ final class NeededSystemsTest {
       })
   void aRunStartsIfItHasItsSystemsOrCanDoWithout(String step) {
     assertThatCode(() -> start(step, Mode.EXECUTE)).doesNotThrowAnyException();
+  }
+
+  @Test
+  void aPolledAlertmanagerServesTheReadsOfItsClusterButNoSilence() throws IOException {
+    Target cluster = new Target("prod-a", "cluster", "", "", "production", "");
+    start("action: alertmanager.query", Mode.EXECUTE, cluster);
+    assertThatThrownBy(
+            () -> start("action: alertmanager.unsilence, with: { key: k }", Mode.EXECUTE, cluster))
+        .hasMessageEndingWith("add one under systems");
   }
 }

@@ -1,5 +1,6 @@
 package dev.tasuki.worker.relay;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Lists;
 import dev.tasuki.activities.kubernetes.access.ConfiguredClusters;
@@ -34,6 +35,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -120,6 +122,7 @@ public final class AlertmanagerRelay {
     private final Poll poll;
     private final PolledAlerts alerts;
     private final PolledAlertmanager alertmanager;
+    private final Optional<AlertComparison> comparison;
     private String said = "";
     private Instant written = Instant.EPOCH;
 
@@ -133,6 +136,8 @@ public final class AlertmanagerRelay {
               () ->
                   ServiceConnector.of(clusters.of(poll.cluster(), Identity.READ), System.getenv()),
               outbound);
+      this.comparison =
+          store.map(in -> new AlertComparison(in, source.integration(), alertmanager));
     }
 
     @Override
@@ -155,6 +160,14 @@ public final class AlertmanagerRelay {
     /** Returns what health should warn of. */
     private Optional<Text> read() {
       PolledAlertmanager.Listing listing = alertmanager.read(Instant.now());
+      Optional<Text> problem = post(listing);
+      List<JsonNode> firing =
+          Stream.concat(listing.alerts().stream(), alerts.unresolved()).toList();
+      comparison.ifPresent(it -> it.compare(firing, Instant.now()));
+      return problem;
+    }
+
+    private Optional<Text> post(PolledAlertmanager.Listing listing) {
       List<PolledAlerts.Notification> due =
           alerts.due(listing.alerts(), listing.muted(), Instant.now());
       for (List<PolledAlerts.Notification> some : Lists.partition(due, IN_ONE_POST)) {

@@ -78,6 +78,11 @@ final class PolledAlerts {
     return due;
   }
 
+  /** What was sent and has not been resolved, also if Alertmanager no longer lists it. */
+  Stream<JsonNode> unresolved() {
+    return episodes.stream().flatMap(one -> one.sent.values().stream());
+  }
+
   /** Notes that the starter has answered these. */
   void delivered(List<Notification> notifications, Instant now) {
     for (Notification one : notifications) {

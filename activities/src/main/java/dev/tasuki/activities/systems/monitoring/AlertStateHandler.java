@@ -6,7 +6,6 @@ import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.catalogue.alert.AlertState.Input;
 import dev.tasuki.catalogue.alert.AlertState.Output;
-import dev.tasuki.configuration.systems.SystemKind;
 import dev.tasuki.runs.signed.AlertOrigin;
 import java.time.Instant;
 import java.util.List;
@@ -27,10 +26,10 @@ public record AlertStateHandler(MonitoringApis apis) implements ReadingHandler<I
     if (attempt.proven().alert().isEmpty() && input.matchers().isEmpty()) {
       throw AlertmanagerApi.needsMatchers();
     }
-    if (own.isPresent() && input.system().isEmpty() && !hasAlertmanager(attempt.call())) {
+    if (own.isPresent() && input.system().isEmpty() && !hasAlertmanager(attempt)) {
       return asSent(own.get(), attempt.call());
     }
-    AlertmanagerApi api = apis.alertmanager(input.system(), attempt);
+    AlertmanagerReads api = apis.alertmanagerToRead(input.system(), attempt);
     List<SystemAnswer> alerts =
         input.matchers().isEmpty()
             ? own.flatMap(api::alert).stream().toList()
@@ -40,7 +39,7 @@ public record AlertStateHandler(MonitoringApis apis) implements ReadingHandler<I
           true,
           alerts.size(),
           alerts.getFirst().instant("/startsAt"),
-          alerts.stream().allMatch(AlertmanagerApi::silenced),
+          alerts.stream().allMatch(AlertmanagerReads::silenced),
           false);
     }
     // Alertmanager does not post the end of an alert that is silenced.
@@ -57,8 +56,8 @@ public record AlertStateHandler(MonitoringApis apis) implements ReadingHandler<I
             || input.matchers().equals(Map.of("alertname", alert.name())));
   }
 
-  private boolean hasAlertmanager(ActionCall call) {
-    return !apis.systems().configured().serving(call.target(), SystemKind.ALERTMANAGER).isEmpty();
+  private boolean hasAlertmanager(Attempt attempt) {
+    return apis.declaresAlertmanager(attempt) || apis.polled().ofOwnAlert(attempt).isPresent();
   }
 
   private static Output asSent(AlertOrigin alert, ActionCall call) {

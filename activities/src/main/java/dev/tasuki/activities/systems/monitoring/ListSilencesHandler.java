@@ -18,12 +18,7 @@ public record ListSilencesHandler(MonitoringApis apis) implements ReadingHandler
   @Override
   public Output read(Input input, Attempt attempt) {
     return new Output(
-        apis
-            .alertmanager(input.system(), attempt)
-            .request("GET", "/silences")
-            .read()
-            .list("")
-            .stream()
+        apis.alertmanagerToRead(input.system(), attempt).allSilences().stream()
             .filter(silence -> !silence.text("/status/state").equals("expired"))
             .flatMap(
                 silence ->

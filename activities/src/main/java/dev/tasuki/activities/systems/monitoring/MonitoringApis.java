@@ -18,9 +18,16 @@ import java.util.function.Function;
  * @param signing for a system that names an AWS account
  */
 public record MonitoringApis(
-    Systems systems, Function<NamedSystem, SystemRequest.Signing> signing) {
+    Systems systems,
+    Function<NamedSystem, SystemRequest.Signing> signing,
+    PolledAlertmanagers polled) {
   public static final MonitoringApis NONE =
       new MonitoringApis(Systems.NONE, _ -> (_, _, _, _) -> Map.of());
+
+  /** Of the declared systems alone. */
+  public MonitoringApis(Systems systems, Function<NamedSystem, SystemRequest.Signing> signing) {
+    this(systems, signing, PolledAlertmanagers.NONE);
+  }
 
   /** With the system's tenant and signature. */
   public SystemRequest request(SystemClient client, String method, String path, Object... values) {
@@ -47,5 +54,20 @@ public record MonitoringApis(
 
   AlertmanagerApi alertmanager(String name, Attempt attempt) {
     return new AlertmanagerApi(this, systems.choose(name, attempt, SystemKind.ALERTMANAGER));
+  }
+
+  /** A declared system comes before the Alertmanager that an integration polls. */
+  AlertmanagerReads alertmanagerToRead(String name, Attempt attempt) {
+    if (!name.isEmpty() || declaresAlertmanager(attempt)) {
+      return alertmanager(name, attempt);
+    }
+    return polled.of(attempt).orElseGet(() -> alertmanager(name, attempt));
+  }
+
+  boolean declaresAlertmanager(Attempt attempt) {
+    return !systems
+        .configured()
+        .serving(attempt.call().target(), SystemKind.ALERTMANAGER)
+        .isEmpty();
   }
 }

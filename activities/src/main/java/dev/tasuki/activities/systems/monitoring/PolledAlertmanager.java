@@ -15,6 +15,7 @@ import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +29,13 @@ public final class PolledAlertmanager {
   private static final Duration SEARCH_EVERY = Duration.ofMinutes(1);
   private static final Duration CONNECT = Duration.ofSeconds(10);
   private static final String ALERTS = "/api/v2/alerts";
+
+  private static final String STATUS = "/api/v2/status";
+
+  /**
+   * Prometheus repeats its alerts every minute or two, and Alertmanager keeps none over a restart.
+   */
+  private static final Duration REFILLED = Duration.ofMinutes(5);
 
   private final Poll poll;
   private final Supplier<ServiceConnector> cluster;
@@ -76,6 +84,39 @@ public final class PolledAlertmanager {
       warnings.add(Text.of("poll.mutes-unknown", address(), ServiceAnswers.reason(e)));
       return new Listing(alerts, Set.of(), warnings);
     }
+  }
+
+  /**
+   * Whether it has run for long enough to know all alerts that fire. Ask after a successful {@link
+   * #read}.
+   */
+  public boolean listsAll(Instant now) {
+    String started = endpoint.orElseThrow().get(STATUS).path("uptime").asText();
+    return !now.isBefore(OffsetDateTime.parse(started).toInstant().plus(REFILLED));
+  }
+
+  /** Finds it, and returns a route that threads may share. A failure names the Alertmanager. */
+  JsonEndpoint open(Instant now) {
+    if (poll.url().isEmpty() && poll.service().isEmpty()) {
+      var _ = discover(now);
+    }
+    JsonEndpoint route = explained(this::connect);
+    return path -> explained(() -> route.get(path));
+  }
+
+  private <T> T explained(Supplier<T> request) {
+    try {
+      return request.get();
+    } catch (RuntimeException e) {
+      throw unreadable(e);
+    }
+  }
+
+  private RunbookException unreadable(RuntimeException cause) {
+    return new RunbookException(
+        RunbookError.TARGET_TRANSIENT,
+        Text.of("poll.unreadable", address(), poll.cluster(), ServiceAnswers.reason(cause)),
+        cause);
   }
 
   /**
@@ -135,10 +176,7 @@ public final class PolledAlertmanager {
       return answer.valueStream().toList();
     } catch (RuntimeException e) {
       endpoint = Optional.empty();
-      throw new RunbookException(
-          RunbookError.TARGET_TRANSIENT,
-          Text.of("poll.unreadable", address(), poll.cluster(), ServiceAnswers.reason(e)),
-          e);
+      throw unreadable(e);
     }
   }
 
@@ -154,7 +192,7 @@ public final class PolledAlertmanager {
     if (alerts.isEmpty()) {
       return Set.of();
     }
-    RoutingTree routes = RoutingTree.ofStatus(endpoint.orElseThrow().get("/api/v2/status"));
+    RoutingTree routes = RoutingTree.ofStatus(endpoint.orElseThrow().get(STATUS));
     return alerts.stream()
         .filter(alert -> routes.mute(alert.path("labels"), now))
         .map(alert -> alert.path("fingerprint").asText())

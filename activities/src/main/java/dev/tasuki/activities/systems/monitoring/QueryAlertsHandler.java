@@ -14,7 +14,7 @@ public record QueryAlertsHandler(MonitoringApis apis) implements ReadingHandler<
   @Override
   public Output read(Input input, Attempt attempt) {
     List<Alert> all =
-        apis.alertmanager(input.system(), attempt).alerts(input.matchers()).stream()
+        apis.alertmanagerToRead(input.system(), attempt).alerts(input.matchers()).stream()
             .filter(
                 alert -> !input.matchers().isEmpty() || mayBeAbout(attempt.call().target(), alert))
             .map(QueryAlertsHandler::alert)
@@ -41,6 +41,6 @@ public record QueryAlertsHandler(MonitoringApis apis) implements ReadingHandler<
         MetricLabels.bounded(alert.texts("/labels")),
         summary.isEmpty() ? alert.line("/annotations/description", 512) : summary,
         alert.instant("/startsAt"),
-        AlertmanagerApi.silenced(alert));
+        AlertmanagerReads.silenced(alert));
   }
 }

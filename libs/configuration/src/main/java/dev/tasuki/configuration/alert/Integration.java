@@ -22,4 +22,9 @@ public record Integration(
     tokens = List.copyOf(tokens);
     targets = List.copyOf(targets);
   }
+
+  /** Whether workers read its alerts from an Alertmanager of this cluster. */
+  public boolean polls(String cluster) {
+    return settings.poll().filter(poll -> poll.cluster().equals(cluster)).isPresent();
+  }
 }

@@ -2,6 +2,7 @@ package dev.tasuki.protocol.start;
 
 import dev.tasuki.catalogue.declared.DeclaredAction;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.alert.Integration;
 import dev.tasuki.configuration.plugin.OwnActions;
 import dev.tasuki.configuration.systems.NamedSystems;
 import dev.tasuki.configuration.systems.SystemKind;
@@ -19,6 +20,7 @@ import dev.tasuki.runbook.definition.Undo;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -115,6 +117,9 @@ final class NeededSystems {
         target.isPresent()
             && !(name + need.key()).contains("${")
             && !action.matches("ticket\\.(get|update)");
+    if (name.isEmpty() && readsPolledAlertmanager(action, target)) {
+      return;
+    }
     if (kinds.length == 0 || (!known && !systems.of(kinds).isEmpty())) {
       return;
     }
@@ -126,6 +131,18 @@ final class NeededSystems {
           Text.of("start.refused", step.name(), action, CauseText.message(e)),
           e);
     }
+  }
+
+  private boolean readsPolledAlertmanager(String action, Optional<Target> target) {
+    if (!List.of("alert.state", "alertmanager.query").contains(action)) {
+      return false;
+    }
+    Collection<Integration> integrations = configuration.alerts().values();
+    if (target.isEmpty()) {
+      return integrations.stream().anyMatch(one -> one.settings().poll().isPresent());
+    }
+    return systems.serving(target.get(), SystemKind.ALERTMANAGER).isEmpty()
+        && integrations.stream().filter(one -> one.polls(target.get().name())).count() == 1;
   }
 
   /** Empty unless it is a plug-in's action or a workflow, and limited to other targets. */

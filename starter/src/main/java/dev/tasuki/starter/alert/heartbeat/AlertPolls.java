@@ -5,6 +5,7 @@ import dev.tasuki.configuration.alert.AlertSettings.Poll;
 import dev.tasuki.configuration.alert.Integration;
 import dev.tasuki.journal.store.PayloadStores;
 import dev.tasuki.protocol.doctor.Diagnosis;
+import dev.tasuki.protocol.doctor.ListedAlerts;
 import dev.tasuki.protocol.doctor.PollReport;
 import dev.tasuki.runs.payload.SharedStore;
 import dev.tasuki.values.message.Text;
@@ -22,12 +23,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,6 +48,8 @@ public final class AlertPolls {
   private final ScheduledExecutorService looking =
       Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().factory());
   private volatile SortedMap<String, Text> unread = new TreeMap<>();
+
+  private final Map<String, List<String>> ended = new ConcurrentHashMap<>();
 
   @Inject
   AlertPolls(TasukiConfiguration configuration, PayloadStores payloads, Clock clock) {
@@ -69,6 +75,14 @@ public final class AlertPolls {
     return List.copyOf(unread.values());
   }
 
+  /**
+   * The {@linkplain ListedAlerts#episode episodes} that have left the Alertmanager that listed
+   * them.
+   */
+  public Set<String> ended() {
+    return ended.values().stream().flatMap(List::stream).collect(Collectors.toSet());
+  }
+
   /** The known problems, for the health endpoint. Makes no remote calls. */
   public List<Diagnosis> problems() {
     return unread.entrySet().stream()
@@ -89,6 +103,16 @@ public final class AlertPolls {
             polls.forEach(
                 (name, poll) -> problem(in, name, poll).ifPresent(why -> found.put(name, why))));
     unread = found;
+    ended.keySet().retainAll(polls.keySet());
+    store.ifPresent(in -> polls.keySet().forEach(name -> readEnded(in, name)));
+  }
+
+  private void readEnded(SharedStore in, String name) {
+    try {
+      ended.put(name, ListedAlerts.read(in, name).ended());
+    } catch (IOException | RuntimeException e) {
+      LOG.debug("it is not known whether more alerts of {} have ended", name, e);
+    }
   }
 
   private Optional<Text> problem(SharedStore in, String name, Poll poll) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.protocol.doctor.Diagnosis;
+import dev.tasuki.protocol.doctor.ListedAlerts;
 import dev.tasuki.protocol.doctor.PollReport;
 import dev.tasuki.runs.payload.PayloadFolder;
 import dev.tasuki.runs.payload.SharedStore;
@@ -81,5 +82,13 @@ final class AlertPollsTest {
         .singleElement()
         .asString()
         .startsWith("no worker has read");
+  }
+
+  @Test
+  void theAlertsThatAWorkerSawEndAreKnown() throws IOException {
+    new ListedAlerts("monitoring/alertmanager:9093", List.of("firing"), List.of("over"))
+        .write(store, "main");
+    polls.look();
+    assertThat(polls.ended()).containsExactly("over");
   }
 }
