@@ -1,5 +1,3 @@
-@import dev.tasuki.starter.console.PagePaths
-@import dev.tasuki.starter.console.Tone
 @import dev.tasuki.starter.console.Visit
 @import dev.tasuki.starter.console.inbox.InboxPage
 @param Visit visit
@@ -7,38 +5,7 @@
 !{var words = visit.words();}
 @template.parts.layout(visit = visit, title = (page.forYou() > 0 ? "(" + page.forYou() + ") " : "") + words.text("web.nav.inbox"), section = "inbox", every = 4, body = @`
   <header class="top"><div class="grow"><h1>${words.text("web.nav.inbox")}</h1></div></header>
+  <div id="inbox" data-live>@if(page.waitingComesFirst())@template.inbox.waiting(visit = visit, page = page)@endif</div>
   <div id="troubles" class="stack" data-live>@template.inbox.problems(visit = visit, problems = page.problems())</div>
-  <div id="inbox" data-live>
-    <nav class="tabs" aria-label="${words.text("web.nav.inbox")}">
-      <a href="/console" aria-current="${page.others() ? null : "page"}">${words.text("web.inbox.you")} <span class="count">${page.forYou()}</span></a>
-      <a href="/console?for=others" aria-current="${page.others() ? "page" : null}">${words.text("web.inbox.others")} <span class="count">${page.forOthers()}</span></a>
-    </nav>
-    @if(page.cut())<p class="banner waiting">${words.text("web.inbox.cut")}</p>@endif
-    <div class="card">
-      @for(var item : page.items())
-        !{var held = item.kind().equals("held");}
-        <a class="row" href="${PagePaths.run(item.run().id())}">
-          <span class="tile ${held ? "held" : "waiting"}">@template.parts.icon(name = held ? "alert" : item.kind().equals("form") ? "form" : "shield")</span>
-          <div class="grow">
-            <p class="kind">${words.text("web.inbox." + item.kind())}@if(!item.who().isEmpty()) · ${String.join(", ", item.who())}@endif</p>
-            <strong>${item.headline()}</strong>
-            <p class="muted facts">
-              @if(!item.headline().equals(item.runbook()))<span>${item.runbook()}</span>@endif
-              <span>${item.run().target()} (${item.environment()})</span>
-              @if(item.incident().isPresent())<span>${item.incident().get()}</span>@endif
-              <span>${words.text("web.by", item.run().accountable())}</span>
-            </p>
-          </div>
-          <div class="end">
-            @if(item.byAgent())@template.parts.badge(tone = Tone.HELD, label = words.text("web.agent"))@endif
-            @if(!item.risk().isEmpty())@template.parts.badge(tone = Tone.ofRisk(item.risk()), label = words.risk(item.risk()))@endif
-            <span class="muted">@template.parts.time(words = words, at = item.since(), ago = true)</span>
-          </div>
-        </a>
-      @else
-        <p class="row muted">${words.text(page.others() ? "web.inbox.none.others" : "web.inbox.none")}</p>
-      @endfor
-    </div>
-    @template.parts.pager(visit = visit, more = page.more())
-  </div>
+  <div id="empty-inbox" data-live>@if(!page.waitingComesFirst())@template.inbox.waiting(visit = visit, page = page)@endif</div>
 `)

@@ -14,6 +14,7 @@
 @endfor
 <section class="card">
   <h2>${words.text("web.failures")}</h2>
+  @template.inbox.outdated(words = words, parts = problems.parts(), unread = words.text("web.failures.reading"))
   @for(var incident : problems.incidents().value().orElse(List.of()))
     <a class="row" href="${PagePaths.incident(incident.id())}">
       <span class="tile ${IncidentScreen.tone(incident.severity()).style()}">@template.parts.icon(name = "incidents")</span>
@@ -34,14 +35,9 @@
     @endfor
     @if(found.cut())<p class="row late">${words.text("web.failures.cut")}</p>@endif
   @endfor
-  @for(var part : problems.parts().stream().filter(it -> it.failure().isPresent()).limit(1).toList())
-    @template.parts.unknown(words = words, reading = part)
-  @endfor
   @if(problems.calm())
     <p class="row">@template.parts.icon(name = "check", tone = "good")${words.text("web.failures.none")}</p>
-  @elseif(problems.parts().stream().anyMatch(it -> it.value().isEmpty() && it.failure().isEmpty()))
-    <p class="row muted">${words.text("web.failures.reading")}</p>
-  @elseif(problems.failures().value().filter(it -> it.failures().isEmpty()).isPresent())
+  @elseif(problems.failures().current().filter(it -> it.failures().isEmpty()).isPresent())
     <p class="row muted">${words.text("web.failures.no-alert")}</p>
   @endif
 </section>

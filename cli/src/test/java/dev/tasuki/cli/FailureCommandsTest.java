@@ -62,7 +62,9 @@ class FailureCommandsTest {
             "",
             "It\ncrashes.",
             fixes,
-            Optional.empty());
+            Optional.empty(),
+            Optional.empty(),
+            List.of());
     starter.answer(
         "GET /api/v1/failures?language=en",
         200,

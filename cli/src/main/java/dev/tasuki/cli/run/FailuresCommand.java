@@ -32,7 +32,8 @@ public final class FailuresCommand extends ServerCommand {
   }
 
   private String told(OpenFailure failure) {
-    String name = failure.object().isEmpty() ? failure.title() : failure.object();
+    String name =
+        failure.object().isEmpty() ? failure.headline().orElse(failure.title()) : failure.object();
     List<String> lines = new ArrayList<>();
     lines.add(
         text(

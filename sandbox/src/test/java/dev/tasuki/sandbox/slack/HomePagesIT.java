@@ -94,7 +94,9 @@ final class HomePagesIT {
             "35 % fail.",
             "api crashes.",
             FixOffer.of(service.view),
-            Optional.empty());
+            Optional.empty(),
+            Optional.empty(),
+            List.of());
     service.failures = () -> List.of(failure);
     service.pauses =
         List.of(

@@ -2,6 +2,7 @@ package dev.tasuki.starter.failure;
 
 import dev.tasuki.protocol.api.OpenFailure;
 import dev.tasuki.protocol.api.RunSummary;
+import dev.tasuki.protocol.doctor.ListedAlerts;
 import dev.tasuki.record.Mode;
 import dev.tasuki.runs.signed.AlertOrigin;
 import dev.tasuki.runs.view.FindingCard;
@@ -11,6 +12,7 @@ import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.run.RunCard;
 import dev.tasuki.values.message.ShortText;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -22,9 +24,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Makes one row of all runs that have found the same cause.
+ * Makes one row of all runs that are about the same outage.
  *
  * @param all the recent runs
  * @param views of some of them, by id
@@ -51,6 +54,10 @@ record FailureRows(
       Optional<String> alert,
       Optional<String> triaged,
       Optional<String> fixOf) {
+    Optional<String> episode() {
+      return alert.map(it -> ListedAlerts.episode(it, since));
+    }
+
     boolean isChild() {
       return summary.id().split(":", -1).length > PARTS_OF_AN_ID;
     }
@@ -67,11 +74,16 @@ record FailureRows(
    * The runs of alerts that are not over, and of incidents that go on, the newest first.
    *
    * @param resolved when each alert was last reported as resolved
+   * @param ended the episodes that Alertmanager no longer lists
    */
   static List<Listed> open(
-      List<Listed> all, Map<String, Instant> resolved, Predicate<String> isActive) {
+      List<Listed> all,
+      Map<String, Instant> resolved,
+      Set<String> ended,
+      Predicate<String> isActive) {
     return all.stream()
         .filter(run -> !run.isChild() && run.fixOf().isEmpty() && !run.isSettled())
+        .filter(run -> run.episode().filter(ended::contains).isEmpty())
         .filter(
             run ->
                 run.alert()
@@ -91,11 +103,31 @@ record FailureRows(
             .filter(this::explains)
             .flatMap(run -> run.alert().stream())
             .collect(Collectors.toSet());
-    Map<List<Object>, List<Listed>> byCause =
-        open.stream()
-            .filter(run -> hasSomethingToSay(run, explained))
-            .collect(Collectors.groupingBy(this::cause, LinkedHashMap::new, Collectors.toList()));
-    return byCause.values().stream().flatMap(runs -> row(runs).stream()).toList();
+    List<Listed> telling = open.stream().filter(run -> hasSomethingToSay(run, explained)).toList();
+    RelatedRuns related = new RelatedRuns(views, this::isSymptom);
+    List<List<Listed>> unfixed =
+        related.group(telling.stream().filter(run -> !isSymptom(run)).toList()).stream()
+            .filter(runs -> !isFixed(runs))
+            .toList();
+    Map<Optional<List<Listed>>, List<Listed>> symptoms =
+        telling.stream()
+            .filter(this::isSymptom)
+            .collect(Collectors.groupingBy(run -> related.explaining(run, unfixed)));
+    return Stream.concat(
+            unfixed.stream(),
+            related
+                .group(symptoms.getOrDefault(Optional.<List<Listed>>empty(), List.of()))
+                .stream())
+        .sorted(Comparator.comparing(List::getFirst, OLDEST_FIRST.reversed()))
+        .map(runs -> row(runs, symptoms.getOrDefault(Optional.of(runs), List.of())))
+        .toList();
+  }
+
+  private boolean isSymptom(Listed run) {
+    return run.summary().mode().equals(Mode.DIAGNOSE.word())
+        && card(run).filter(FindingCard::named).isEmpty()
+        && offers(run).stream().noneMatch(FixStarts::isFix)
+        && fixesOf(List.of(run)).isEmpty();
   }
 
   /**
@@ -114,78 +146,93 @@ record FailureRows(
     return !offers(run).isEmpty() || card(run).filter(FindingCard::named).isPresent();
   }
 
-  private List<Object> cause(Listed run) {
-    Object cause =
-        view(run)
-            .map(
-                view ->
-                    view.results()
-                        .finding()
-                        .flatMap(it -> it.causes().stream().findFirst())
-                        .<Object>map(
-                            first -> List.of(first.kind(), first.namespace(), first.object()))
-                        .orElseGet(() -> List.of(view.runbook(), view.parametersForExecution())))
-            .orElse(run.summary().id());
-    return List.of(run.summary().target(), cause);
+  private List<Listed> fixesOf(List<Listed> runs) {
+    Set<String> ids = runs.stream().map(run -> run.summary().id()).collect(Collectors.toSet());
+    return all.stream()
+        .filter(run -> run.fixOf().filter(ids::contains).isPresent() && !run.isChild())
+        .toList();
   }
 
-  /** Absent if a fix has worked since the latest of these runs began. */
-  private Optional<OpenFailure> row(List<Listed> runs) {
-    Set<String> ids = runs.stream().map(run -> run.summary().id()).collect(Collectors.toSet());
-    List<Listed> fixes =
-        all.stream()
-            .filter(run -> !run.isChild() && run.fixOf().filter(ids::contains).isPresent())
-            .toList();
-    Optional<Listed> fix = fixes.stream().max(OLDEST_FIRST);
+  /** Whether a fix has worked since the latest of these runs began. */
+  private boolean isFixed(List<Listed> runs) {
     Instant latest = runs.getFirst().summary().started();
-    if (fix.filter(it -> it.isSettled() && it.summary().ended().filter(latest::isAfter).isEmpty())
-        .isPresent()) {
-      return Optional.empty();
-    }
-    // One runbook may have a fix for the cause that another has handed over, or one that the reader
-    // may start.
-    Listed shown =
-        runs.stream()
-            .filter(run -> !untried(run, fixes).isEmpty())
-            .min(
-                Comparator.comparing(
-                    run ->
-                        untried(run, fixes).stream().allMatch(it -> it.unavailable().isPresent())))
-            .orElse(runs.getFirst());
+    return fixesOf(runs).stream()
+        .max(OLDEST_FIRST)
+        .filter(it -> it.isSettled() && it.summary().ended().filter(latest::isAfter).isEmpty())
+        .isPresent();
+  }
+
+  /**
+   * One runbook may have a fix for the cause that another has handed over, or one that the reader
+   * may start.
+   */
+  private Listed mostUseful(List<Listed> runs, List<Listed> fixes) {
+    Comparator<List<FixOffer>> bestFirst =
+        Comparator.comparing((List<FixOffer> offers) -> offers.stream().noneMatch(FixStarts::isFix))
+            .thenComparing(offers -> offers.stream().allMatch(it -> it.unavailable().isPresent()));
+    return runs.stream()
+        .filter(run -> !untried(run, fixes).isEmpty())
+        .min(Comparator.comparing(run -> untried(run, fixes), bestFirst))
+        .orElse(runs.getFirst());
+  }
+
+  /** The symptoms add only their alerts. */
+  private OpenFailure row(List<Listed> runs, List<Listed> symptoms) {
+    List<Listed> members = Stream.concat(runs.stream(), symptoms.stream()).toList();
+    List<Listed> fixes = fixesOf(runs);
+    Optional<Listed> fix = fixes.stream().max(OLDEST_FIRST);
     boolean underWay = fix.filter(it -> it.summary().ended().isEmpty()).isPresent();
+    Listed shown = mostUseful(runs, fixes);
     Optional<FindingCard> card = card(shown);
-    return Optional.of(
-        new OpenFailure(
-            shown.summary(),
-            titles.apply(shown.summary().runbook()),
-            shown.environment(),
-            runs.stream().map(Listed::since).min(Comparator.naturalOrder()).orElseThrow(),
-            runs.stream()
-                .flatMap(run -> view(run).flatMap(it -> it.start().alert()).stream())
-                .map(AlertOrigin::name)
-                .distinct()
-                .toList(),
-            card.map(FindingCard::object)
-                .filter(object -> !object.isEmpty())
-                .orElse(shown.subject()),
-            card.map(FindingCard::harm)
-                .filter(harm -> !harm.isEmpty())
-                .or(
-                    () ->
-                        view(shown)
-                            .flatMap(it -> it.start().alert())
-                            .filter(it -> !it.summary().equals(it.name()))
-                            .map(AlertOrigin::summary))
-                .orElse(""),
-            card.map(FindingCard::causeInOneLine)
-                .or(
-                    () ->
-                        view(shown)
-                            .filter(it -> it.state().ended())
-                            .map(it -> ShortText.of(RunCard.of(it, language).result(), 300)))
-                .orElse(""),
-            underWay ? List.of() : untried(shown, fixes),
-            fix.filter(it -> !it.isSettled()).map(Listed::summary)));
+    Optional<String> reported =
+        alert(shown)
+            .filter(it -> !it.summary().isBlank() && !it.summary().equals(it.name()))
+            .map(AlertOrigin::summary);
+    List<OpenFailure.AlertCount> alerts = counted(members);
+    return new OpenFailure(
+        shown.summary(),
+        titles.apply(shown.summary().runbook()),
+        shown.environment(),
+        members.stream().map(Listed::since).min(Comparator.naturalOrder()).orElseThrow(),
+        alerts.stream().map(OpenFailure.AlertCount::name).toList(),
+        card.map(FindingCard::object).filter(object -> !object.isEmpty()).orElse(shown.subject()),
+        card.map(FindingCard::harm).filter(harm -> !harm.isEmpty()).or(() -> reported).orElse(""),
+        card.map(FindingCard::causeInOneLine).or(() -> result(shown)).orElse(""),
+        underWay ? List.of() : untried(shown, fixes),
+        fix.filter(it -> !it.isSettled()).map(Listed::summary),
+        card.filter(FindingCard::named)
+            .map(FindingCard::causeInOneLine)
+            .or(() -> reported)
+            .or(() -> alert(shown).map(AlertOrigin::name))
+            .filter(it -> !it.isBlank()),
+        alerts);
+  }
+
+  private List<OpenFailure.AlertCount> counted(List<Listed> runs) {
+    Map<String, List<Listed>> byName = new LinkedHashMap<>();
+    for (Listed run : runs) {
+      alert(run)
+          .ifPresent(it -> byName.computeIfAbsent(it.name(), _ -> new ArrayList<>()).add(run));
+    }
+    List<OpenFailure.AlertCount> counts = new ArrayList<>();
+    byName.forEach(
+        (name, same) ->
+            counts.add(
+                new OpenFailure.AlertCount(
+                    name,
+                    (int) same.stream().map(Listed::alert).distinct().count(),
+                    Collections.max(same, OLDEST_FIRST).summary().id())));
+    return counts;
+  }
+
+  private Optional<String> result(Listed run) {
+    return view(run)
+        .filter(it -> it.state().ended())
+        .map(it -> ShortText.of(RunCard.of(it, language).result(), 300));
+  }
+
+  private Optional<AlertOrigin> alert(Listed run) {
+    return view(run).flatMap(it -> it.start().alert());
   }
 
   private List<FixOffer> offers(Listed run) {

@@ -34,6 +34,7 @@ import java.util.Optional;
 public final class FixStarts {
   private static final int LONGEST_FINDING = 1_000;
   private static final int MOST_ATTEMPTS = 20;
+  private static final String TRIAGE = "incident-initial-response";
 
   private final TasukiConfiguration configuration;
   private final Runs runs;
@@ -96,6 +97,11 @@ public final class FixStarts {
     StartRequest planned = request.confirmed(request.target(), definition.get());
     RunStart allowed = runs.allowed(person, planned, Optional.empty());
     return new FixStart(request, Optional.of(runs.start(unused(fixing(found, offer, allowed)))));
+  }
+
+  /** False for the triage, which opens an incident and changes no system. */
+  public static boolean isFix(FixOffer offer) {
+    return !offer.runbook().equals(TRIAGE);
   }
 
   /** A proposal may leave a parameter to the responder, or need another kind of target. */

@@ -3,6 +3,7 @@ package dev.tasuki.starter.failure;
 import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.OpenFailure;
+import dev.tasuki.protocol.api.RunSummary;
 import dev.tasuki.protocol.policy.Allowances;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.view.RunView;
@@ -24,6 +25,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -85,6 +88,15 @@ public final class OpenFailures {
 
   /** Those that the person may view. */
   public Found of(Person person, Locale language) {
+    return of(person, language, _ -> {});
+  }
+
+  /**
+   * The same for a reader who cannot wait.
+   *
+   * @param meanwhile gets what is known without a worker, if a worker has to be asked
+   */
+  public Found of(Person person, Locale language, Consumer<Found> meanwhile) {
     RunFilter lately =
         new RunFilter(
             Optional.empty(),
@@ -95,18 +107,35 @@ public final class OpenFailures {
             1);
     RunIndex.Found listed = index.all(lately, run -> run.visibleTo(person, allowances));
     List<FailureRows.Listed> all = listed.runs().stream().map(OpenFailures::listed).toList();
-    List<FailureRows.Listed> open = FailureRows.open(all, alerts.resolved(), isActive(person, all));
+    List<FailureRows.Listed> open =
+        FailureRows.open(all, alerts.resolved(), polls.ended(), isActive(person, all));
     List<FailureRows.Listed> newest = open.stream().limit(MOST).toList();
-    Map<String, RunView> read =
-        new HashMap<>(
-            views.of(newest.stream().map(FailureRows.Listed::summary).toList(), PATIENCE));
-    read.replaceAll((_, view) -> runs.withCheckedOffers(person, view));
-    return new Found(
-        new FailureRows(all, read, language, id -> titles.of(id, language)).of(newest),
-        listed.cut() || open.size() > MOST,
-        Stream.concat(heartbeats.silent().stream(), polls.unread().stream())
-            .map(why -> Text.of("alerts.unheard", why).in(language))
-            .toList());
+    boolean cut = listed.cut() || open.size() > MOST;
+    Function<Map<String, RunView>, Found> found =
+        read ->
+            new Found(
+                new FailureRows(all, checked(person, read), language, id -> titles.of(id, language))
+                    .of(newest),
+                cut,
+                unheard(language));
+    List<RunSummary> wanted = newest.stream().map(FailureRows.Listed::summary).toList();
+    Map<String, RunView> kept = views.of(wanted, Duration.ZERO);
+    if (kept.size() < wanted.size()) {
+      meanwhile.accept(found.apply(kept));
+    }
+    return found.apply(views.of(wanted, PATIENCE));
+  }
+
+  private Map<String, RunView> checked(Person person, Map<String, RunView> read) {
+    Map<String, RunView> checked = new HashMap<>(read);
+    checked.replaceAll((_, view) -> runs.withCheckedOffers(person, view));
+    return checked;
+  }
+
+  private List<String> unheard(Locale language) {
+    return Stream.concat(heartbeats.silent().stream(), polls.unread().stream())
+        .map(why -> Text.of("alerts.unheard", why).in(language))
+        .toList();
   }
 
   private static FailureRows.Listed listed(ListedRun run) {

@@ -1644,6 +1644,8 @@ components:
         cause: { type: string }
         fixes: { type: array, items: { $ref: "#/components/schemas/FixOffer" } }
         fixRun: { $ref: "#/components/schemas/RunSummary" }
+        headline: { type: string }
+        alertCounts: { type: array, items: { $ref: "#/components/schemas/AlertCount" } }
     FailureList:
       type: object
       properties:
@@ -1766,3 +1768,9 @@ components:
         added: { type: array, items: { type: string } }
         changed: { type: array, items: { type: string } }
         removed: { type: array, items: { type: string } }
+    AlertCount:
+      type: object
+      properties:
+        name: { type: string }
+        count: { type: integer }
+        run: { type: string }

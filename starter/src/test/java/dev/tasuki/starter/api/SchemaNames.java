@@ -132,6 +132,7 @@ final class SchemaNames {
           entry(TemporaryMeasure.class, "TemporaryMeasure"),
           entry(FailureList.class, "FailureList"),
           entry(OpenFailure.class, "Failure"),
+          entry(OpenFailure.AlertCount.class, "AlertCount"),
           entry(FixOffer.class, "FixOffer"),
           entry(FixAnswer.class, "FixAnswer"),
           entry(FixOrigin.class, "FixOrigin"),

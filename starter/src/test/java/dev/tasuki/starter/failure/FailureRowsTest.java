@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.protocol.api.OpenFailure;
 import dev.tasuki.protocol.api.PlanAnswer;
 import dev.tasuki.protocol.api.RunSummary;
+import dev.tasuki.protocol.doctor.ListedAlerts;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
 import dev.tasuki.runs.finding.RunFinding;
@@ -36,11 +37,12 @@ class FailureRowsTest {
   private static final Instant NOON = Instant.parse("2026-11-22T12:00:00Z");
   private static final String CRASH =
       "{'causes': [{'kind': 'crash', 'namespace': 'shop', 'object': 'OBJECT', 'pod': '', 'container': '', 'summary': {'en': 'It crashes.', 'ja': ''},"
-          + " 'evidence': [], 'fix': {'en': '', 'ja': ''}, 'before': '', 'after': ''}], 'texts': [], 'route': [], 'changes': [], 'series': [], 'leads': [], 'unchecked': []}";
+          + " 'evidence': [], 'fix': {'en': '', 'ja': ''}, 'before': '', 'after': ''}], 'texts': [], 'route': ['Deployment/gateway'], 'changes': [], 'series': [], 'leads': [], 'unchecked': []}";
 
   private final List<FailureRows.Listed> all = new ArrayList<>();
   private final Map<String, RunView> views = new HashMap<>();
   private final Map<String, Instant> resolved = new HashMap<>();
+  private final Set<String> ended = new HashSet<>();
   private final Set<String> active = new HashSet<>();
 
   /** Each run begins a minute after the one before, and takes a second. */
@@ -64,6 +66,17 @@ class FailureRowsTest {
 
   /** An empty alert stands for the triage of an incident, and an empty object for no cause. */
   private String diagnosis(String alert, RunState state, String object) {
+    return diagnosis(alert, state, object, Map.of());
+  }
+
+  private void unexplained(String alert, String namespace, String workload) {
+    diagnosis(
+        alert, RunState.HANDED_OVER, "", Map.of("namespace", namespace, "workload", workload));
+  }
+
+  /** The name of an alert is its identity without digits. */
+  private String diagnosis(
+      String alert, RunState state, String object, Map<String, Object> parameters) {
     RunSummary run = next(Mode.DIAGNOSE, state, Optional.empty());
     all.add(
         new FailureRows.Listed(
@@ -86,8 +99,10 @@ class FailureRowsTest {
                 new Person(run.requester(), List.of()),
                 Mode.DIAGNOSE,
                 "",
-                new TreeMap<>(),
-                Optional.of(new AlertOrigin("main", alert, alert, "", "", run.started()))
+                new TreeMap<>(parameters),
+                Optional.of(
+                        new AlertOrigin(
+                            "main", alert, alert.replaceAll("[0-9]", ""), "", "", run.started()))
                     .filter(_ -> !alert.isEmpty()),
                 run.started(),
                 Optional.empty(),
@@ -135,7 +150,7 @@ class FailureRowsTest {
 
   private List<OpenFailure> rows() {
     return new FailureRows(all, views, Locale.ENGLISH, id -> "Title of " + id)
-        .of(FailureRows.open(all, resolved, active::contains));
+        .of(FailureRows.open(all, resolved, ended, active::contains));
   }
 
   @Test
@@ -157,6 +172,55 @@ class FailureRowsTest {
   }
 
   @Test
+  void alertsOfReplicasAndOfCallersAreCountedInTheRowOfTheirCause() {
+    String found = diagnosis("Crash1", RunState.DONE, "Deployment/api");
+    unexplained("Crash2", "shop", "Pod/api-7d9c5b6f48-x2k4p");
+    unexplained("Errors", "shop", "Service/gateway");
+
+    assertThat(rows()).hasSize(1);
+    OpenFailure row = rows().getFirst();
+    assertThat(row.headline()).contains("It crashes.");
+    assertThat(row.run().id()).isEqualTo(found);
+    assertThat(row.alertCounts())
+        .map(it -> it.name() + " " + it.count())
+        .containsExactly("Crash 2", "Errors 1");
+  }
+
+  @Test
+  void aCauseHidesNoAlertOfAnotherWorkloadNamespaceOrTime() {
+    diagnosis("Crash", RunState.DONE, "Deployment/api");
+    unexplained("Neighbour", "shop", "Pod/api-admin-7d9c5b6f48-x2k4p");
+    unexplained("Elsewhere", "staging", "Deployment/api");
+    while (all.size() < 60) {
+      diagnosis("Quiet", RunState.NO_ACTION, "");
+    }
+    unexplained("Later", "shop", "Deployment/api");
+
+    assertThat(rows())
+        .map(it -> it.headline().orElseThrow())
+        .containsExactly("Later", "Elsewhere", "Neighbour", "It crashes.");
+  }
+
+  @Test
+  void anAlertThatOutlastsTheFixOfItsSupposedCauseGetsItsOwnRow() {
+    String found = diagnosis("Crash", RunState.DONE, "Deployment/api");
+    unexplained("Errors", "shop", "Service/gateway");
+    fix(found, RunState.DONE, Optional.of(true));
+
+    assertThat(rows()).flatMap(OpenFailure::alerts).containsExactly("Errors");
+  }
+
+  @Test
+  void replicasWithoutACauseAreOneRow() {
+    unexplained("NotReady1", "shop", "Pod/db-0");
+    unexplained("NotReady2", "shop", "Pod/db-1");
+    diagnosis("Errors1", RunState.HANDED_OVER, "", Map.of("detected", "2026-11-22T12:02:00Z"));
+    diagnosis("Errors2", RunState.HANDED_OVER, "", Map.of("detected", "2026-11-22T12:03:00Z"));
+
+    assertThat(rows()).map(it -> it.alertCounts().getFirst().count()).containsExactly(2, 2);
+  }
+
+  @Test
   void aRunThatFoundNothingHasNoRowIfAnotherRunOfItsAlertNamesTheCause() {
     diagnosis("Errors", RunState.DONE, "VirtualService/api");
     diagnosis("Errors", RunState.HANDED_OVER, "");
@@ -172,6 +236,15 @@ class FailureRowsTest {
 
     diagnosis("Crash", RunState.DONE, "Deployment/api");
     assertThat(rows()).hasSize(1);
+  }
+
+  @Test
+  void anEpisodeThatHasLeftAlertmanagerHasNoRowAlthoughItsEndWasNeverPosted() {
+    diagnosis("Crash", RunState.DONE, "Deployment/deleted");
+    diagnosis("Crash", RunState.DONE, "Deployment/api");
+    ended.add(ListedAlerts.episode("Crash", NOON));
+
+    assertThat(rows()).extracting(OpenFailure::object).containsExactly("shop/Deployment/api");
   }
 
   @Test

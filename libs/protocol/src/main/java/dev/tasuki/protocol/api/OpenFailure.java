@@ -16,6 +16,8 @@ import java.util.Optional;
  * @param cause in one line; empty while the run is still looking
  * @param fixes what can be started next, each with its title; empty while a fix is under way
  * @param fixRun the latest run that was started to fix it
+ * @param headline the failure: its named cause, or else what its alert says
+ * @param alertCounts how many alerts of each name it stands for
  */
 public record OpenFailure(
     RunSummary run,
@@ -27,8 +29,18 @@ public record OpenFailure(
     String harm,
     String cause,
     List<FixOffer> fixes,
-    Optional<RunSummary> fixRun) {
+    Optional<RunSummary> fixRun,
+    Optional<String> headline,
+    List<AlertCount> alertCounts) {
+  /**
+   * The alerts of one name, such as one for each replica.
+   *
+   * @param run the id of the latest run that they have started
+   */
+  public record AlertCount(String name, int count, String run) {}
+
   public OpenFailure {
+    alertCounts = List.copyOf(alertCounts);
     alerts = List.copyOf(alerts);
     fixes = List.copyOf(fixes);
   }

@@ -8,17 +8,29 @@ import java.util.Optional;
 /**
  * The inbox.
  *
+ * @param listing how recent the items and their counts are
  * @param others whether it shows what waits for others, instead of the reader's own
  * @param cut whether more runs wait than Temporal was asked for
  */
 public record InboxPage(
     OpenProblems problems,
+    LastKnown<?> listing,
     boolean others,
     List<Item> items,
     int forYou,
     int forOthers,
     boolean more,
     boolean cut) {
+  /** Whether the waiting runs stand above the failures. */
+  public boolean waitingComesFirst() {
+    return others || forYou > 0;
+  }
+
+  /** An unknown or outdated count is never shown as 0. */
+  public String count(int runs) {
+    return runs == 0 && listing.current().isEmpty() ? "?" : Integer.toString(runs);
+  }
+
   /**
    * A run that waits.
    *

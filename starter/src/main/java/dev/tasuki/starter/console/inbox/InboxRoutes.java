@@ -84,7 +84,9 @@ final class InboxRoutes {
   }
 
   private PageReply page(Visit visit) {
-    WaitingRuns.Listing all = waiting.all();
+    LastKnown<WaitingRuns.Listing> listing = waiting.all();
+    WaitingRuns.Listing all =
+        listing.value().orElseGet(() -> new WaitingRuns.Listing(List.of(), false));
     Map<List<Object>, Boolean> visible = new HashMap<>();
     Map<Optional<String>, Person> commanding = new HashMap<>();
     Function<Row, Person> deciding =
@@ -120,6 +122,7 @@ final class InboxRoutes {
         "inbox",
         new InboxPage(
             problems.of(visit.person(), visit.words()),
+            listing,
             others,
             items,
             yours.getOrDefault(true, List.of()).size() - (others ? 0 : gone),

@@ -1,15 +1,14 @@
 package dev.tasuki.starter.console.inbox;
 
-import com.google.common.base.Throwables;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
+import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.protocol.api.TemporaryMeasure;
 import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.starter.console.ConsoleOn;
 import dev.tasuki.starter.console.PageWords;
-import dev.tasuki.starter.console.Reading;
 import dev.tasuki.starter.failure.OpenFailures;
 import dev.tasuki.starter.incident.Incidents;
 import dev.tasuki.starter.pause.Switching;
@@ -20,16 +19,12 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
- * Loads the {@link OpenProblems} for each user. A slow part arrives in a later update instead of
- * delaying the page.
+ * Loads the {@link OpenProblems} for each user. A slow part is shown as it was last known, and does
+ * not delay the page.
  */
 @Singleton
 @ConsoleOn
@@ -43,7 +38,7 @@ final class OpenProblemReads {
   private final TemporaryMeasures measures;
   private final RunViewers viewers;
   private final Cache<List<Object>, ReaderParts> readers =
-      CacheBuilder.newBuilder().maximumSize(200).expireAfterAccess(Duration.ofMinutes(5)).build();
+      CacheBuilder.newBuilder().maximumSize(200).expireAfterAccess(Duration.ofDays(1)).build();
 
   private record ReaderParts(
       SharedRead<OpenFailures.Found> failures,
@@ -57,7 +52,10 @@ final class OpenProblemReads {
       Switching switching,
       Runs runs,
       TemporaryMeasures measures,
-      RunViewers viewers) {
+      RunViewers viewers,
+      TasukiConfiguration configuration) {
+    // A reader may have lost the right to see what was read.
+    configuration.live().onChange(_ -> readers.invalidateAll());
     this.failures = failures;
     this.incidents = incidents;
     this.switching = switching;
@@ -72,51 +70,29 @@ final class OpenProblemReads {
             .asMap()
             .computeIfAbsent(
                 List.of(person, words.language()), _ -> parts(person, words.language()));
-    var broken = reading(parts.failures(), words);
-    var led = reading(parts.incidents(), words);
-    var paused = reading(parts.pauses(), words);
-    var temporary = reading(parts.measures(), words);
+    var broken = parts.failures().lastKnown(PATIENCE);
+    var led = parts.incidents().lastKnown(PATIENCE);
+    var paused = parts.pauses().lastKnown(PATIENCE);
+    var temporary = parts.measures().lastKnown(PATIENCE);
     return new OpenProblems(broken.join(), led.join(), paused.join(), temporary.join());
   }
 
   private ReaderParts parts(Person person, Locale language) {
     return new ReaderParts(
-        shared(Duration.ofSeconds(5), () -> failures.of(person, language)),
+        shared(Duration.ofSeconds(5), meanwhile -> failures.of(person, language, meanwhile)),
         shared(
             Duration.ofSeconds(10),
-            () ->
-                incidents.list(person, false).stream().filter(it -> it.phase().active()).toList()),
-        shared(Duration.ofSeconds(10), () -> viewers.switches(person, switching.shown()).paused()),
+            _ -> incidents.list(person, false).stream().filter(it -> it.phase().active()).toList()),
+        shared(Duration.ofSeconds(10), _ -> viewers.switches(person, switching.shown()).paused()),
         shared(
             Duration.ofSeconds(30),
-            () ->
+            _ ->
                 viewers.measures(
                     person, measures.of(runs.withTemporaryMeasure(person), 1).measures())));
   }
 
-  private static <T> SharedRead<T> shared(Duration fresh, Supplier<T> read) {
+  private static <T> SharedRead<T> shared(Duration fresh, Function<Consumer<T>, T> read) {
     return new SharedRead<>(
         read, fresh, fresh.plusSeconds(30), System::nanoTime, Thread::startVirtualThread);
-  }
-
-  /** A part that is still being read has neither a value nor a failure. */
-  private static <T> CompletableFuture<Reading<T>> reading(SharedRead<T> part, PageWords words) {
-    return part.get()
-        .handle(
-            (value, failure) ->
-                Reading.of(
-                    words,
-                    () -> {
-                      if (failure != null) {
-                        Throwables.throwIfUnchecked(
-                            Objects.requireNonNullElse(failure.getCause(), failure));
-                        throw new CompletionException(failure);
-                      }
-                      return value;
-                    }))
-        .completeOnTimeout(
-            new Reading<>(Optional.empty(), Optional.empty()),
-            PATIENCE.toMillis(),
-            TimeUnit.MILLISECONDS);
   }
 }

@@ -1,6 +1,5 @@
 package dev.tasuki.starter.console.inbox;
 
-import com.google.common.base.Throwables;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import dev.tasuki.incidents.model.RestrictedIds;
@@ -20,10 +19,8 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -41,8 +38,7 @@ public final class WaitingRuns {
   /** A listing or a row's view that takes longer comes with the page's next update. */
   private static final Duration PATIENCE = Duration.ofMillis(100);
 
-  /** The maximum age of a cached listing that is shown while a new one loads. */
-  private static final Duration SPARE = Duration.ofSeconds(45);
+  private static final Duration FIRST_PATIENCE = Duration.ofSeconds(3);
 
   private final TemporalRuns temporal;
   private final SharedRead<Listing> listing;
@@ -80,7 +76,7 @@ public final class WaitingRuns {
     this.temporal = temporal;
     this.listing =
         new SharedRead<>(
-            () -> list(index),
+            _ -> list(index),
             Duration.ofSeconds(3),
             Duration.ofSeconds(20),
             System::nanoTime,
@@ -105,13 +101,8 @@ public final class WaitingRuns {
                 });
   }
 
-  Listing all() {
-    try {
-      return listing.getWithin(PATIENCE, SPARE).join();
-    } catch (CompletionException e) {
-      Throwables.throwIfUnchecked(Objects.requireNonNullElse(e.getCause(), e));
-      throw e;
-    }
+  LastKnown<Listing> all() {
+    return listing.lastKnown(listing.hasAnswered() ? PATIENCE : FIRST_PATIENCE).join();
   }
 
   /** The views that are there in time, by id. */
@@ -137,7 +128,7 @@ public final class WaitingRuns {
 
   private SharedRead<RunView> view(String id) {
     return new SharedRead<>(
-        () -> temporal.view(id),
+        _ -> temporal.view(id),
         Duration.ofSeconds(10),
         Duration.ofSeconds(30),
         System::nanoTime,
