@@ -11,8 +11,11 @@ import dev.tasuki.diagnosis.rule.ClusterRule;
 import dev.tasuki.diagnosis.rule.Phrases;
 import dev.tasuki.diagnosis.rule.Suspect;
 import dev.tasuki.diagnosis.rule.container.ProbeFlaw;
+import dev.tasuki.diagnosis.rule.errors.AsksForTheWrongThing;
+import dev.tasuki.diagnosis.rule.errors.CredentialsRejected;
 import dev.tasuki.diagnosis.rule.errors.ErrorEvidence;
 import dev.tasuki.diagnosis.rule.errors.ErrorsRemain;
+import dev.tasuki.diagnosis.rule.errors.NewErrors;
 import dev.tasuki.diagnosis.rule.errors.TableErrors;
 import dev.tasuki.diagnosis.rule.metrics.SnapshotMetrics;
 import dev.tasuki.diagnosis.snapshot.Pod;
@@ -48,9 +51,13 @@ final class CauseSearch {
   private final Map<String, FoundCause> found = new LinkedHashMap<>();
   private final Map<Workload, List<FoundCause>> ofWorkloads = new HashMap<>();
   private final Set<Workload> finished = new HashSet<>();
+  private final Map<Workload, AsksForTheWrongThing> wrongRequests = new HashMap<>();
 
   CauseSearch(Situation situation, SnapshotMetrics measured) {
     this.situation = situation;
+    for (Workload client : situation.path()) {
+      AsksForTheWrongThing.of(situation, client).ifPresent(one -> wrongRequests.put(client, one));
+    }
     situation.examined().forEach(this::explain);
     situation.calls().stream()
         .filter(call -> call.caller().isEmpty())
@@ -59,6 +66,19 @@ final class CauseSearch {
       rule.check(situation).forEach(suspect -> add(suspect, depthOf(suspect)));
     }
     new MeasuredCauses(measured, found, ofWorkloads).add();
+    if (found.values().stream().noneMatch(CauseSearch::saysWhereToLook)) {
+      new NewErrors(situation).find().ifPresent(this::addAsCauseOfTheFailures);
+    }
+  }
+
+  private static boolean saysWhereToLook(FoundCause cause) {
+    return cause.isRelated() && (!cause.isVague() || cause.suspect.kind() == CauseKind.DEPENDENCY);
+  }
+
+  private void addAsCauseOfTheFailures(Suspect suspect) {
+    FoundCause cause = add(suspect, depthOf(suspect));
+    cause.failsRequests = true;
+    ofWorkloads.put(suspect.workload().orElseThrow(), List.of(cause));
   }
 
   List<FoundCause> all() {
@@ -98,6 +118,13 @@ final class CauseSearch {
         unexplained.add(call);
       }
     }
+    if (causes.isEmpty()) {
+      Optional<Suspect> refused = refusal(workload);
+      refused.ifPresent(suspect -> causes.add(add(suspect, situation.depth(workload))));
+      if (refused.isPresent()) {
+        unexplained.clear();
+      }
+    }
     Optional<Suspect> ofPods =
         Rules.OF_WORKLOADS.stream()
             .flatMap(rule -> rule.check(situation, workload).stream())
@@ -113,6 +140,17 @@ final class CauseSearch {
     ofWorkloads.put(workload, causes.stream().distinct().toList());
     finished.add(workload);
     return causes;
+  }
+
+  /** Finds why a server refuses the workload, in the logs of both. */
+  private Optional<Suspect> refusal(Workload client) {
+    return Optional.ofNullable(wrongRequests.get(client))
+        .map(AsksForTheWrongThing::suspect)
+        .or(() -> CredentialsRejected.byAServer(situation, client));
+  }
+
+  private boolean answersAWrongRequest(ErrorLine error) {
+    return wrongRequests.values().stream().anyMatch(one -> one.errors().contains(error));
   }
 
   /**
@@ -184,6 +222,9 @@ final class CauseSearch {
    */
   private List<FoundCause> explainAnswer(Workload caller, Call call, List<FoundCause> deeper) {
     int depth = situation.depth(caller);
+    if (call.errors().stream().anyMatch(this::answersAWrongRequest)) {
+      return deeper;
+    }
     Optional<Suspect> known = TableErrors.ofCall(situation, caller, call);
     boolean beforeTheBackend =
         known
@@ -233,7 +274,10 @@ final class CauseSearch {
   }
 
   private List<FoundCause> explainErrors(Workload workload, List<Call> unexplained) {
-    List<ErrorLine> own = situation.otherErrors(workload);
+    List<ErrorLine> own =
+        situation.otherErrors(workload).stream()
+            .filter(error -> !answersAWrongRequest(error))
+            .toList();
     // What a dependency logs counts only if its callers or users feel it.
     boolean felt =
         situation.depth(workload) == 0 || situation.traffic().fails() || !unexplained.isEmpty();

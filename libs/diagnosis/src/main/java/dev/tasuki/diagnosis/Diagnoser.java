@@ -54,8 +54,8 @@ public final class Diagnoser {
     CauseSearch search = new CauseSearch(situation, measured);
     Ranking ranked = Ranking.of(search.all());
     harm = Harm.of(situation, measured);
-    leads = Leads.of(measured, search);
     causes = ranked.shown();
+    leads = Leads.of(measured, search, causes);
     more = ranked.more().stream().map(one -> one.suspect.object()).toList();
   }
 

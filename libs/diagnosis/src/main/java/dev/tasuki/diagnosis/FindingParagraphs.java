@@ -51,6 +51,9 @@ record FindingParagraphs(
     if (!more.isEmpty()) {
       parts.add(Text.of("diagnosis.more-causes", more.size(), Phrases.some(more)));
     }
+    if (!causes.isEmpty()) {
+      Neighbours.beside(situation, causes).ifPresent(lead -> parts.add(lead.text()));
+    }
     if (causes.isEmpty() && (situation.subject().exists() || !situation.path().isEmpty())) {
       parts.add(
           leads.isEmpty() && !harm.seen()

@@ -1,15 +1,13 @@
 package dev.tasuki.diagnosis;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.diagnosis.change.TemplateFields;
-import dev.tasuki.diagnosis.change.WorkloadRelease;
 import dev.tasuki.diagnosis.errors.KnownError;
 import dev.tasuki.diagnosis.log.ErrorKind;
 import dev.tasuki.diagnosis.path.Call;
 import dev.tasuki.diagnosis.path.ErrorLine;
 import dev.tasuki.diagnosis.path.Situation;
-import dev.tasuki.diagnosis.rule.ConfigEdit;
 import dev.tasuki.diagnosis.rule.Phrases;
+import dev.tasuki.diagnosis.rule.RecentChange;
 import dev.tasuki.diagnosis.rule.metrics.MetricLeads;
 import dev.tasuki.diagnosis.rule.metrics.SnapshotMetrics;
 import dev.tasuki.diagnosis.rule.network.ServiceMissing;
@@ -74,10 +72,11 @@ final class Leads {
         search.all().stream().map(one -> one.suspect.object()).collect(Collectors.toSet());
   }
 
-  static List<Seen> of(SnapshotMetrics measured, CauseSearch search) {
+  static List<Seen> of(SnapshotMetrics measured, CauseSearch search, List<FoundCause> shown) {
     Leads leads = new Leads(measured.situation(), search);
     return Stream.of(
             leads.unusableRows(),
+            Neighbours.beside(leads.situation, shown).stream(),
             leads.errors(),
             leads.ofMetrics(measured),
             leads.conditions(),
@@ -168,17 +167,9 @@ final class Leads {
 
   /** Names a recent change that nothing ties to the errors; empty if there is none. */
   private Text unprovedChange(Workload workload) {
-    Optional<Text> release =
-        WorkloadRelease.of(cluster, workload)
-            .filter(one -> situation.recent(one.at()) && one.touches(TemplateFields.SPEC))
-            .map(one -> Phrases.released(situation, workload, one, TemplateFields.SPEC));
-    Optional<Text> edit =
-        ConfigEdit.of(situation, workload)
-            .filter(one -> situation.recent(one.at()))
-            .findFirst()
-            .map(one -> Phrases.changed(situation, one.change()));
-    return release
-        .or(() -> edit)
+    return RecentChange.of(situation, workload)
+        .findFirst()
+        .map(RecentChange::text)
         .map(change -> Text.join(" ", change, Text.of("diagnosis.change-unproved")))
         .orElse(Text.EMPTY);
   }

@@ -1,5 +1,6 @@
 package dev.tasuki.diagnosis.change;
 
+import dev.tasuki.diagnosis.snapshot.ApiEvent;
 import dev.tasuki.diagnosis.snapshot.Cluster;
 import dev.tasuki.diagnosis.snapshot.Pod;
 import dev.tasuki.diagnosis.snapshot.PodNames;
@@ -53,13 +54,25 @@ public record WorkloadRelease(
 
   /** Its pods fail, or their events show that they did before they were replaced. */
   private static boolean failed(Cluster cluster, Revision revision) {
-    return revision.fails()
-        || cluster
+    List<ApiEvent> events =
+        cluster
             .events(revision.resource().namespace())
-            .anyMatch(
-                event ->
-                    event.is("BackOff")
-                        && PodNames.of("ReplicaSet/" + revision.name()).include(event.about()));
+            .filter(event -> event.is("BackOff") || event.is("Killing"))
+            .filter(event -> PodNames.of("ReplicaSet/" + revision.name()).include(event.about()))
+            .toList();
+    return revision.fails()
+        || events.stream().anyMatch(event -> event.is("BackOff") && !ranAfter(event, events));
+  }
+
+  /** Many programs crash until their dependencies are up. Only a running container is stopped. */
+  private static boolean ranAfter(ApiEvent backOff, List<ApiEvent> events) {
+    String container = "/involvedObject/fieldPath";
+    return events.stream()
+        .anyMatch(
+            event ->
+                event.message().startsWith("Stopping container")
+                    && event.resource().text(container).equals(backOff.resource().text(container))
+                    && event.at().isAfter(backOff.at().plusSeconds(45)));
   }
 
   /** Pods of the earlier revision are Ready at this moment. */

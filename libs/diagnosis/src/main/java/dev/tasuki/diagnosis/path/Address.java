@@ -14,6 +14,10 @@ public record Address(String host, int port) {
   private static final String HOST = "(?<host>[a-z0-9][-a-z0-9.]{0,252})";
   private static final String PORT = "(?<port>[0-9]{2,5})\\b(?!\\.[0-9])";
   private static final String MAYBE_PORT = "(?::" + PORT + ")?";
+
+  /** What stands between a name and its value, in a log, a file or a command line. */
+  private static final String IS = "[\"']?(?: {0,20}(?:=>|[=:]) {0,20}| {1,20})[\"']?";
+
   private static final Pattern IP = Pattern.compile("[0-9]{1,3}(\\.[0-9]{1,3}){3}");
   private static final Pattern NO_HOST =
       Pattern.compile(
@@ -21,7 +25,12 @@ public record Address(String host, int port) {
   private static final List<Pattern> FORMS =
       Stream.of(
               "://(?:[^/@\\s]{0,200}@|/)?" + HOST + MAYBE_PORT,
-              "host='" + HOST + "', port=" + PORT,
+              "(?:host(?:name)?|server|addr(?:ess)?|(?<!\\S)-h)"
+                  + IS
+                  + HOST
+                  + "[\"']?[\\s,;]{1,40}[\"']?(?:[-\\w.]{0,40}(?<![a-z])port|-p)"
+                  + IS
+                  + PORT,
               "outbound\\|" + PORT + "\\|[^|]{0,63}\\|" + HOST,
               "(?:connect to|server at) \"?" + HOST + "\"?(?: \\([0-9.]+\\),)? port " + PORT,
               "(?:lookup(?: -\\S+)?|enotfound|eai_again|unknownhostexception:|resolve host:|resolve|can't find|bad address|host name|in upstream|resolution failed for) [\"']?"
@@ -80,6 +89,9 @@ public record Address(String host, int port) {
   }
 
   private List<String> labels() {
+    if (!host.contains(".")) {
+      return List.of(host);
+    }
     return List.of(host.replaceFirst("\\.svc(\\..*)?$", "").split("\\.", -1));
   }
 

@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -20,15 +19,12 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds what a workload calls, in its configuration and in its error lines. */
+/** Finds what a workload calls, in its configuration and in its log. */
 record Calls(Cluster cluster, Services services, Workload caller, Map<String, Instant> recoveries) {
   private static final int HOPS = 2;
-  private static final Pattern NAMES_HOST =
-      Pattern.compile(
-          "(?i).*(HOST(NAME)?|ADDR(ESS)?|SERVER|ENDPOINT|UPSTREAM|BACKEND|BROKER|URL|URI)S?");
-  private static final Pattern NAMES_ITSELF =
-      Pattern.compile("(?i).*(LISTEN|BIND|ADVERTISE|NO_PROXY).*");
-  private static final Pattern BARE_HOST = Pattern.compile("[a-z][-a-z0-9.]{0,252}");
+  private static final int FIRST_CLIENT_PORT = 32_768;
+  private static final Pattern CONNECTS =
+      Pattern.compile("(?i)dial tcp|connect(?:ing)? to|refused");
 
   /** Libraries point at their own documentation. */
   private static final Pattern HELP_LINK =
@@ -42,25 +38,103 @@ record Calls(Cluster cluster, Services services, Workload caller, Map<String, In
   record Found(List<Call> calls, List<ErrorLine> otherErrors) {}
 
   Found find(List<ErrorLine> errors) {
-    List<Call> calls = configured();
+    List<Call> calls = new ArrayList<>(new ConfiguredCalls(cluster, services, caller).find());
+    for (LoggedCalls.Mention mention : new LoggedCalls(cluster, services, caller).find()) {
+      Call call = callTo(mention.address(), calls);
+      if (mention.waiting().isPresent()) {
+        add(call, mention.waiting().get(), calls);
+      } else {
+        addUnlessBackwards(call, calls);
+      }
+    }
     List<ErrorLine> others = new ArrayList<>();
     for (ErrorLine error : errors) {
       boolean ofAccessLog = error.event().answers().isPresent();
       Optional<Call> named =
           ofAccessLog
               ? upstreamOf(error, calls)
-              : named(error, calls).or(() -> toItsSoftware(error, calls));
+              : named(error, calls)
+                  .or(() -> toItsSoftware(error, calls))
+                  .or(() -> byItsSettings(error, calls));
       if (named.isPresent() && !stale(error, named.get())) {
-        calls.remove(named.get());
-        calls.add(
-            named
-                .get()
-                .with(Stream.concat(named.get().errors().stream(), Stream.of(error)).toList()));
+        add(named.get(), error, calls);
       } else if (named.isEmpty() && !ofAccessLog) {
         others.add(error);
+        names().in(error.text()).forEach(name -> addUnlessBackwards(callTo(name, calls), calls));
       }
     }
     return new Found(calls, others);
+  }
+
+  private NamedServices names() {
+    return new NamedServices(services, caller);
+  }
+
+  private static void add(Call call, ErrorLine error, List<Call> calls) {
+    calls.remove(call);
+    calls.add(call.with(Stream.concat(call.errors().stream(), Stream.of(error)).toList()));
+  }
+
+  private void addUnlessBackwards(Call call, List<Call> calls) {
+    if (!calls.contains(call) && !isBackwards(call)) {
+      calls.add(call);
+    }
+  }
+
+  /** A server also logs the names of those that are configured to call it. */
+  private boolean isBackwards(Call call) {
+    return call.service().stream()
+        .flatMap(service -> services.backends(service).stream())
+        .flatMap(other -> new ConfiguredCalls(cluster, services, other).find().stream())
+        .flatMap(back -> back.service().stream())
+        .anyMatch(service -> services.backends(service).contains(caller));
+  }
+
+  /**
+   * A connection that fails without an address is put down to the setting that cannot work: one
+   * with a port that its Service lacks, or with the pod itself as the server.
+   */
+  private Optional<Call> byItsSettings(ErrorLine error, List<Call> known) {
+    boolean dies = error.pod().worst().end().isPresent() || !error.pod().ready();
+    if (!error.kind().unanswered()
+        || error.kind() == ErrorKind.NAME
+        || (!dies && error.event().count() < ErrorLine.TELLING)) {
+      return Optional.empty();
+    }
+    return known.stream()
+        .filter(Calls::lacksItsPort)
+        .findFirst()
+        .or(
+            () ->
+                known.stream()
+                    .filter(
+                        call ->
+                            dies
+                                && call.setting().filter(PodSetting::isVariable).isPresent()
+                                && hasNoServer(call))
+                    .findFirst());
+  }
+
+  private static boolean lacksItsPort(Call call) {
+    return call.setting().isPresent()
+        && call.ports().isEmpty()
+        && call.service()
+            .filter(
+                service ->
+                    !service.list("/spec/ports").isEmpty()
+                        && !service.at("/spec/selector").isEmpty())
+            .isPresent();
+  }
+
+  private boolean hasNoServer(Call call) {
+    int port = call.address().port();
+    return call.address().isLocal()
+        && caller.containers().size() == 1
+        && !Services.ports(caller).contains(port)
+        && services
+            .onlyServer(caller.namespace(), List.of(port))
+            .filter(service -> !services.backends(service).contains(caller))
+            .isPresent();
   }
 
   /** An access log also names the client and its referrer, so only a Service counts. */
@@ -96,55 +170,6 @@ record Calls(Cluster cluster, Services services, Workload caller, Map<String, In
                     List.of()));
   }
 
-  private List<Call> configured() {
-    Map<Address, Call> calls = new LinkedHashMap<>();
-    List<PodSetting> variables = PodSetting.variables(cluster, caller);
-    for (PodSetting setting : variables) {
-      if (NAMES_ITSELF.matcher(setting.name()).matches()) {
-        continue;
-      }
-      if (NAMES_HOST.matcher(setting.name()).matches()
-          && BARE_HOST.matcher(setting.value()).matches()) {
-        Optional<PodSetting> port =
-            variables.stream()
-                .filter(
-                    one ->
-                        one.container().equals(setting.container())
-                            && one.name().equalsIgnoreCase(setting.portName()))
-                .findFirst();
-        Address address =
-            new Address(
-                setting.value(), port.map(one -> (int) ApiFields.quantity(one.value())).orElse(0));
-        calls.putIfAbsent(address, call(address, Optional.of(setting), port));
-      }
-      Address.in(setting.value())
-          .forEach(
-              address ->
-                  calls.putIfAbsent(
-                      address, call(address, Optional.of(setting), Optional.empty())));
-    }
-    for (PodSetting text : PodSetting.texts(cluster, caller)) {
-      Address.in(text.value())
-          .forEach(
-              address ->
-                  calls.putIfAbsent(address, call(address, Optional.of(text), Optional.empty())));
-    }
-    for (Call call : List.copyOf(calls.values())) {
-      for (Routes.Destination onward :
-          call.service().map(service -> Routes.from(cluster, service)).orElse(List.of())) {
-        Address address =
-            new Address(onward.service() + "." + onward.namespace() + ".svc", onward.port());
-        calls.putIfAbsent(address, call(address, Optional.empty(), Optional.empty()));
-      }
-    }
-    return new ArrayList<>(calls.values());
-  }
-
-  private Call call(Address address, Optional<PodSetting> setting, Optional<PodSetting> port) {
-    return new Call(
-        Optional.of(caller), address, setting, port, services.at(address, caller), List.of());
-  }
-
   /** The call that an error line is about. */
   private Optional<Call> named(ErrorLine error, List<Call> known) {
     // A server's errors name its clients.
@@ -155,7 +180,7 @@ record Calls(Cluster cluster, Services services, Workload caller, Map<String, In
         Address.in(HELP_LINK.matcher(error.text()).replaceAll("")).stream()
             .filter(address -> address.port() != 53)
             .map(address -> callTo(address, known))
-            .filter(call -> !isToItself(call))
+            .filter(call -> !isToItself(call) && !isOfAClient(call, error))
             .toList();
     Optional<Call> certain =
         candidates.stream()
@@ -168,14 +193,38 @@ record Calls(Cluster cluster, Services services, Workload caller, Map<String, In
       return Optional.of(candidates.getFirst());
     }
     List<String> words = List.of(error.text().toLowerCase(Locale.ROOT).split("[^-a-z0-9./]+", -1));
-    return known.stream().filter(call -> words.contains(call.address().host())).findFirst();
+    return known.stream()
+        .filter(call -> call.setting().isPresent() && words.contains(call.address().host()))
+        .findFirst()
+        .or(() -> byABareName(error, known));
+  }
+
+  /** Services are named after their subjects, so the word counts only in an error about a call. */
+  private Optional<Call> byABareName(ErrorLine error, List<Call> known) {
+    if (!error.kind().unanswered() && error.kind() != ErrorKind.ANSWER) {
+      return Optional.empty();
+    }
+    return names().in(error.text()).stream()
+        .map(name -> callTo(name, known))
+        .filter(call -> !isBackwards(call))
+        .findFirst();
   }
 
   private Call callTo(Address address, List<Call> known) {
     return known.stream()
         .filter(call -> same(call, address))
         .findFirst()
-        .orElseGet(() -> call(address, Optional.empty(), Optional.empty()));
+        .orElseGet(
+            () ->
+                new ConfiguredCalls(cluster, services, caller)
+                    .call(address, Optional.empty(), Optional.empty()));
+  }
+
+  /** A server names its clients, whose ports the kernel has chosen. */
+  private static boolean isOfAClient(Call call, ErrorLine error) {
+    Address address = call.address();
+    boolean unknown = call.setting().isEmpty() && call.service().isEmpty() && address.isIp();
+    return unknown && address.port() >= FIRST_CLIENT_PORT && !CONNECTS.matcher(error.text()).find();
   }
 
   /** A program names its own address in its errors too. */
@@ -227,7 +276,7 @@ record Calls(Cluster cluster, Services services, Workload caller, Map<String, In
     Stream<Instant> behind =
         backends.stream()
             .filter(_ -> hops > 0 && kind == ErrorKind.ANSWER)
-            .flatMap(one -> new Calls(cluster, services, one, recoveries).configured().stream())
+            .flatMap(one -> new ConfiguredCalls(cluster, services, one).find().stream())
             .flatMap(call -> call.service().stream())
             .map(next -> recovered(next, kind, hops - 1));
     return ApiFields.latest(

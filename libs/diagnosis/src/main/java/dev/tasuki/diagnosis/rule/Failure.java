@@ -94,11 +94,22 @@ public record Failure(Situation situation, Workload workload, Pod pod, Container
 
   /** The log of the run that failed, if that was read. */
   private List<LogEvent> failedRun() {
-    List<LogEvent> earlier = cluster().log(pod, container, true);
-    List<LogEvent> present = cluster().log(pod, container, false);
-    return !earlier.isEmpty() && (presentLogIsOfALaterRun() || present.isEmpty())
-        ? earlier
-        : present;
+    return cluster().log(pod, container, failedInThePreviousLog());
+  }
+
+  private boolean failedInThePreviousLog() {
+    return !cluster().log(pod, container, true).isEmpty()
+        && (presentLogIsOfALaterRun() || cluster().log(pod, container, false).isEmpty());
+  }
+
+  /** Quotes the whole last message of a container that has ended, and one line of any other. */
+  private Text quoted(String lastWords) {
+    if (container.end().isEmpty() || container.outOfMemory() || killedByProbe()) {
+      return Phrases.quoted(lastWords);
+    }
+    List<LogEvent> lines =
+        cluster().log(pod, container, failedInThePreviousLog(), LogEvent.Role.LAST_LINE);
+    return Text.of("diagnosis.quoted", LastMessage.of(lines, lastWords));
   }
 
   private boolean presentLogIsOfALaterRun() {
@@ -119,7 +130,7 @@ public record Failure(Situation situation, Workload workload, Pod pod, Container
         cluster().snapshot().logs().containsKey(pod.log(container, false).key())
             && !previousLogIsMissing();
     return lastWords()
-        .map(line -> Text.of("diagnosis.last-words", Phrases.quoted(line)))
+        .map(line -> Text.of("diagnosis.last-words", quoted(line)))
         .orElseGet(() -> read ? Text.of("diagnosis.log-empty") : Text.of("diagnosis.log-unread"));
   }
 
@@ -193,6 +204,13 @@ public record Failure(Situation situation, Workload workload, Pod pod, Container
                     Text.of(
                         "diagnosis.not-release", release.revision(), situation.age(release.at())))
             .orElseGet(() -> Text.of("diagnosis.no-release")));
+  }
+
+  /** What else changed beside a release whose container has ended by itself. */
+  public Optional<RivalChanges> rivals() {
+    return release(ANY)
+        .filter(_ -> container.end().isPresent() && !killedByProbe())
+        .map(release -> new RivalChanges(situation, workload, release, errors()));
   }
 
   /** There is no revision history for a Job, or for pods whose owner is of an unknown kind. */

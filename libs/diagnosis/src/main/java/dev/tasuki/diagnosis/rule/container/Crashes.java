@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.diagnosis.errors.AtFault;
 import dev.tasuki.diagnosis.errors.KnownError;
+import dev.tasuki.diagnosis.log.ErrorKind;
 import dev.tasuki.diagnosis.path.ErrorLine;
 import dev.tasuki.diagnosis.rule.Failure;
 import dev.tasuki.diagnosis.rule.Phrases;
@@ -67,7 +68,15 @@ public final class Crashes implements PodRule {
               ProposedFix.restart(
                   failure.workload(), failure.situation().failing(failure.workload())));
     }
-    return Optional.of(failure.orRelease(suspect, ANY));
+    Suspect judged = failure.orRelease(suspect, ANY);
+    boolean onACall =
+        failure.lastError().filter(error -> error.kind() != ErrorKind.OTHER).isPresent();
+    return Optional.of(
+        failure
+            .rivals()
+            .filter(_ -> onACall)
+            .map(rivals -> rivals.withDependencies(judged))
+            .orElse(judged));
   }
 
   /**

@@ -8,6 +8,7 @@ import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.ConfigEdit;
 import dev.tasuki.diagnosis.rule.Failure;
 import dev.tasuki.diagnosis.rule.PodRule;
+import dev.tasuki.diagnosis.rule.RivalChanges;
 import dev.tasuki.diagnosis.rule.Suspect;
 import dev.tasuki.diagnosis.snapshot.Container;
 import dev.tasuki.diagnosis.snapshot.Pod;
@@ -43,7 +44,7 @@ public final class FailsSinceEdit implements PodRule {
                         : healthy.stream().allMatch(one::predates))
             .findFirst();
     if (edit.isEmpty()) {
-      return Optional.empty();
+      return beforeTheRelease(failure);
     }
     Suspect suspect =
         failure
@@ -60,5 +61,16 @@ public final class FailsSinceEdit implements PodRule {
     return Optional.of(
         suspect.because(
             healthy.isEmpty() ? Text.EMPTY : Text.of("diagnosis.config-old-pods", healthy.size())));
+  }
+
+  private static Optional<Suspect> beforeTheRelease(Failure failure) {
+    Optional<RivalChanges> rivals = failure.rivals();
+    Optional<ConfigEdit> edit = rivals.flatMap(RivalChanges::edit);
+    if (edit.isEmpty()) {
+      return Optional.empty();
+    }
+    Text summary = Text.of("diagnosis.config-changed", failure.where(), edit.get().source());
+    return Optional.of(
+        failure.suspect(rivals.orElseThrow().blame(edit.get(), summary)).because(failure.log()));
   }
 }

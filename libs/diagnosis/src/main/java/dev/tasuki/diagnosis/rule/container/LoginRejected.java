@@ -21,7 +21,7 @@ public final class LoginRejected implements PodRule {
   public Optional<Suspect> check(Failure failure) {
     if (failure.container().end().isEmpty()
         || failure.workload().isJob()
-        || failure.release(ANY).isPresent()) {
+        || failure.release(ANY).filter(CredentialsRejected::mayFollowFrom).isPresent()) {
       return Optional.empty();
     }
     Situation situation = failure.situation();

@@ -10,6 +10,7 @@ import dev.tasuki.diagnosis.change.Writes;
 import dev.tasuki.diagnosis.errors.AtFault;
 import dev.tasuki.diagnosis.path.ErrorLine;
 import dev.tasuki.diagnosis.rule.ConfigEdit;
+import dev.tasuki.diagnosis.rule.RivalChanges;
 import dev.tasuki.diagnosis.rule.Suspect;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
@@ -46,12 +47,21 @@ record ChangeAtFault(ErrorEvidence evidence) {
 
   private Suspect blame(WorkloadRelease release) {
     Workload workload = evidence.workload();
-    return new Suspect(
-            CauseKind.RELEASE,
-            workload.resource(),
-            Text.of("diagnosis.errors-since-release", workload))
-        .in(workload)
-        .blame(evidence.situation(), workload, release, suspectedFields(release).orElseThrow());
+    RivalChanges rivals =
+        new RivalChanges(evidence.situation(), workload, release, evidence.errors());
+    Optional<ConfigEdit> edit = rivals.edit();
+    if (edit.isPresent()) {
+      return rivals.blame(
+          edit.get(), Text.of("diagnosis.errors-since-edit", workload, edit.get().source()));
+    }
+    Suspect suspect =
+        new Suspect(
+                CauseKind.RELEASE,
+                workload.resource(),
+                Text.of("diagnosis.errors-since-release", workload))
+            .in(workload)
+            .blame(evidence.situation(), workload, release, suspectedFields(release).orElseThrow());
+    return evidence.isOnlyIn(release) ? suspect : rivals.withDependencies(suspect);
   }
 
   /** The fields of a release that the evidence points at; absent if it points at none. */
@@ -60,8 +70,13 @@ record ChangeAtFault(ErrorEvidence evidence) {
         || !evidence.errors().stream().allMatch(error -> release.pods().contains(error.pod()))) {
       return Optional.empty();
     }
+    if (evidence.isRejected() && !CredentialsRejected.mayFollowFrom(release)) {
+      return Optional.empty();
+    }
     if (release.touches(SPEC)
-        && (evidence.failsItselfSince(release.at()) || evidence.isOnlyIn(release))) {
+        && (evidence.failsItselfSince(release.at())
+            || evidence.isOnlyIn(release)
+            || evidence.doesNothingButFail(release))) {
       return Optional.of(SPEC);
     }
     if (release.touches(WIRING)

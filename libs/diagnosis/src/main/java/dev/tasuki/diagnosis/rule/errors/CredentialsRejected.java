@@ -9,6 +9,7 @@ import dev.tasuki.diagnosis.change.TemplateFields;
 import dev.tasuki.diagnosis.change.WorkloadRelease;
 import dev.tasuki.diagnosis.log.ErrorKind;
 import dev.tasuki.diagnosis.path.Call;
+import dev.tasuki.diagnosis.path.ErrorLine;
 import dev.tasuki.diagnosis.path.PodSetting;
 import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.CallRule;
@@ -16,6 +17,7 @@ import dev.tasuki.diagnosis.rule.ConfigEdit;
 import dev.tasuki.diagnosis.rule.Phrases;
 import dev.tasuki.diagnosis.rule.Suspect;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
+import dev.tasuki.diagnosis.snapshot.Pod;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
 import java.util.List;
@@ -50,6 +52,67 @@ public final class CredentialsRejected implements CallRule {
             Text.of("diagnosis.rejected", call.address(), caller)));
   }
 
+  /** Whether a release has changed the login that its pods send. */
+  public static boolean mayFollowFrom(WorkloadRelease release) {
+    return release.touches(anyOf(CREDENTIALS, COMMAND, TemplateFields.SERVICE_ACCOUNT));
+  }
+
+  /**
+   * Many clients log only that they fail, or nothing. The server's log names the address of the pod
+   * that it rejects.
+   */
+  public static Optional<Suspect> byAServer(Situation situation, Workload client) {
+    if (situation.traffic().failing(client).isEmpty()
+        && situation.failing(client).isEmpty()
+        && situation.errors(client).stream()
+            .noneMatch(error -> Persistence.of(error, situation.now()))) {
+      return Optional.empty();
+    }
+    for (Workload server : situation.examined()) {
+      if (server.equals(client) || situation.services().of(server).isEmpty()) {
+        continue;
+      }
+      List<ErrorLine> rejections =
+          situation.errors(server).stream()
+              .filter(
+                  error ->
+                      error.kind() == ErrorKind.CREDENTIALS
+                          && error.event().goesOn(situation.now())
+                          && namesAPodOf(client, error))
+              .toList();
+      if (ErrorLine.count(rejections) >= ErrorLine.TELLING) {
+        return Optional.of(
+            suspect(
+                    situation,
+                    client,
+                    List.of(server),
+                    Text.of("diagnosis.rejected", server, client))
+                .because(Phrases.logs(server, rejections.getLast())));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static boolean namesAPodOf(Workload client, ErrorLine error) {
+    List<String> numbers = List.of(error.text().split("\\.?[^0-9.]+|\\.$", -1));
+    return client.live().stream()
+        .map(pod -> pod.resource().text("/status/podIP"))
+        .anyMatch(address -> !address.isEmpty() && numbers.contains(address));
+  }
+
+  /** If only the pods that have read an edit are rejected, a restart would break the others too. */
+  private static boolean failsWithTheNewValue(
+      Situation situation, Workload caller, ConfigEdit edit) {
+    List<Pod> rejected =
+        situation.errors(caller).stream()
+            .filter(error -> error.kind() == ErrorKind.CREDENTIALS)
+            .map(ErrorLine::pod)
+            .toList();
+    return edit.workload().equals(caller)
+        && !rejected.isEmpty()
+        && edit.stale().stream().noneMatch(rejected::contains);
+  }
+
   /** Finds which side has changed. */
   public static Suspect suspect(
       Situation situation, Workload caller, List<Workload> backends, Text rejected) {
@@ -60,7 +123,7 @@ public final class CredentialsRejected implements CallRule {
             .filter(edit -> edit.source().is("Secret"))
             .toList();
     for (ConfigEdit edit : edits) {
-      if (!edit.stale().isEmpty()) {
+      if (!edit.stale().isEmpty() && !failsWithTheNewValue(situation, caller, edit)) {
         return unseen(edit, caller).because(rejected);
       }
     }

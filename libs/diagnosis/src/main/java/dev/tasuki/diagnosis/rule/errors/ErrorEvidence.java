@@ -1,8 +1,11 @@
 package dev.tasuki.diagnosis.rule.errors;
 
+import dev.tasuki.diagnosis.change.ChangedWords;
 import dev.tasuki.diagnosis.change.Difference;
 import dev.tasuki.diagnosis.change.WorkloadRelease;
 import dev.tasuki.diagnosis.log.ErrorKind;
+import dev.tasuki.diagnosis.log.LogEvent;
+import dev.tasuki.diagnosis.log.LogLevel;
 import dev.tasuki.diagnosis.log.LogTemplate;
 import dev.tasuki.diagnosis.path.Call;
 import dev.tasuki.diagnosis.path.ErrorLine;
@@ -18,7 +21,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -166,22 +168,8 @@ public record ErrorEvidence(
 
   /** An error names a variable or key that was changed, or its new value. */
   boolean names(List<Difference> differences) {
-    return differences.stream()
-        .filter(one -> one.path().matches("data\\..*|.*\\.env\\.[^.]*"))
-        .flatMap(one -> Stream.of(one.path().replaceFirst("^data\\.|.*\\.env\\.", ""), one.after()))
-        .anyMatch(this::isNamed);
-  }
-
-  /**
-   * Whether an error mentions the word. Plain words and numbers are ignored, because they appear in
-   * many lines.
-   */
-  private boolean isNamed(String word) {
-    if (word.length() <= 3 || word.matches("(?i)[a-z]+|[0-9.]+")) {
-      return false;
-    }
-    Pattern whole = Pattern.compile("(?<!\\w)" + Pattern.quote(word) + "(?!\\w)");
-    return errors().stream().anyMatch(error -> whole.matcher(error.text()).find());
+    ChangedWords words = new ChangedWords(differences);
+    return errors().stream().anyMatch(error -> words.areIn(error.text()));
   }
 
   /** Pods of the earlier revision still serve, and their logs were read and have no such error. */
@@ -191,6 +179,40 @@ public record ErrorEvidence(
     }
     return release.previous().pods().stream()
         .anyMatch(pod -> pod.live() && pod.ready() && isQuiet(pod, own.getLast().container()));
+  }
+
+  /** It mostly logs that its login is rejected, and none of its own clients fails for that. */
+  boolean isRejected() {
+    return incoming.stream().noneMatch(call -> call.failsWith(ErrorKind.CREDENTIALS))
+        && ErrorLine.mostTelling(errors())
+            .filter(error -> error.kind() == ErrorKind.CREDENTIALS)
+            .isPresent();
+  }
+
+  /**
+   * A worker has no access log, but one that has logged little else than errors since it started
+   * does no work.
+   */
+  boolean doesNothingButFail(WorkloadRelease release) {
+    return outgoing.isEmpty()
+        && situation.services().of(workload).isEmpty()
+        && situation.traffic().served(workload) == 0
+        && own.stream()
+            .anyMatch(
+                error ->
+                    follows(release.at(), error.since())
+                        && error.since().isBefore(error.pod().readySince().plus(STARTING))
+                        && Persistence.of(error, situation.now())
+                        && isAllThatItLogs(error));
+  }
+
+  private boolean isAllThatItLogs(ErrorLine error) {
+    return error.event().level() != LogLevel.WARNING
+        && error.pod().containers().stream()
+            .flatMap(
+                one ->
+                    situation.cluster().log(error.pod(), one, false, LogEvent.Role.REMARK).stream())
+            .noneMatch(line -> line.count() > 2 * error.event().count());
   }
 
   private boolean isQuiet(Pod pod, String name) {

@@ -1,0 +1,149 @@
+package dev.tasuki.diagnosis;
+
+import static dev.tasuki.diagnosis.TwoPrograms.NOW;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** No row of the error table knows what these programs log, unless a test says so. */
+class ChangeAndItsErrorsTest {
+  private static final String ROLLBACK = "release Deployment/web roll-back";
+  private static final String UNKNOWN = "ERROR the layout engine lost its grid";
+  private static final String PASSWORD = "'f:data':{'f:password':{}}";
+  private static final String ANSWERS =
+      "10.244.1.4 - - [26/Dec/2026:18:33:00 +0000] \"GET /cart HTTP/1.1\" %d 312 \"-\" \"Mozilla/5.0\"";
+  private static final String NEW_QUEUE =
+      "[{'name':'DB_HOST','value':'db'},{'name':'QUEUE','value':'receipts'}]";
+
+  private final TwoPrograms story = new TwoPrograms();
+
+  private TwoPrograms failingFromItsStart() {
+    return story.repeats("web", 6, NOW, UNKNOWN + "\n" + ANSWERS.formatted(500));
+  }
+
+  @Test
+  void errorsThatBeginWithARevisionGetItsRollback() {
+    assertThat(failingFromItsStart().causes()).containsExactly(ROLLBACK);
+    assertThat(story.finding()).contains("app:v1 → 127.0.0.1:5000/app:v2", "lost its grid");
+  }
+
+  @Test
+  void theSameErrorsBesideRequestsThatSucceedAreNoCause() {
+    assertThat(story.repeats("web", 6, NOW, UNKNOWN + "\n" + ANSWERS.formatted(200)).causes())
+        .isEmpty();
+  }
+
+  @Test
+  void aWorkerThatOnlyFailsSinceItsReleaseGetsTheRollbackAndABusyOneDoesNot() {
+    assertThat(story.without("Service/web").repeats("web", 6, NOW, UNKNOWN).causes())
+        .containsExactly(ROLLBACK);
+    assertThat(story.repeats("web", 6, NOW, "INFO sent mail 17\n".repeat(30)).causes()).isEmpty();
+  }
+
+  @Test
+  void aSecretThatChangedBeforeTheReleaseWithdrawsTheRollback() {
+    assertThat(failingFromItsStart().editsTheSecret(-600, PASSWORD).causes())
+        .containsExactly("config-changed Secret/login manual");
+    assertThat(story.finding()).contains("app:v2", "Check the change of Secret/login first");
+  }
+
+  @Test
+  void aChartThatRelabelsItsSecretsKeepsTheRollback() {
+    failingFromItsStart()
+        .editsTheSecret(-1, PASSWORD + ",'f:metadata':{'f:labels':{'f:helm.sh/chart':{}}}");
+
+    assertThat(story.causes()).containsExactly(ROLLBACK);
+  }
+
+  @Test
+  void aDependencyThatChangedTooWithdrawsTheRollback() {
+    assertThat(failingFromItsStart().releasesDb(1).causes())
+        .containsExactly("release Deployment/web manual");
+    assertThat(story.finding()).contains("db:old", "Several things changed");
+  }
+
+  @Test
+  void aHarmlessReleaseAfterARotatedPasswordIsInnocent() {
+    assertThat(story.crashes("web", "fatal: authentication failed").causes())
+        .containsExactly("credentials Secret/login manual");
+    assertThat(story.editsTheSecret(-36_000, PASSWORD).causes())
+        .containsExactly("config-changed Secret/login manual");
+    assertThat(story.finding()).contains("a rollback would not help");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    TwoPrograms.WEB_ADDRESS + ",credentials Secret/login manual",
+    "10.244.2.6," + ROLLBACK
+  })
+  void aServerThatRejectsTheAddressOfASilentClientClearsItsRelease(String client, String cause) {
+    story
+        .repeats("web", 6, NOW, ANSWERS.formatted(500))
+        .repeats("db", 6, NOW, "WARN " + client + ":40112 - authentication failed");
+
+    assertThat(story.causes()).containsExactly(cause);
+  }
+
+  @Test
+  void aServerThatRefusesANewValueIsInnocentAlthoughTheTableKnowsItsError() {
+    String refusal = "FATAL:  database \"receipts\" does not exist";
+    story.web("env", NEW_QUEUE).crashes("web", refusal).repeats("db", 6, NOW, refusal);
+
+    assertThat(story.causes()).containsExactly(ROLLBACK);
+    assertThat(story.finding()).contains("fails on a value", "env.QUEUE");
+  }
+
+  @Test
+  void theLogOfTheServerAloneTracesAValueToItsClient() {
+    assertThat(
+            story
+                .web("env", NEW_QUEUE)
+                .repeats("db", 6, NOW, "ERROR two receipts were late")
+                .causes())
+        .isEmpty();
+    assertThat(story.repeats("db", 6, NOW, "ERROR no stream 'receipts'").causes())
+        .containsExactly(ROLLBACK);
+  }
+
+  @Test
+  void aRevisionThatCrashedOnlyAtItsStartIsOneToReturnTo() {
+    story
+        .without("Event/")
+        .crashes("web", UNKNOWN)
+        .earlierPodHad(-900, "BackOff", "Back-off restarting failed container web");
+
+    assertThat(story.causes()).containsExactly("crash Deployment/web manual");
+    assertThat(story.earlierPodHad(3, "Killing", "Stopping container web").causes())
+        .containsExactly(ROLLBACK);
+  }
+
+  @Test
+  void newErrorsOfACallerPointAtTheReleaseOfASilentServer() {
+    assertThat(story.withoutTheRelease().releasesDb(200).repeats("web", 204, NOW, UNKNOWN).causes())
+        .containsExactly("release Deployment/db roll-back");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"204,230", "100,300"})
+  void errorsThatHaveEndedOrBeganEarlierBlameNoRelease(int from, int until) {
+    assertThat(
+            story.withoutTheRelease().releasesDb(200).repeats("web", from, until, UNKNOWN).causes())
+        .noneMatch(cause -> cause.startsWith("release"));
+  }
+
+  @Test
+  void withoutAChangeTheServerWhoseNewErrorBeganWithTheFailuresIsTheCause() {
+    story
+        .withoutTheRelease()
+        .repeats("db", 6, NOW, "ERROR a visitor left early")
+        .repeats("db", 200, NOW, UNKNOWN);
+    story
+        .repeats("web", 6, 200, ANSWERS.formatted(200))
+        .repeats("web", 200, NOW, ANSWERS.formatted(500));
+
+    assertThat(story.causes()).containsExactly("errors Deployment/db manual");
+    assertThat(story.finding()).contains("lost its grid").doesNotContain("left early");
+  }
+}

@@ -1,0 +1,164 @@
+package dev.tasuki.diagnosis;
+
+import dev.tasuki.diagnosis.log.LogEvent;
+import dev.tasuki.diagnosis.snapshot.Snapshot;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Tells a story on a recording in which web calls db, and has a new image. Times are in seconds
+ * after that release, and the diagnosis is at {@link #NOW}.
+ */
+final class TwoPrograms {
+  static final int NOW = 300;
+  static final String WEB_ADDRESS = "10.244.2.66";
+  private static final Instant RELEASE = Instant.parse("2026-12-26T18:32:48Z");
+
+  private final Map<String, List<LogEvent>> lines = new HashMap<>();
+  private Snapshot snapshot =
+      Recordings.about(Recordings.of("wrong-port-after-unrelated-release.healthy"), "");
+
+  TwoPrograms() {
+    for (String id : List.of("ReplicaSet/web-6db", "ConfigMap/web", "ConfigMap/settings")) {
+      set(id, "/metadata/creationTimestamp", time(-86_400));
+      set(id, "/metadata/managedFields", "[]");
+    }
+    logs("web", 2, "INFO started");
+    logs("db", 0, "INFO started");
+  }
+
+  private static String time(int second) {
+    return "'" + RELEASE.plusSeconds(second) + "'";
+  }
+
+  TwoPrograms set(String id, String pointer, String value) {
+    snapshot = Recordings.setting(snapshot, id, pointer, value);
+    return this;
+  }
+
+  TwoPrograms about(String of) {
+    snapshot = Recordings.about(snapshot, of);
+    return this;
+  }
+
+  TwoPrograms without(String id) {
+    snapshot =
+        new Snapshot(
+            snapshot.at(),
+            snapshot.asked(),
+            snapshot.objects().stream().filter(one -> !one.id().startsWith(id)).toList(),
+            snapshot.logs(),
+            snapshot.answered(),
+            snapshot.unread());
+    return this;
+  }
+
+  TwoPrograms withoutTheRelease() {
+    return without("ReplicaSet/web-6db");
+  }
+
+  /** Sets a field of web's container in its present revision. */
+  TwoPrograms web(String field, String value) {
+    String pointer = "/spec/template/spec/containers/0/" + field;
+    return set("Deployment/web", pointer, value).set("ReplicaSet/web-5bf", pointer, value);
+  }
+
+  TwoPrograms logs(String program, int second, String text) {
+    text.lines()
+        .forEach(
+            line ->
+                lines
+                    .computeIfAbsent(program, _ -> new ArrayList<>())
+                    .add(LogEvent.unparsed(RELEASE.plusSeconds(second), line)));
+    return this;
+  }
+
+  /** Every three seconds. */
+  TwoPrograms repeats(String program, int from, int until, String text) {
+    for (int second = from; second < until; second += 3) {
+      logs(program, second, text);
+    }
+    return this;
+  }
+
+  TwoPrograms crashes(String program, String lastWords) {
+    String pod = "Pod/" + program;
+    set(pod, "/status/conditions", "[{'type':'Ready','status':'False'}]");
+    set(
+        pod,
+        "/status/containerStatuses",
+        """
+        [{'name':'%s','ready':false,'restartCount':4,'state':{'waiting':{'reason':'CrashLoopBackOff'}},
+          'lastState':{'terminated':{'exitCode':1,'reason':'Error','startedAt':%s,'finishedAt':%s}}}]
+        """
+            .formatted(program, time(NOW - 21), time(NOW - 20)));
+    return set("Deployment/" + program, "/status", "{}").logs(program, NOW - 20, lastWords);
+  }
+
+  TwoPrograms editsTheSecret(int second, String ownedFields) {
+    snapshot = Recordings.adding(snapshot, "Secret", "login", "\"type\":\"Opaque\"");
+    return set(
+        "Secret/login",
+        "/metadata/managedFields",
+        "[{'manager':'writer','time':%s,'fieldsV1':{%s}}]".formatted(time(second), ownedFields));
+  }
+
+  /** Gives db a new image, whose pod is Ready three seconds later. */
+  TwoPrograms releasesDb(int second) {
+    snapshot =
+        Recordings.editing(
+            snapshot, "ReplicaSet/db", set -> set.withObject("/metadata").put("name", "db-9cc"));
+    set("ReplicaSet/db-9cc", "/spec/template/spec/containers/0/image", "'db:old'");
+    set("ReplicaSet/db-784", "/metadata/annotations", "{'deployment.kubernetes.io/revision':'2'}");
+    set("ReplicaSet/db-784", "/metadata/creationTimestamp", time(second));
+    set("Pod/db", "/metadata/creationTimestamp", time(second));
+    return set(
+        "Pod/db",
+        "/status/conditions",
+        "[{'type':'Ready','status':'True','lastTransitionTime':%s}]".formatted(time(second + 3)));
+  }
+
+  /** An event of a pod of web's earlier revision. */
+  TwoPrograms earlierPodHad(int second, String reason, String message) {
+    snapshot =
+        Recordings.adding(
+            snapshot,
+            "Event",
+            reason,
+            """
+        'reason':'%s','message':'%s','lastTimestamp':%s,
+        'involvedObject':{'kind':'Pod','name':'web-6db4949b55-x2x4z','fieldPath':'spec.containers{web}'}
+        """
+                .formatted(reason, message, time(second))
+                .replace('\'', '"'));
+    return this;
+  }
+
+  Snapshot snapshot() {
+    Map<String, List<LogEvent>> logs = new HashMap<>(snapshot.logs());
+    logs.replaceAll(
+        (key, _) ->
+            lines.getOrDefault(key.contains("/Pod/web") ? "web" : "db", List.of()).stream()
+                .sorted(Comparator.comparing(LogEvent::at))
+                .toList());
+    return new Snapshot(
+        RELEASE.plusSeconds(NOW),
+        snapshot.asked(),
+        snapshot.objects(),
+        logs,
+        snapshot.answered(),
+        snapshot.unread());
+  }
+
+  List<String> causes() {
+    return Recordings.causes(snapshot());
+  }
+
+  String finding() {
+    return Diagnoser.of(snapshot()).finding().english();
+  }
+}
