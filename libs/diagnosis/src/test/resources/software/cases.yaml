@@ -4,7 +4,7 @@
 - { name: rail-db-read-only, harmed: true, causes: [server StatefulSet/mariadb manual], says: is read-only }
 - { name: rail-outside-cert-expired, harmed: true, causes: [certificate Deployment/fares manual], says: certificate has expired }
 - { name: rail-harmless-release, harmed: false, causes: [], says: No cause was found }
-- { name: rail-valkey-disk-full, harmed: true, causes: [volume StatefulSet/valkey manual], says: data-valkey-0 }
+- { name: rail-valkey-disk-full, harmed: true, causes: [volume PersistentVolumeClaim/data-valkey-0 grow-volume], says: data-valkey-0 }
 - { name: rail-release-without-migration, harmed: true, causes: [request Deployment/booking roll-back], says: seat_class }
 - { name: rail-forgotten-transaction, harmed: true, causes: [server StatefulSet/mariadb manual], says: blocked by a lock }
 - { name: rail-db-crash-over, harmed: false, causes: [], says: No cause was found }

@@ -1,10 +1,8 @@
 package dev.tasuki.activities.diagnosis;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.activities.kubernetes.read.ObjectReads;
-import dev.tasuki.diagnosis.path.Routes;
 import dev.tasuki.diagnosis.snapshot.ApiFields;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Read;
@@ -28,7 +26,7 @@ record CustomReads(KubernetesClient client, Redaction redaction) {
   /** Each becomes a part of a path. */
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][-A-Za-z0-9.]{0,252}");
 
-  /** The namespaced kinds that have a status, each in its preferred version. */
+  /** The namespaced kinds, each in its preferred version. */
   List<ApiObject> kinds() {
     JsonNode groups;
     try {
@@ -59,7 +57,7 @@ record CustomReads(KubernetesClient client, Redaction redaction) {
     String kind = resource.at("/responseKind/kind").asText();
     boolean hasStatus =
         resource.path("subresources").findValuesAsText("subresource").contains("status");
-    if (!hasStatus
+    if ((!hasStatus && !ApiFields.texts(resource.path("verbs")).contains("list"))
         || !resource.path("scope").asText().equals("Namespaced")
         || !Stream.of(group, version, plural, kind).allMatch(NAME.asMatchPredicate())) {
       return Optional.empty();
@@ -71,6 +69,7 @@ record CustomReads(KubernetesClient client, Redaction redaction) {
             .put("group", group)
             .put("version", version)
             .put("plural", plural)
+            .put("hasStatus", hasStatus)
             .put("name", kind);
     object.putObject("metadata").put("name", plural + "." + group);
     return Optional.of(new ApiObject(object));
@@ -84,7 +83,7 @@ record CustomReads(KubernetesClient client, Redaction redaction) {
             .withVersion(read.version())
             .withKind(read.name())
             .withPlural(read.plural())
-            .withNamespaced(true)
+            .withNamespaced(!read.namespace().isEmpty())
             .build();
     List<ApiObject> kept = new ArrayList<>();
     try {
@@ -93,7 +92,7 @@ record CustomReads(KubernetesClient client, Redaction redaction) {
               .list(
                   of,
                   new ObjectReads.Wanted(read.namespace(), "", "", OBJECTS),
-                  item -> kept.add(redaction.of(read.kind(), small(read.kind(), item))));
+                  item -> kept.add(redaction.of(read.kind(), CustomFields.of(read.kind(), item))));
     } catch (KubernetesClientException e) {
       return leftOut(e);
     } catch (RunbookException e) {
@@ -102,34 +101,6 @@ record CustomReads(KubernetesClient client, Redaction redaction) {
       }
     }
     return kept;
-  }
-
-  /**
-   * Nobody knows what a custom resource holds, so only its conditions are kept, and where a route
-   * leads.
-   */
-  private static ObjectNode small(String kind, ObjectNode item) {
-    ObjectNode small = Json.mapper().createObjectNode();
-    small.set("metadata", item.withObjectProperty("metadata").without("annotations"));
-    ArrayNode conditions = small.putObject("status").putArray("conditions");
-    for (JsonNode list : item.path("status").findValues("conditions")) {
-      ApiFields.list(list).stream()
-          .filter(JsonNode::isObject)
-          .limit(20)
-          .forEach(
-              condition ->
-                  conditions.add(
-                      ((ObjectNode) condition)
-                          .retain("type", "status", "reason", "message", "lastTransitionTime")));
-    }
-    if (Routes.isRoute(kind) && item.path("spec") instanceof ObjectNode spec) {
-      spec.retain("hosts", "parentRefs", "rules", "http", "tcp", "tls");
-      for (String field : List.of("match", "matches", "headers", "filters", "directResponse")) {
-        spec.findParents(field).forEach((JsonNode parent) -> ((ObjectNode) parent).remove(field));
-      }
-      small.set("spec", spec);
-    }
-    return small;
   }
 
   private static List<ApiObject> leftOut(KubernetesClientException e) {

@@ -81,6 +81,7 @@ final class Leads {
             leads.ofMetrics(measured),
             leads.conditions(),
             leads.warnings(),
+            ObjectLeads.of(leads.situation, leads.blamed),
             leads.danglingAddresses())
         .flatMap(some -> some)
         .limit(MOST)

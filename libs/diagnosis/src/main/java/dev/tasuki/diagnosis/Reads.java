@@ -6,10 +6,8 @@ import dev.tasuki.diagnosis.path.ClusterNames;
 import dev.tasuki.diagnosis.path.ErrorLine;
 import dev.tasuki.diagnosis.path.PodSetting;
 import dev.tasuki.diagnosis.path.Refusal;
-import dev.tasuki.diagnosis.path.Routes;
 import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.workload.BudgetBlocksDrain;
-import dev.tasuki.diagnosis.snapshot.ApiEvent;
 import dev.tasuki.diagnosis.snapshot.Container;
 import dev.tasuki.diagnosis.snapshot.Pod;
 import dev.tasuki.diagnosis.snapshot.Read;
@@ -34,7 +32,7 @@ public final class Reads {
   private static final int PODS_OF_ONE = 2;
   private static final int NAMESPACES = 4;
   private static final int BY_NAME = 20;
-  private static final int CUSTOM_KINDS = 40;
+
   private static final List<String> EVERYWHERE =
       List.of(
           "Pod",
@@ -79,7 +77,7 @@ public final class Reads {
     needs.names();
     needs.budgets();
     needs.applications();
-    needs.customResources();
+    needs.reads.addAll(CustomResourceReads.of(needs.situation));
     return needs.reads.stream().filter(read -> !tried.contains(read.key())).toList();
   }
 
@@ -272,42 +270,6 @@ public final class Reads {
         .distinct()
         .limit(BY_NAME)
         .forEach(reads::add);
-  }
-
-  /**
-   * Routes always; the other kinds, for their conditions, only if a whole namespace was asked
-   * about.
-   */
-  private void customResources() {
-    String home = situation.namespace();
-    reads.addAll(Routes.reads(home));
-    if (!situation.cluster().snapshot().asked().of().isEmpty()) {
-      return;
-    }
-    reads.add(new Read.CustomKinds());
-    situation
-        .cluster()
-        .all(Read.CustomKinds.KIND)
-        .map(
-            kind ->
-                new Read.Custom(
-                    kind.text("/group"),
-                    kind.text("/version"),
-                    kind.text("/plural"),
-                    kind.text("/name"),
-                    home))
-        .filter(read -> !Routes.isRoute(read.kind()))
-        .sorted(Comparator.comparing(read -> !isMentioned(read.name())))
-        .limit(CUSTOM_KINDS)
-        .forEach(reads::add);
-  }
-
-  /** Whether an object of this kind is the subject of an event or owns a workload. */
-  private boolean isMentioned(String kind) {
-    return Stream.concat(
-            situation.cluster().events(situation.namespace()).map(ApiEvent::object),
-            situation.workloads().stream().map(one -> one.resource().owner()))
-        .anyMatch(id -> id.startsWith(kind + "/"));
   }
 
   private void all(String kind, String namespace) {

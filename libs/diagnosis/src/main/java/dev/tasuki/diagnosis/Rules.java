@@ -25,11 +25,14 @@ import dev.tasuki.diagnosis.rule.container.StartBlocked;
 import dev.tasuki.diagnosis.rule.errors.CredentialsRejected;
 import dev.tasuki.diagnosis.rule.network.DnsDown;
 import dev.tasuki.diagnosis.rule.network.EntryMissing;
+import dev.tasuki.diagnosis.rule.network.IngressClassMissing;
 import dev.tasuki.diagnosis.rule.network.IngressMisroutes;
 import dev.tasuki.diagnosis.rule.network.IngressNotServed;
+import dev.tasuki.diagnosis.rule.network.LoadBalancerPending;
 import dev.tasuki.diagnosis.rule.network.LocalTrafficOnly;
 import dev.tasuki.diagnosis.rule.network.PolicyBlocks;
 import dev.tasuki.diagnosis.rule.network.RouteMisroutes;
+import dev.tasuki.diagnosis.rule.network.RouteNotServed;
 import dev.tasuki.diagnosis.rule.network.ScaledToZero;
 import dev.tasuki.diagnosis.rule.network.SelectsNoPod;
 import dev.tasuki.diagnosis.rule.network.SelectsOtherPods;
@@ -40,6 +43,7 @@ import dev.tasuki.diagnosis.rule.network.WrongPort;
 import dev.tasuki.diagnosis.rule.network.WrongProtocol;
 import dev.tasuki.diagnosis.rule.network.WrongTargetPort;
 import dev.tasuki.diagnosis.rule.node.AffinityUnmet;
+import dev.tasuki.diagnosis.rule.node.ClaimFull;
 import dev.tasuki.diagnosis.rule.node.ClaimUnusable;
 import dev.tasuki.diagnosis.rule.node.Evicted;
 import dev.tasuki.diagnosis.rule.node.HostPortTaken;
@@ -56,10 +60,14 @@ import dev.tasuki.diagnosis.rule.node.VolumeElsewhere;
 import dev.tasuki.diagnosis.rule.workload.AutoscalerFails;
 import dev.tasuki.diagnosis.rule.workload.BudgetBlocksDrain;
 import dev.tasuki.diagnosis.rule.workload.BudgetExceedsReplicas;
+import dev.tasuki.diagnosis.rule.workload.ConsumerStopped;
+import dev.tasuki.diagnosis.rule.workload.ControllerFails;
 import dev.tasuki.diagnosis.rule.workload.CronJobStalls;
 import dev.tasuki.diagnosis.rule.workload.FinalizerHolds;
 import dev.tasuki.diagnosis.rule.workload.JobFails;
+import dev.tasuki.diagnosis.rule.workload.PodFailed;
 import dev.tasuki.diagnosis.rule.workload.RolloutPaused;
+import dev.tasuki.diagnosis.rule.workload.ScheduleSwitchedOff;
 import dev.tasuki.diagnosis.rule.workload.SidecarKeepsJobOpen;
 import dev.tasuki.diagnosis.rule.workload.StrategyStopsAll;
 import dev.tasuki.diagnosis.rule.workload.Unavailable;
@@ -110,7 +118,12 @@ final class Rules {
 
   /** The container says itself what it lacks. */
   private static final List<WorkloadRule> LAST_WORDS =
-      List.of(new ApiForbidden(), new PortInUse(), new SharedMemoryFull());
+      List.of(
+          new ApiForbidden(),
+          new PortInUse(),
+          new SharedMemoryFull(),
+          new ClaimFull(),
+          new WrongDnsPolicy());
 
   private static final List<WorkloadRule> JOBS = List.of(new SidecarKeepsJobOpen(), new JobFails());
 
@@ -123,6 +136,7 @@ final class Rules {
           new ProbeFails(),
           new InitHangs(),
           new LoginRejected(),
+          new PodFailed(),
           new Crashes(),
           new ReadinessGateFails());
   private static final List<WorkloadRule> ROLLOUT = List.of(new RolloutPaused(), new Unavailable());
@@ -167,11 +181,17 @@ final class Rules {
   static final List<ClusterRule> OTHERS =
       List.of(
           new StrategyStopsAll(),
+          new ControllerFails(),
           new AutoscalerFails(),
+          new ConsumerStopped(),
           new IngressMisroutes(),
+          new IngressClassMissing(),
           new IngressNotServed(),
+          new LoadBalancerPending(),
           new RouteMisroutes(),
+          new RouteNotServed(),
           new CronJobStalls(),
+          new ScheduleSwitchedOff(),
           new EntryMissing(),
           new BudgetExceedsReplicas(),
           new BudgetBlocksDrain(),

@@ -23,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -55,6 +56,7 @@ final class DiagnoseApplicationTest {
   private Duration forTimeouts = Duration.ofMinutes(1);
   private volatile List<String> pods = List.of();
   private volatile String usage = "";
+  private final Map<String, String> lists = new ConcurrentHashMap<>();
   private List<TeamRow> teamRows = List.of();
   private Path folder;
   private HttpServer server;
@@ -246,7 +248,7 @@ final class DiagnoseApplicationTest {
                     .filter(
                         pod -> !query.contains("phase!=Succeeded") || !pod.contains("Succeeded"))
                     .collect(Collectors.joining(","))
-                : "";
+                : lists.getOrDefault(path, "");
     String body =
         code != 200
             ? "{\"kind\": \"Status\", \"apiVersion\": \"v1\", \"code\": %d}".formatted(code)
@@ -448,6 +450,51 @@ final class DiagnoseApplicationTest {
             "is 198m, and its limit is 200m",
             "from metrics API",
             "no series was read: requests, errors, latency");
+  }
+
+  @Test
+  void aNamedWorkloadLeadsToWhatRefersToItAndTheRestOfThatSpecIsNotKept() throws IOException {
+    kubeconfig("{token: right}");
+    lists.put(
+        "/apis",
+        """
+  {"metadata":{"name":"keda.sh"},"versions":[{"version":"v1alpha1","resources":[{"resource":"scaledobjects",
+   "responseKind":{"kind":"ScaledObject"},"scope":"Namespaced","subresources":[{"subresource":"status"}]}]}]}""");
+    lists.put(
+        "/apis/apps/v1/namespaces/shop/deployments",
+        """
+  {"metadata":{"namespace":"shop","name":"mailer"},"spec":{"replicas":0}}""");
+    lists.put(
+        "/apis/keda.sh/v1alpha1/namespaces/shop/scaledobjects",
+        """
+  {"metadata":{"namespace":"shop","name":"mail","annotations":{"note":"private"}},
+   "spec":{"scaleTargetRef":{"name":"mailer"},"triggers":[{"metadata":{"host":"private"}}]},
+   "status":{"conditions":[{"type":"Ready","status":"False","reason":"ScaledObjectCheckFailed"}]}}""");
+    Path file = folder.resolve("shop.json");
+
+    Result result = diagnose("shop", "Deployment/mailer", Optional.of(file));
+
+    assertThat(result.code()).isEqualTo(1);
+    assertThat(result.out()).contains("ScaledObject/mail", "ScaledObjectCheckFailed");
+    assertThat(file).content().doesNotContain("private");
+  }
+
+  @Test
+  void aScheduleIsReadAlthoughItsKindHasNoStatusSubresource() throws IOException {
+    kubeconfig("{token: right}");
+    lists.put(
+        "/apis",
+        """
+  {"metadata":{"name":"velero.io"},"versions":[{"version":"v1","resources":[{"resource":"schedules",
+   "responseKind":{"kind":"Schedule"},"scope":"Namespaced","verbs":["get","list"]}]}]}""");
+    lists.put(
+        "/apis/velero.io/v1/namespaces/shop/schedules",
+        """
+  {"metadata":{"namespace":"shop","name":"daily"},"spec":{"schedule":"0 2 * * *","paused":true},
+   "status":{"phase":"Enabled","lastBackup":"%s"}}"""
+            .formatted(Instant.now().minus(Duration.ofDays(3))));
+
+    assertThat(diagnose("shop").out()).contains("Cause 1: Schedule.velero.io/daily is suspended");
   }
 
   @Test

@@ -45,7 +45,7 @@ public final class Writes {
   }
 
   /** Whoever wrote one of Tasuki's marks is Tasuki, whatever its client calls itself. */
-  private static String writer(JsonNode entry) {
+  public static String writer(JsonNode entry) {
     return entry
             .at("/fieldsV1/f:metadata/f:annotations")
             .propertyStream()

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  */
 public enum ErrorKind {
   NAME(
-      "名前解決|ホストが見つかりません|no such host|bad address|unknownhost|unresolvedaddress|enotfound|eai_again|name or service not known|name resolution|could not resolve|can't resolve|can't find \\S+:|could not be resolved|could not translate host|host not found|nxdomain|servfail|nodename nor servname|server misbehaving|produced zero addresses|dns resolution failed|failed to resolve|lookup \\S+( on \\S+)?: .{0,80}(timeout|refused)"),
+      "名前解決|ホストが見つかりません|no such host|bad address|unknownhost|unresolvedaddress|enotfound|eai_again|name or service not known|name resolution|could not resolve|can't resolve|can't find \\S+:|could not be resolved|could not translate host|host not found|nxdomain|servfail|nodename nor servname|server misbehaving|produced zero addresses|dns resolution failed|failed to resolve|unable to resolve host|name does not resolve|no address associated with|gaierror|getaddrinfo.{0,80}fail|failed to lookup address|hostname lookup fail|unknown (mysql )?server host|resolving timed out|no servers could be reached|lookup \\S+( on \\S+)?: .{0,80}(timeout|refused)"),
   REFUSED(
       "接続を?拒否|接続が拒否|接続できません|connection refused|econnrefused|connectionrefused|could(n't| not) connect|no healthy upstream|no live upstreams|upstream connect error|connect[ _]error:[ _]111|failed to connect to all addresses|no route to host|ehostunreach|network is unreachable|connection reset|econnreset"),
   TIMEOUT(

@@ -7,8 +7,6 @@ import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Cluster;
 import dev.tasuki.diagnosis.snapshot.Pod;
 import dev.tasuki.diagnosis.snapshot.Workload;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -24,19 +22,23 @@ import java.util.stream.Stream;
  */
 public record DiagnosisSubject(
     List<Workload> workloads, List<ApiObject> services, boolean wide, boolean exists) {
-  private static final Duration JUST_NOW = Duration.ofMinutes(15);
 
   public DiagnosisSubject {
     workloads = List.copyOf(workloads);
     services = List.copyOf(services);
   }
 
-  static DiagnosisSubject of(Cluster cluster, List<Workload> everywhere, Services services) {
+  static DiagnosisSubject of(
+      Cluster cluster,
+      List<Workload> everywhere,
+      List<Workload> current,
+      Services services,
+      Controllers controllers) {
     Diagnose.Input asked = cluster.snapshot().asked();
     String namespace = asked.namespace();
     List<Workload> all =
         everywhere.stream().filter(one -> one.namespace().equals(namespace)).toList();
-    List<Workload> current = current(all, cluster.snapshot().at());
+
     if (asked.of().isEmpty()) {
       return new DiagnosisSubject(
           current,
@@ -76,7 +78,11 @@ public record DiagnosisSubject(
         };
     return new DiagnosisSubject(
         found,
-        found.stream().flatMap(one -> services.of(one).stream()).distinct().toList(),
+        found.stream()
+            .flatMap(one -> Stream.concat(Stream.of(one), controllers.successors(one).stream()))
+            .flatMap(one -> services.of(one).stream())
+            .distinct()
+            .toList(),
         false,
         exists);
   }
@@ -105,38 +111,6 @@ public record DiagnosisSubject(
   private static boolean covers(ApiObject budget, Workload workload) {
     JsonNode selector = budget.at("/spec/selector");
     return selector.isObject() && LabelSelectors.fits(selector, workload.podLabels());
-  }
-
-  /**
-   * Without Jobs that a later one of their CronJob has followed, and single pods that have ended,
-   * unless one has just failed.
-   */
-  static List<Workload> current(List<Workload> all, Instant now) {
-    return all.stream()
-        .filter(
-            one ->
-                !one.resource().is("Pod")
-                    || !one.live().isEmpty()
-                    || hasJustFailed(one.pods().getFirst(), now))
-        .filter(
-            one ->
-                !one.isJob()
-                    || !one.live().isEmpty()
-                    || all.stream().noneMatch(later -> follows(later.resource(), one.resource())))
-        .toList();
-  }
-
-  /** Only pods without an owner count, because an owner retries or reports its own failed pods. */
-  private static boolean hasJustFailed(Pod pod, Instant now) {
-    return pod.resource().owner().isEmpty()
-        && pod.resource().text("/status/phase").equals("Failed")
-        && pod.worst().ended().plus(JUST_NOW).isAfter(now);
-  }
-
-  private static boolean follows(ApiObject later, ApiObject job) {
-    return !job.owner().isEmpty()
-        && later.owner().equals(job.owner())
-        && later.created().isAfter(job.created());
   }
 
   /** The workload, if there is exactly one. */

@@ -32,7 +32,8 @@ public record ErrorLine(
   static List<ErrorLine> of(Cluster cluster, Workload workload, ErrorTable table) {
     List<ErrorLine> lines = new ArrayList<>();
     Instant fresh = cluster.snapshot().at().minus(FRESH);
-    for (Pod pod : workload.isJob() ? workload.pods() : workload.live()) {
+    for (Pod pod :
+        workload.isJob() || workload.resource().is("Pod") ? workload.pods() : workload.live()) {
       for (Container container : pod.containers()) {
         // A program that has waited for another at its start is not failing now.
         Instant since =

@@ -2,6 +2,7 @@ package dev.tasuki.diagnosis.path;
 
 import dev.tasuki.diagnosis.errors.ErrorTable;
 import dev.tasuki.diagnosis.snapshot.ApiFields;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Cluster;
 import dev.tasuki.diagnosis.snapshot.Container;
 import dev.tasuki.diagnosis.snapshot.Pod;
@@ -29,7 +30,9 @@ public final class Situation {
 
   private final Cluster cluster;
   private final List<Workload> workloads;
+  private final List<Workload> current;
   private final Services services;
+  private final Controllers controllers;
   private final DiagnosisSubject subject;
   private final TeamKnowledge knowledge;
   private final Traffic traffic;
@@ -44,9 +47,16 @@ public final class Situation {
     knowledge = new TeamKnowledge(cluster);
     traffic = new Traffic(cluster, workloads);
     background = new Background(cluster, services, traffic);
-    subject = DiagnosisSubject.of(cluster, workloads, services);
+    controllers = new Controllers(cluster, workloads);
+    current = new CurrentWorkloads(cluster, workloads, controllers).in(namespace());
+    subject = DiagnosisSubject.of(cluster, workloads, current, services, controllers);
     subject.workloads().forEach(one -> depths.put(one, 0));
-    Deque<Workload> open = new ArrayDeque<>(subject.workloads());
+    subject
+        .workload()
+        .map(controllers::successors)
+        .orElse(List.of())
+        .forEach(one -> depths.put(one, 0));
+    Deque<Workload> open = new ArrayDeque<>(depths.keySet());
     while (!open.isEmpty()) {
       Workload caller = open.remove();
       calls(caller).stream()
@@ -62,6 +72,10 @@ public final class Situation {
 
   public Services services() {
     return services;
+  }
+
+  public Controllers controllers() {
+    return controllers;
   }
 
   public DiagnosisSubject subject() {
@@ -127,10 +141,7 @@ public final class Situation {
 
   /** The path, and for a wide subject the rest of its namespace. */
   public List<Workload> examined() {
-    return Stream.concat(
-            path().stream(),
-            DiagnosisSubject.current(workloads, now()).stream()
-                .filter(one -> subject.wide() && one.namespace().equals(namespace())))
+    return Stream.concat(path().stream(), current.stream().filter(_ -> subject.wide()))
         .distinct()
         .toList();
   }
@@ -143,6 +154,17 @@ public final class Situation {
   /** Whether the diagnosis is of this one workload. */
   public boolean asksAbout(Workload workload) {
     return !subject.wide() && depth(workload) == 0;
+  }
+
+  /** Whether this very object was named. */
+  public boolean names(ApiObject object) {
+    return object.namespace().equals(namespace())
+        && cluster.snapshot().asked().of().equals(object.id());
+  }
+
+  /** Whether no object was named. */
+  public boolean isOfWholeNamespace() {
+    return cluster.snapshot().asked().of().isEmpty();
   }
 
   /** The calls into the subject, and those of the workloads that are examined. */
@@ -189,11 +211,7 @@ public final class Situation {
     }
     boolean once = workload.isJob() || workload.resource().is("Pod");
     return workload.pods().stream()
-        .filter(
-            pod ->
-                pod.live()
-                    ? isUnwell(workload, pod, asked)
-                    : once && pod.resource().text("/status/phase").equals("Failed"))
+        .filter(pod -> pod.live() ? isUnwell(workload, pod, asked) : once && pod.failed())
         .sorted(Pod.bySeverity().reversed())
         .toList();
   }

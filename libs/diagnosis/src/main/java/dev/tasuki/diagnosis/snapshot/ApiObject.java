@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One object of the Kubernetes API. Two are equal if namespace, kind and name are. */
@@ -102,6 +103,13 @@ public final class ApiObject {
 
   public String annotation(String name) {
     return at("/metadata/annotations").path(name).asText();
+  }
+
+  /** Whether a team has marked a state of it as intended, such as {@code idle}. */
+  public boolean intends(String state) {
+    return Stream.of(annotation(Workload.INTENDED).split(",", -1))
+        .map(String::strip)
+        .anyMatch(state::equals);
   }
 
   public Instant created() {

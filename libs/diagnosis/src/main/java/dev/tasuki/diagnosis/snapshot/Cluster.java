@@ -66,7 +66,13 @@ public final class Cluster {
   }
 
   public Stream<ApiObject> ownedBy(ApiObject owner, String kind) {
-    return byOwner.getOrDefault(owner.key(), List.of()).stream().filter(one -> one.is(kind));
+    return ownedBy(owner.namespace(), owner.id(), kind);
+  }
+
+  /** By the kind and name of an owner, which need not have been read. */
+  public Stream<ApiObject> ownedBy(String namespace, String owner, String kind) {
+    return byOwner.getOrDefault(namespace + "/" + owner, List.of()).stream()
+        .filter(one -> one.is(kind));
   }
 
   /** The latest first. */

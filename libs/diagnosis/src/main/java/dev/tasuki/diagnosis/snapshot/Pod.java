@@ -5,6 +5,7 @@ import dev.tasuki.catalogue.kubernetes.QuarantinePods;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -54,6 +55,23 @@ public record Pod(ApiObject resource) {
   public boolean live() {
     return resource.deleted().isEmpty()
         && !Set.of("Succeeded", "Failed").contains(resource.text("/status/phase"));
+  }
+
+  /** It has ended for good, and not well. */
+  public boolean failed() {
+    return resource.text("/status/phase").equals("Failed");
+  }
+
+  /** When it ended. One that a kubelet rejected or stopped may have no container that did. */
+  public Instant ended() {
+    Instant last = ApiFields.latest(containers().stream().map(Container::ended));
+    return last.isAfter(Instant.EPOCH)
+        ? last
+        : ApiFields.latest(
+            Stream.concat(
+                Stream.of(resource.created()),
+                resource.at("/status").findValues("lastTransitionTime").stream()
+                    .map(ApiFields::time)));
   }
 
   public boolean evicted() {
@@ -131,6 +149,20 @@ public record Pod(ApiObject resource) {
 
   /** The container that says most about what is wrong; of equals, the one that starts first. */
   public Container worst() {
+    if (failed()) {
+      // The steps after the one that failed are skipped or killed, and end with an error too.
+      Optional<Container> first =
+          containers().stream()
+              .filter(
+                  one ->
+                      !one.sidecar() && one.status().at("/state/terminated/exitCode").asInt() != 0)
+              .min(
+                  Comparator.comparing((Container one) -> !one.outOfMemory())
+                      .thenComparing(Container::ended));
+      if (first.isPresent()) {
+        return first.get();
+      }
+    }
     return containers().stream()
         .max(Comparator.comparingInt(Container::severity).thenComparing(Container::ended))
         .orElseGet(

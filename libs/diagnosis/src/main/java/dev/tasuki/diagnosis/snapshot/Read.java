@@ -27,7 +27,7 @@ public sealed interface Read {
     }
   }
 
-  /** The kinds of custom resource that have a status, as objects of the kind {@link #KIND}. */
+  /** The kinds of custom resource, as objects of the kind {@link #KIND}. */
   record CustomKinds() implements Read {
     public static final String KIND = "APIResource";
 

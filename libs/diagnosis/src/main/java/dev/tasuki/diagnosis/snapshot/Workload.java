@@ -77,6 +77,22 @@ public record Workload(ApiObject resource, List<Pod> pods) {
         .toList();
   }
 
+  /** The images of its containers, without their versions. */
+  public List<String> programs() {
+    return containers().stream()
+        .map(one -> one.path("image").asText().replaceFirst("[:@][^/]*$", ""))
+        .toList();
+  }
+
+  /** Whether the containers of both have the same values in these fields. */
+  public boolean agreesWith(Workload other, String... fields) {
+    return Stream.of(fields).allMatch(field -> values(field).equals(other.values(field)));
+  }
+
+  private List<JsonNode> values(String field) {
+    return containers().stream().map(one -> one.path(field)).toList();
+  }
+
   public List<Pod> live() {
     return pods.stream().filter(Pod::live).toList();
   }
@@ -88,10 +104,19 @@ public record Workload(ApiObject resource, List<Pod> pods) {
   public long desired() {
     return switch (resource.kind()) {
       case "Job" -> 0;
-      case "Pod" -> resource.text("/status/phase").equals("Succeeded") ? 0 : 1;
+      case "Pod" -> isAnEndedTask() ? 0 : 1;
       case "DaemonSet" -> resource.number("/status/desiredNumberScheduled");
       default -> resource.at("/spec/replicas").asLong(1);
     };
+  }
+
+  /** Nobody expects a step of a workflow to serve requests after it has failed. */
+  private boolean isAnEndedTask() {
+    String phase = resource.text("/status/phase");
+    return phase.equals("Succeeded")
+        || (phase.equals("Failed")
+            && !resource.owner().isEmpty()
+            && resource.text("/spec/restartPolicy").equals("Never"));
   }
 
   public long available() {
@@ -135,8 +160,6 @@ public record Workload(ApiObject resource, List<Pod> pods) {
    * Whether a team has marked a state of it as intended, such as {@code idle} or {@code pinned}.
    */
   public boolean intends(String state) {
-    return Stream.of(resource.annotation(INTENDED).split(",", -1))
-        .map(String::strip)
-        .anyMatch(state::equals);
+    return resource.intends(state);
   }
 }

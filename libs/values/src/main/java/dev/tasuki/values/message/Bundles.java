@@ -94,6 +94,7 @@ final class Bundles {
           "capacity",
           "console",
           "diagnosis",
+          "diagnosis-objects",
           "gitops",
           "kubeconfig",
           "plugin-code",

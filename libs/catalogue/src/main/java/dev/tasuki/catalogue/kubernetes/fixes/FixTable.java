@@ -80,6 +80,7 @@ public final class FixTable {
       case IMAGE_MISSING -> List.of(FixKind.ROLL_BACK, FixKind.PIN_IMAGE);
       case EVICTED -> List.of(FixKind.ROLL_BACK, FixKind.CLEAR_EVICTED);
       case JOB_DEADLINE, JOB_FAILED -> List.of(FixKind.ROLL_BACK, FixKind.RERUN);
+      case VOLUME -> List.of(FixKind.ROLL_BACK, FixKind.GROW_VOLUME);
       case VOLUME_FILLING -> List.of(FixKind.GROW_VOLUME);
       case NODE_CORDONED -> List.of(FixKind.ROLL_BACK, FixKind.UNCORDON);
       case NODE_TAINTED -> List.of(FixKind.ROLL_BACK, FixKind.REMOVE_TAINT);
@@ -155,7 +156,6 @@ public final class FixTable {
           START_BLOCKED,
           UNAVAILABLE,
           UNSCHEDULABLE,
-          VOLUME,
           ZONE_SLOW ->
           List.of(FixKind.ROLL_BACK);
       case FINALIZER -> List.of();

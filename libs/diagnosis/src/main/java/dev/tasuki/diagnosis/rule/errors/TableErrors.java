@@ -18,6 +18,7 @@ import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.ConfigEdit;
 import dev.tasuki.diagnosis.rule.Phrases;
 import dev.tasuki.diagnosis.rule.Suspect;
+import dev.tasuki.diagnosis.rule.node.ClaimFull;
 import dev.tasuki.diagnosis.snapshot.ApiFields;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Pod;
@@ -181,6 +182,16 @@ public record TableErrors(
       return ofServer(CauseKind.VOLUME, row);
     }
     Workload owner = server().orElse(workload);
+    // A server's own log says more of its disk than what it tells its clients.
+    Optional<Suspect> full =
+        situation.errors(owner).stream()
+            .filter(_ -> !owner.equals(workload) || error.isOfOwnServer(owner))
+            .flatMap(own -> ClaimFull.of(situation, owner, owner, own).stream())
+            .findFirst()
+            .or(() -> ClaimFull.of(situation, owner, workload, error));
+    if (full.isPresent()) {
+      return withChange(full.get().because(row.meaning()), owner, VOLUMES);
+    }
     List<ApiObject> claims =
         owner.live().stream()
             .flatMap(

@@ -2,6 +2,7 @@ package dev.tasuki.diagnosis.rule.network;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.diagnosis.log.ErrorKind;
+import dev.tasuki.diagnosis.path.Address;
 import dev.tasuki.diagnosis.path.Call;
 import dev.tasuki.diagnosis.path.Services;
 import dev.tasuki.diagnosis.path.Situation;
@@ -50,7 +51,7 @@ record BlockedTraffic(
                       backend,
                       policies.blocking("Egress", own, Optional.of(to), port))));
     }
-    boolean lookupFails = call.failsWith(ErrorKind.NAME);
+    boolean lookupFails = call.failsWith(ErrorKind.NAME) || mayWaitForItsLookup(call);
     if (caller.isPresent() && (call.service().isPresent() || lookupFails)) {
       List<ApiObject> blocking =
           policies.blocking(
@@ -63,6 +64,16 @@ record BlockedTraffic(
           new BlockedTraffic(call, "Egress", Optional.empty(), blocking));
     }
     return all.stream().filter(one -> !one.policies().isEmpty()).toList();
+  }
+
+  /** A client that has resolved a name usually says which address it could not reach. */
+  private static boolean mayWaitForItsLookup(Call call) {
+    return call.failsWith(ErrorKind.TIMEOUT)
+        && !call.address().isIp()
+        && !call.address().isLocal()
+        && call.errors().stream()
+            .flatMap(error -> Address.in(error.text()).stream())
+            .noneMatch(address -> address.isIp() && address.port() != 53);
   }
 
   boolean isIngress() {

@@ -5,12 +5,14 @@ import dev.tasuki.diagnosis.change.Writes;
 import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Cluster;
+import dev.tasuki.diagnosis.snapshot.CustomResource;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Knows the controllers that scale a workload to zero, and would do so again. */
-final class IdleOnPurpose {
+public final class IdleOnPurpose {
   private static final Pattern SCALER =
       Pattern.compile(
           "(?i).*(flagger|keda|rollouts-controller|downscaler|kube-green|sablier|knative).*");
@@ -18,20 +20,25 @@ final class IdleOnPurpose {
   private IdleOnPurpose() {}
 
   /** The controller that keeps the workload at zero; absent if none is known to. */
-  static Optional<String> by(Situation situation, Workload workload) {
+  public static Optional<String> by(Situation situation, Workload workload) {
     ApiObject object = workload.resource();
     Cluster cluster = situation.cluster();
     if (workload.intends("idle")) {
       return Optional.of(Workload.INTENDED);
     }
-    // Flagger serves from a copy, and keeps the original at zero between releases.
-    Optional<String> canary =
-        cluster
-            .find(object.kind(), object.namespace(), object.name() + "-primary")
-            .map(ApiObject::owner)
-            .filter(owner -> owner.startsWith("Canary/"));
-    if (canary.isPresent()) {
-      return canary;
+    // Flagger and Argo Rollouts serve from a copy, and keep the original at zero.
+    Optional<String> controller =
+        Stream.concat(
+                situation.controllers().successors(workload).stream()
+                    .map(Workload::resource)
+                    .map(copy -> copy.inferred() ? copy.id() : copy.owner()),
+                situation.controllers().referringTo(workload).stream()
+                    .filter(
+                        one -> one.isAutoscaler() || one.resource().at("/spec").has("workloadRef"))
+                    .map(CustomResource::shortId))
+            .findFirst();
+    if (controller.isPresent()) {
+      return controller;
     }
     if (object.owner().startsWith("Revision/")) {
       return Optional.of(object.owner());
@@ -47,6 +54,11 @@ final class IdleOnPurpose {
             .filter(owner -> owner.startsWith("ScaledObject/"))
             .findFirst();
     return keda.or(
-        () -> Writes.scaling(cluster, object).map(Change::by).filter(SCALER.asMatchPredicate()));
+        () -> Writes.scaling(cluster, object).map(Change::by).filter(IdleOnPurpose::isScaler));
+  }
+
+  /** Whether a writer of fields is one of those controllers. */
+  public static boolean isScaler(String manager) {
+    return SCALER.matcher(manager).matches();
   }
 }

@@ -50,9 +50,19 @@ public final class PolicyBlocks implements CallRule {
 
   private static Suspect suspect(Situation situation, BlockedTraffic blocked) {
     return new Suspect(CauseKind.NETWORK_POLICY, blocked.policy(), blocked.summary())
+        .because(nextObstacle(situation, blocked))
         .because(Phrases.written(situation, blocked.policy()))
         .because(blocked.call().fails() ? Text.EMPTY : Text.of("diagnosis.policy-unproved"))
         .fix(fix(situation, blocked));
+  }
+
+  /** What would still stop the call if only this traffic were allowed; empty if nothing would. */
+  private static Text nextObstacle(Situation situation, BlockedTraffic first) {
+    return BlockedTraffic.of(situation, first.call()).stream()
+        .filter(other -> !other.equals(first))
+        .findFirst()
+        .map(BlockedTraffic::summary)
+        .orElse(Text.EMPTY);
   }
 
   private static ProposedFix fix(Situation situation, BlockedTraffic blocked) {

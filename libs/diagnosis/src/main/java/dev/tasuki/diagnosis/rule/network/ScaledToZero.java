@@ -72,7 +72,7 @@ public final class ScaledToZero implements ServiceRule {
   }
 
   /** How many replicas it had, if an event says that it was scaled to none. */
-  static Optional<Long> scaledDown(Situation situation, Workload workload) {
+  public static Optional<Long> scaledDown(Situation situation, Workload workload) {
     return situation
         .cluster()
         .events(workload.resource())

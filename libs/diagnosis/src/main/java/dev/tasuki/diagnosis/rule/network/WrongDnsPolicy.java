@@ -1,64 +1,210 @@
 package dev.tasuki.diagnosis.rule.network;
 
-import static dev.tasuki.diagnosis.change.TemplateFields.DNS;
-
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.diagnosis.change.TemplateFields;
 import dev.tasuki.diagnosis.change.WorkloadRelease;
 import dev.tasuki.diagnosis.log.ErrorKind;
+import dev.tasuki.diagnosis.path.Address;
 import dev.tasuki.diagnosis.path.Call;
+import dev.tasuki.diagnosis.path.ErrorLine;
 import dev.tasuki.diagnosis.path.Situation;
+import dev.tasuki.diagnosis.rule.Phrases;
 import dev.tasuki.diagnosis.rule.ProposedFix;
 import dev.tasuki.diagnosis.rule.Suspect;
+import dev.tasuki.diagnosis.rule.WorkloadRule;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
+import dev.tasuki.diagnosis.snapshot.Pod;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
-/** The caller's pods do not ask the cluster's DNS. */
-public final class WrongDnsPolicy implements DnsRule {
-  private static final TemplateFields FIELDS = DNS;
+/**
+ * A pod's own DNS settings make its lookups fail. All its names are judged together, so that none
+ * of them is blamed, and errors that name no host count too.
+ */
+public final class WrongDnsPolicy implements DnsRule, WorkloadRule {
+  /** No server has answered, which is not the same as an unknown name. */
+  private static final Pattern UNANSWERED =
+      Pattern.compile(
+          "(?i)temporary failure|eai_again|try again|timeout|timed out|refused|unreachable");
 
   @Override
   public Optional<Suspect> check(Situation situation, Workload caller, Call call) {
-    JsonNode spec = caller.template().path("spec");
-    String policy = spec.path("dnsPolicy").asText("ClusterFirst");
-    boolean host = spec.path("hostNetwork").asBoolean() && policy.equals("ClusterFirst");
-    Optional<WorkloadRelease> release =
-        WorkloadRelease.of(situation.cluster(), caller)
-            .filter(
-                one -> (situation.recent(one.at()) || one.previousServes()) && one.touches(FIELDS));
-    // A time-out alone shows that the name was found.
-    boolean unresolved =
-        situation.errors(caller).stream().anyMatch(error -> error.kind() == ErrorKind.NAME);
-    if (!unresolved && release.isEmpty()) {
+    if (!failedLookups(situation, caller).isEmpty()) {
+      return hasAnotherReason(situation, caller, call) && !isCertain(situation, caller)
+          ? Optional.empty()
+          : ofLookups(situation, caller);
+    }
+    // A time-out alone is put down to a lookup only if the settings have just changed.
+    return call.service()
+        .filter(_ -> release(situation, caller, TemplateFields.DNS).isPresent())
+        .flatMap(
+            service ->
+                new PodResolver(situation.cluster(), caller)
+                    .ofAnyService()
+                    .map(flaw -> ofService(situation, caller, flaw, service)));
+  }
+
+  @Override
+  public Optional<Suspect> check(Situation situation, Workload workload) {
+    List<ErrorLine> errors = failedLookups(situation, workload);
+    List<Pod> failing = situation.failing(workload);
+    boolean telling =
+        failing.isEmpty()
+            ? ErrorLine.count(errors) >= ErrorLine.TELLING && situation.mayDoHarm(workload)
+            : errors.stream().anyMatch(error -> failing.contains(error.pod()));
+    if (!telling
+        || situation.calls(workload).stream()
+            .anyMatch(
+                call -> call.failsWith(ErrorKind.NAME) || check(situation, call).isPresent())) {
       return Optional.empty();
     }
-    // With None, a team may have named the cluster's DNS or a cache of it.
-    if (call.service().isEmpty()
-        || !(host
-            || policy.equals("Default")
-            || (policy.equals("None")
-                && (release.isPresent() || call.failsWith(ErrorKind.NAME))))) {
-      return Optional.empty();
+    Call unnamed =
+        new Call(
+            Optional.of(workload),
+            new Address("", 0),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            errors);
+    return check(situation, workload, unnamed)
+        .map(suspect -> suspect.because(Phrases.logs(unnamed)));
+  }
+
+  private static List<ErrorLine> failedLookups(Situation situation, Workload workload) {
+    return situation.errors(workload).stream()
+        .filter(error -> error.kind() == ErrorKind.NAME)
+        .toList();
+  }
+
+  private static boolean isCertain(Situation situation, Workload caller) {
+    return new PodResolver(situation.cluster(), caller)
+            .ofAnyService()
+            .filter(PodResolver.Flaw::certain)
+            .isPresent()
+        || release(situation, caller, TemplateFields.DNS).isPresent();
+  }
+
+  /** Unusual settings may have worked for years. */
+  private static boolean hasAnotherReason(Situation situation, Workload caller, Call call) {
+    return new DnsDown().check(situation, caller, call).isPresent()
+        || new WrongCorefile().check(situation, caller, call).isPresent()
+        || BlockedTraffic.of(situation, call).stream().anyMatch(one -> one.backend().isEmpty());
+  }
+
+  private static Optional<Suspect> ofLookups(Situation situation, Workload caller) {
+    PodResolver resolver = new PodResolver(situation.cluster(), caller);
+    for (Map.Entry<String, ApiObject> named : unresolvedServices(situation, caller).entrySet()) {
+      Optional<PodResolver.Flaw> flaw = resolver.of(named.getKey());
+      if (flaw.isPresent()) {
+        return Optional.of(ofService(situation, caller, flaw.get(), named.getValue()));
+      }
     }
-    Suspect suspect =
-        new Suspect(
-                CauseKind.DNS_POLICY,
-                caller.resource(),
+    long names =
+        situation.calls(caller).stream()
+            .filter(call -> call.failsWith(ErrorKind.NAME))
+            .map(call -> call.address().host())
+            .distinct()
+            .count();
+    boolean everywhere =
+        names > 1
+            || failedLookups(situation, caller).stream()
+                .anyMatch(error -> UNANSWERED.matcher(error.text()).find());
+    Optional<PodResolver.Flaw> flaw =
+        release(situation, caller, TemplateFields.DNS).isPresent()
+            ? resolver.ofAnyService()
+            : resolver.ofAnyName().filter(_ -> everywhere);
+    return flaw.map(
+        one ->
+            suspect(
+                situation,
+                caller,
+                one,
                 Text.of(
-                    "diagnosis.dns-policy",
+                    "diagnosis.resolver-fails",
                     caller,
-                    policy + (host ? " + hostNetwork" : ""),
-                    call.service().get()))
+                    one.certain() ? "dnsPolicy " + one.setting() : one.setting())));
+  }
+
+  /** By the names that it uses. If an error names none, any that it calls may be meant. */
+  private static Map<String, ApiObject> unresolvedServices(Situation situation, Workload caller) {
+    List<ErrorLine> unnamed =
+        situation.otherErrors(caller).stream()
+            .filter(error -> error.kind() == ErrorKind.NAME)
+            .toList();
+    Map<String, ApiObject> services = new LinkedHashMap<>();
+    for (Call call : situation.calls(caller)) {
+      if (!call.address().isIp() && (call.failsWith(ErrorKind.NAME) || !unnamed.isEmpty())) {
+        call.service().ifPresent(service -> services.put(call.address().host(), service));
+      }
+    }
+    for (ErrorLine error : unnamed) {
+      for (String word : error.text().split("[^-\\w.]+", -1)) {
+        Address address = new Address(word, 0);
+        situation
+            .cluster()
+            .find("Service", address.namespace(caller.namespace()), address.service())
+            .filter(service -> !situation.services().of(caller).contains(service))
+            .ifPresent(service -> services.put(word, service));
+      }
+    }
+    // A headless Service has no record while none of its pods is Ready.
+    services
+        .values()
+        .removeIf(
+            service ->
+                service.text("/spec/clusterIP").equals("None")
+                    && situation.services().backends(service).stream()
+                        .allMatch(one -> one.ready().isEmpty())
+                    && !isCertain(situation, caller));
+    return services;
+  }
+
+  private static Suspect ofService(
+      Situation situation, Workload caller, PodResolver.Flaw flaw, ApiObject service) {
+    return suspect(
+        situation,
+        caller,
+        flaw,
+        flaw.certain()
+            ? Text.of("diagnosis.dns-policy", caller, flaw.setting(), service)
+            : Text.of("diagnosis.resolver-misses", caller, flaw.setting(), service));
+  }
+
+  private static Suspect suspect(
+      Situation situation, Workload caller, PodResolver.Flaw flaw, Text summary) {
+    PodResolver resolver = new PodResolver(situation.cluster(), caller);
+    boolean mounted = flaw.reason().equals("resolv-conf");
+    Suspect suspect =
+        new Suspect(CauseKind.DNS_POLICY, caller.resource(), summary)
+            .reason(flaw.reason())
             .in(caller)
-            .fix(
-                ProposedFix.restore(
-                    caller.resource(),
-                    "/spec/template/spec/dnsPolicy",
-                    TextNode.valueOf(host ? "ClusterFirstWithHostNet" : "ClusterFirst")));
-    return Optional.of(
-        release.map(one -> suspect.blame(situation, caller, one, FIELDS)).orElse(suspect));
+            .advise(Text.of("diagnosis.resolver-advice", resolver.clusterPolicy()));
+    boolean editable = !caller.isJob() && !caller.resource().is("Pod");
+    if (editable
+        && !mounted
+        && !flaw.reason().equals("ndots")
+        && (flaw.certain() || resolver.policy().equals("None"))) {
+      suspect.fix(
+          ProposedFix.restore(
+              caller.resource(),
+              "/spec/template/spec/dnsPolicy",
+              TextNode.valueOf(resolver.clusterPolicy())));
+    }
+    TemplateFields fields = mounted ? TemplateFields.VOLUMES : TemplateFields.DNS;
+    return release(situation, caller, fields)
+        .map(one -> suspect.blame(situation, caller, one, fields))
+        .orElse(suspect);
+  }
+
+  private static Optional<WorkloadRelease> release(
+      Situation situation, Workload caller, TemplateFields fields) {
+    return WorkloadRelease.of(situation.cluster(), caller)
+        .filter(one -> (situation.recent(one.at()) || one.previousServes()) && one.touches(fields));
   }
 }

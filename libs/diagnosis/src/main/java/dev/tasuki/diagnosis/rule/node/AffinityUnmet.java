@@ -26,7 +26,11 @@ public final class AffinityUnmet implements SchedulingRule {
             .suspect(
                 CauseKind.POD_AFFINITY,
                 Text.of(
-                    "diagnosis.affinity", failure.workload(), failure.workload().desired(), rule))
+                    "diagnosis.affinity-unplaced",
+                    failure.workload(),
+                    failure.workload().desired(),
+                    rule,
+                    failure.workload().live().stream().filter(one -> one.node().isEmpty()).count()))
             .reason(
                 rule.equals("topologySpreadConstraints")
                     ? "spread"

@@ -5,6 +5,7 @@ import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.diagnosis.change.TemplateFields;
 import dev.tasuki.diagnosis.change.WorkloadRelease;
 import dev.tasuki.diagnosis.rule.Failure;
+import dev.tasuki.diagnosis.rule.Phrases;
 import dev.tasuki.diagnosis.rule.Suspect;
 import dev.tasuki.diagnosis.snapshot.ApiFields;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
@@ -24,20 +25,25 @@ public final class NoRoom implements SchedulingRule {
       return Optional.empty();
     }
     Failure failure = pod.failure();
-    Optional<String> tooLarge = tooLarge(pod);
+    List<String> excessive = tooLarge(pod);
+    Optional<String> tooLarge = excessive.stream().findFirst();
     String resource = tooLarge.or(() -> ApiFields.group(SHORT, pod.message())).orElse("cpu");
     String asked = asked(pod, resource);
+    Text others = others(pod, resource, excessive);
     Suspect suspect =
         tooLarge.isPresent()
             ? failure
                 .suspect(
                     CauseKind.REQUEST_TOO_LARGE,
-                    Text.of("diagnosis.too-large", failure.workload(), resource, asked))
+                    Phrases.sentences(
+                        Text.of("diagnosis.too-large", failure.workload(), resource, asked),
+                        others))
                 .advise(Text.of("diagnosis.too-large-advice"))
             : failure
                 .suspect(
                     CauseKind.NO_ROOM,
-                    Text.of("diagnosis.no-room", failure.workload(), resource, asked))
+                    Phrases.sentences(
+                        Text.of("diagnosis.no-room", failure.workload(), resource, asked), others))
                 .advise(Text.of("diagnosis.no-room-advice"));
     suspect.reason(pod.says("Insufficient") ? resource : "pods").because(pod.scheduler());
     TemplateFields fields = TemplateFields.amount(resource);
@@ -46,6 +52,24 @@ public final class NoRoom implements SchedulingRule {
             && failure.release(fields).filter(release -> asksForMore(release, fields)).isPresent();
     return Optional.of(
         couldHelp || pod.mayGetANewNode() ? pod.orRelease(suspect, fields) : suspect);
+  }
+
+  /** The other resources that it lacks, since a fix of the first alone would not place it. */
+  private static Text others(Unplaced pod, String first, List<String> excessive) {
+    return Phrases.sentences(
+        SHORT
+            .matcher(pod.message())
+            .results()
+            .map(match -> match.group(1))
+            .distinct()
+            .filter(one -> !one.equals(first))
+            .limit(3)
+            .map(
+                one ->
+                    excessive.contains(one)
+                        ? Text.of("diagnosis.too-large-also", one, asked(pod, one))
+                        : Text.of("diagnosis.no-room-also", one, asked(pod, one)))
+            .toArray(Text[]::new));
   }
 
   private static boolean asksForMore(WorkloadRelease release, TemplateFields fields) {
@@ -63,8 +87,8 @@ public final class NoRoom implements SchedulingRule {
         .collect(Collectors.joining(" + "));
   }
 
-  /** Returns a resource for which the pod's request exceeds the capacity of every eligible node. */
-  private static Optional<String> tooLarge(Unplaced pod) {
+  /** The resources for which the pod's request exceeds the capacity of every eligible node. */
+  private static List<String> tooLarge(Unplaced pod) {
     List<ApiObject> nodes = pod.candidates();
     return SHORT
         .matcher(pod.message())
@@ -85,6 +109,6 @@ public final class NoRoom implements SchedulingRule {
                           has.isObject()
                               && ApiFields.quantity(has.path(resource).asText()) < asked);
             })
-        .findFirst();
+        .toList();
   }
 }

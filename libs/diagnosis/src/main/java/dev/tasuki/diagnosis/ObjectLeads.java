@@ -1,0 +1,34 @@
+package dev.tasuki.diagnosis;
+
+import dev.tasuki.diagnosis.path.Situation;
+import dev.tasuki.diagnosis.rule.workload.ControllerFails;
+import dev.tasuki.diagnosis.rule.workload.ScheduleSwitchedOff;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
+import dev.tasuki.values.message.Text;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** What controllers report and which schedules are off, if that is not enough for a cause. */
+final class ObjectLeads {
+  private ObjectLeads() {}
+
+  static Stream<Leads.Seen> of(Situation situation, Set<String> blamed) {
+    // For a wide subject, the conditions of all custom resources are leads already.
+    Stream<Leads.Seen> reports =
+        situation.path().stream()
+            .filter(_ -> !situation.subject().wide())
+            .flatMap(situation.controllers()::of)
+            .distinct()
+            .flatMap(
+                one ->
+                    ControllerFails.report(one).map(text -> seen(one.resource(), text)).stream());
+    Stream<Leads.Seen> schedules =
+        ScheduleSwitchedOff.all(situation)
+            .map(one -> seen(one, ScheduleSwitchedOff.summary(situation, one)));
+    return Stream.concat(reports, schedules).filter(one -> !blamed.contains(one.object()));
+  }
+
+  private static Leads.Seen seen(ApiObject object, Text text) {
+    return new Leads.Seen(object.namespace(), object.id(), text);
+  }
+}
