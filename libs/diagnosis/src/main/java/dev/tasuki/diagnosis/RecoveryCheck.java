@@ -150,6 +150,7 @@ public final class RecoveryCheck {
     Optional<Cause> cause =
         found.causes().stream()
             .filter(one -> one.related() && !hasPassed(snapshot, one))
+            .filter(one -> !StandingCauses.include(one, snapshot.asked()))
             .findFirst();
     if (found.harmed() || cause.isPresent()) {
       Text seen = found.harmed() ? found.harm() : cause.orElseThrow().summary();

@@ -2,6 +2,7 @@ package dev.tasuki.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -140,6 +141,30 @@ class ControlledWorkloadsTest {
     assertThat(cluster.causes("Deployment/api")).isEmpty();
     cluster.crashing("api");
     assertThat(cluster.causes("")).containsExactly("crash Deployment/api manual");
+  }
+
+  @Test
+  void aSuspendedScheduleDoesNotHoldUpTheRecoveryOfItsNamespace() {
+    cluster.with("CronJob/backup", "spec: {suspend: true}, status: {lastScheduleTime: AGO_73H}");
+    assertThat(RecoveryCheck.of(cluster.snapshot(""), Instant.EPOCH).gone()).isTrue();
+    assertThat(RecoveryCheck.of(cluster.snapshot("CronJob/backup"), Instant.EPOCH).gone())
+        .isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"9M,1", "70H,0"})
+  void aFailedCanaryIsACauseWhileItIsRecentOrItsTargetIsNamed(String age, int causes) {
+    cluster
+        .idle("web", "")
+        .running("web-primary", "")
+        .owned("Deployment/web-primary", "Canary/web")
+        .with(
+            "Canary.flagger.app/web",
+            "status: {phase: Failed, conditions: [{type: Promoted, status: 'False', reason: Failed, lastTransitionTime: AGO_%s}]}",
+            age);
+    assertThat(cluster.causes("")).hasSize(causes);
+    assertThat(cluster.causes("Deployment/web"))
+        .containsExactly("configuration Canary.flagger.app/web manual");
   }
 
   @Test
