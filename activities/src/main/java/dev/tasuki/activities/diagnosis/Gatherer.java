@@ -7,6 +7,7 @@ import dev.tasuki.activities.diagnosis.metrics.ReadFailures;
 import dev.tasuki.activities.kubernetes.control.ApplicationSearch;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Unread;
+import dev.tasuki.diagnosis.LookBack;
 import dev.tasuki.diagnosis.Reads;
 import dev.tasuki.diagnosis.log.LogEvent;
 import dev.tasuki.diagnosis.metrics.Series;
@@ -21,8 +22,10 @@ import dev.tasuki.values.message.Text;
 import dev.tasuki.values.time.LoadAwareDeadline;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +35,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -91,16 +95,18 @@ public final class Gatherer {
   public Snapshot gather(Diagnose.Input input) {
     long end = System.nanoTime() + ALL_ROUNDS.toNanos();
     LongSupplier left = () -> Math.min(ONE_ROUND.toNanos(), end - System.nanoTime());
-    return gather(input, left, left);
+    return lookBack(gather(input, left, left), left.getAsLong());
   }
 
   /** The same for a user who waits: time-outs are tried again until the deadline, at least once. */
   public Snapshot gather(Diagnose.Input input, LoadAwareDeadline forTimeouts) {
     AtomicInteger retries = new AtomicInteger();
-    return gather(
-        input,
-        ONE_ROUND::toNanos,
-        () -> retries.getAndIncrement() > 0 && forTimeouts.hasPassed() ? 0 : RETRY.toNanos());
+    Snapshot snapshot =
+        gather(
+            input,
+            ONE_ROUND::toNanos,
+            () -> retries.getAndIncrement() > 0 && forTimeouts.hasPassed() ? 0 : RETRY.toNanos());
+    return lookBack(snapshot, forTimeouts.remaining().toNanos());
   }
 
   private Snapshot gather(Diagnose.Input input, LongSupplier forRound, LongSupplier forRetry) {
@@ -137,6 +143,41 @@ public final class Gatherer {
     return snapshot;
   }
 
+  /**
+   * A log that cannot be read further back in time keeps its first answer, which says where it was
+   * cut.
+   */
+  private Snapshot lookBack(Snapshot snapshot, long nanos) {
+    List<LookBack> reads = LookBack.further(snapshot);
+    SnapshotReads reader = new SnapshotReads(client, applications, new Redaction(), metrics, clock);
+    TeamKnowledge knowledge = new TeamKnowledge(new Cluster(snapshot));
+    List<Future<SnapshotReads.Answer>> answers =
+        answers(reads, read -> reader.read(read, knowledge), nanos);
+    Map<String, List<LogEvent>> logs = new HashMap<>(snapshot.logs());
+    for (int i = 0; i < reads.size(); i++) {
+      if (answers.get(i).state() == Future.State.SUCCESS) {
+        // The kubelet may have rotated the log meanwhile.
+        logs.merge(
+            reads.get(i).log().key(),
+            answers.get(i).resultNow().log().orElseThrow(),
+            (first, second) -> beginning(second).isAfter(beginning(first)) ? first : second);
+      }
+    }
+    return new Snapshot(
+        snapshot.at(),
+        snapshot.asked(),
+        snapshot.objects(),
+        logs,
+        snapshot.answered(),
+        snapshot.unread(),
+        snapshot.series(),
+        snapshot.unchecked());
+  }
+
+  private static Instant beginning(List<LogEvent> log) {
+    return log.stream().map(LogEvent::since).min(Comparator.naturalOrder()).orElse(Instant.MAX);
+  }
+
   /** How many reads have been answered so far; any thread may ask. */
   public int answered() {
     return answered.get();
@@ -167,17 +208,21 @@ public final class Gatherer {
     return new Read.All("Pod", snapshot.asked().namespace());
   }
 
-  /** On platform threads: virtual ones do not take turns while they load classes or parse. */
   private List<Future<SnapshotReads.Answer>> answers(
       SnapshotReads reader, Snapshot soFar, List<Read> reads, long nanos) {
     TeamKnowledge knowledge = new TeamKnowledge(new Cluster(soFar));
+    return answers(reads, read -> reader.read(read, knowledge), nanos);
+  }
+
+  /** On platform threads: virtual ones do not take turns while they load classes or parse. */
+  private <R> List<Future<SnapshotReads.Answer>> answers(
+      List<R> reads, Function<R, SnapshotReads.Answer> reader, long nanos) {
     try (ExecutorService threads =
         Executors.newFixedThreadPool(
             AT_ONCE, Thread.ofPlatform().daemon().name("diagnosis").factory())) {
       return threads.invokeAll(
           reads.stream()
-              .<Callable<SnapshotReads.Answer>>map(
-                  read -> () -> inTurn(() -> reader.read(read, knowledge)))
+              .<Callable<SnapshotReads.Answer>>map(read -> () -> inTurn(() -> reader.apply(read)))
               .toList(),
           nanos,
           TimeUnit.NANOSECONDS);

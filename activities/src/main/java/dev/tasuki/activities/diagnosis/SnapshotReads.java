@@ -5,6 +5,7 @@ import dev.tasuki.activities.diagnosis.metrics.MetricSource;
 import dev.tasuki.activities.kubernetes.control.ApplicationSearch;
 import dev.tasuki.activities.kubernetes.read.LogReads;
 import dev.tasuki.activities.kubernetes.read.ObjectReads;
+import dev.tasuki.diagnosis.LookBack;
 import dev.tasuki.diagnosis.errors.ErrorTable;
 import dev.tasuki.diagnosis.log.LogDigest;
 import dev.tasuki.diagnosis.log.LogEvent;
@@ -18,7 +19,6 @@ import dev.tasuki.problem.RunbookException;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -26,6 +26,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
@@ -38,8 +39,7 @@ record SnapshotReads(
     InstantSource clock) {
   private static final int OBJECTS = 3_000;
   private static final int NODES = 300;
-  private static final int LOG_LINES = 10_000;
-  private static final Duration LOG_AGE = Duration.ofHours(1);
+
   private static final String RUNNING = "status.phase!=Succeeded,status.phase!=Failed";
 
   /** How many finished pods are kept if there are too many pods in total. */
@@ -70,13 +70,17 @@ record SnapshotReads(
               Optional.empty(),
               true,
               metrics.read(series, knowledge.signals(series.scope().namespace()), clock.instant()));
-      case Read.LogEnd end ->
-          new Answer(List.of(), Optional.of(log(end, knowledge.table(end.namespace()))), true);
+      case Read.LogEnd end -> read(LookBack.first(end), knowledge);
       case Read.CustomKinds _ ->
           new Answer(new CustomReads(client, redaction).kinds(), Optional.empty(), true);
       case Read.Custom custom ->
           new Answer(new CustomReads(client, redaction).list(custom), Optional.empty(), true);
     };
+  }
+
+  Answer read(LookBack back, TeamKnowledge knowledge) {
+    return new Answer(
+        List.of(), Optional.of(log(back, knowledge.table(back.log().namespace()))), true);
   }
 
   /** Thousands of pods that have ended must not crowd out those that run. */
@@ -140,7 +144,8 @@ record SnapshotReads(
         true);
   }
 
-  private List<LogEvent> log(Read.LogEnd read, ErrorTable table) {
+  private List<LogEvent> log(LookBack back, ErrorTable table) {
+    Read.LogEnd read = back.log();
     String path =
         "/api/v1/namespaces/%s/pods/%s/log?container=%s&previous=%s&timestamps=true&tailLines=%d%s"
             .formatted(
@@ -148,10 +153,11 @@ record SnapshotReads(
                 read.pod(),
                 read.container(),
                 read.previous(),
-                LOG_LINES,
-                read.anyAge() ? "" : "&sinceSeconds=" + LOG_AGE.toSeconds());
+                back.lines(),
+                read.anyAge() ? "" : "&sinceSeconds=" + back.age().toSeconds());
     LogDigest digest = new LogDigest(table);
     AtomicReference<Instant> last = new AtomicReference<>(Instant.EPOCH);
+    AtomicInteger lines = new AtomicInteger();
     LogReads.eachLine(
         client,
         path,
@@ -164,8 +170,16 @@ record SnapshotReads(
           LogLine line = LogLine.of(written, last.get());
           last.set(line.at());
           digest.add(line);
+          lines.incrementAndGet();
         });
-    return digest.eventsOfAllRoles();
+    List<LogEvent> events = digest.eventsOfAllRoles();
+    Optional<LogEvent> cut =
+        events.stream()
+            .map(LogEvent::since)
+            .min(Comparator.naturalOrder())
+            .filter(_ -> lines.get() >= back.lines())
+            .map(LogEvent::cut);
+    return Stream.concat(events.stream(), cut.stream()).toList();
   }
 
   private static ResourceDefinitionContext definition(String kind, String namespace) {

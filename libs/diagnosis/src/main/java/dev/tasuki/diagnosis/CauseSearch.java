@@ -66,9 +66,12 @@ final class CauseSearch {
       rule.check(situation).forEach(suspect -> add(suspect, depthOf(suspect)));
     }
     new MeasuredCauses(measured, found, ofWorkloads).add();
+    LoggedCauses logged = new LoggedCauses(situation, found, ofWorkloads);
+    logged.addWrongRoute();
     if (found.values().stream().noneMatch(CauseSearch::saysWhereToLook)) {
       new NewErrors(situation).find().ifPresent(this::addAsCauseOfTheFailures);
     }
+    logged.addIfNothingWasFound();
   }
 
   private static boolean saysWhereToLook(FoundCause cause) {

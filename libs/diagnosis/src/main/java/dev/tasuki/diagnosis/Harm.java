@@ -7,8 +7,10 @@ import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.Phrases;
 import dev.tasuki.diagnosis.rule.metrics.MeasuredHarm;
 import dev.tasuki.diagnosis.rule.metrics.SnapshotMetrics;
+import dev.tasuki.diagnosis.rule.traffic.LoggedHarm;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -30,6 +32,22 @@ record Harm(boolean seen, boolean ofRequests, Text text, Optional<KeptSeries> se
   }
 
   static Harm of(Situation situation, SnapshotMetrics measured) {
+    Harm harm = find(situation, measured);
+    return new Harm(harm.seen, harm.ofRequests, withBounds(situation, harm.text), harm.series);
+  }
+
+  private static Text withBounds(Situation situation, Text text) {
+    for (Workload workload : situation.path()) {
+      Optional<Instant> cut = LookBack.cutAt(situation, workload);
+      if (cut.isPresent()) {
+        return Phrases.sentences(
+            text, Text.of("diagnosis.log-cut", workload, Phrases.moment(cut.get())));
+      }
+    }
+    return text;
+  }
+
+  private static Harm find(Situation situation, SnapshotMetrics measured) {
     List<FailingRequests> failing =
         situation.traffic().failing().stream()
             .filter(one -> situation.depth(one.workload()) >= 0)
@@ -46,6 +64,12 @@ record Harm(boolean seen, boolean ofRequests, Text text, Optional<KeptSeries> se
     if (rise.isPresent()) {
       return new Harm(true, true, rise.get().text(), rise.map(MeasuredHarm::series));
     }
+    List<LoggedHarm> logged = LoggedHarm.in(situation);
+    Optional<Text> suffered =
+        logged.stream().map(LoggedHarm::harm).filter(text -> !text.isEmpty()).findFirst();
+    if (suffered.isPresent()) {
+      return new Harm(true, true, suffered.get(), Optional.empty());
+    }
     Optional<List<FailingRequests>> ended =
         situation.path().stream()
             .map(situation.traffic()::ended)
@@ -53,6 +77,9 @@ record Harm(boolean seen, boolean ofRequests, Text text, Optional<KeptSeries> se
             .max(Comparator.comparingLong(FailingRequests::count));
     if (ended.isPresent()) {
       return new Harm(false, Phrases.failed(ended.get()));
+    }
+    if (!logged.isEmpty()) {
+      return new Harm(false, Text.of("diagnosis.harm-isolated"));
     }
     if (situation.path().stream().anyMatch(one -> measured.of(one, Signal.LATENCY).isPresent())) {
       return new Harm(false, Text.of("diagnosis.harm-measured"));
@@ -81,10 +108,12 @@ record Harm(boolean seen, boolean ofRequests, Text text, Optional<KeptSeries> se
             .filter(one -> !called.contains(one))
             .findFirst()
             .orElse(failing.getFirst().workload());
-    List<FailingRequests> routes = situation.traffic().failing(front);
-    Text first =
-        Text.join(
-            " ", routes.stream().limit(ROUTES).map(one -> Phrases.fails(situation, one)).toList());
+    List<Text> routes =
+        situation.traffic().failing(front).stream()
+            .map(one -> Phrases.fails(situation, one))
+            .distinct()
+            .toList();
+    Text first = Text.join(" ", routes.stream().limit(ROUTES).toList());
     return Phrases.sentences(
         first, routes.size() > ROUTES ? Text.of("diagnosis.harm-more") : Text.EMPTY);
   }

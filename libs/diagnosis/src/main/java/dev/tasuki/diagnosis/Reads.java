@@ -7,6 +7,7 @@ import dev.tasuki.diagnosis.path.ErrorLine;
 import dev.tasuki.diagnosis.path.PodSetting;
 import dev.tasuki.diagnosis.path.Refusal;
 import dev.tasuki.diagnosis.path.Situation;
+import dev.tasuki.diagnosis.rule.traffic.Misrouted;
 import dev.tasuki.diagnosis.rule.workload.BudgetBlocksDrain;
 import dev.tasuki.diagnosis.snapshot.Container;
 import dev.tasuki.diagnosis.snapshot.Pod;
@@ -106,9 +107,12 @@ public final class Reads {
   /** Reads the logs of failing pods first, then those along the request path. */
   private Stream<Read> logs() {
     List<Workload> wanted =
-        situation.examined().stream()
-            .filter(one -> situation.depth(one) >= 0 || !situation.failing(one).isEmpty())
-            .sorted(Comparator.comparing(one -> situation.failing(one).isEmpty()))
+        Stream.concat(
+                situation.examined().stream()
+                    .filter(one -> situation.depth(one) >= 0 || !situation.failing(one).isEmpty())
+                    .sorted(Comparator.comparing(one -> situation.failing(one).isEmpty())),
+                Misrouted.formerBackends(situation))
+            .distinct()
             .toList();
     // Every workload gets the log of one pod before any gets that of a second.
     return IntStream.range(0, PODS_OF_ONE)

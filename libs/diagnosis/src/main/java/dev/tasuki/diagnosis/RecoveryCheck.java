@@ -13,6 +13,7 @@ import dev.tasuki.diagnosis.metrics.Signal;
 import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.Phrases;
 import dev.tasuki.diagnosis.rule.metrics.SnapshotMetrics;
+import dev.tasuki.diagnosis.rule.traffic.LoggedHarm;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Cluster;
 import dev.tasuki.diagnosis.snapshot.Read;
@@ -151,6 +152,7 @@ public final class RecoveryCheck {
         found.causes().stream()
             .filter(one -> one.related() && !hasPassed(snapshot, one))
             .filter(one -> !StandingCauses.include(one, snapshot.asked()))
+            .filter(one -> !one.reason().equals(LoggedHarm.ISOLATED))
             .findFirst();
     if (found.harmed() || cause.isPresent()) {
       Text seen = found.harmed() ? found.harm() : cause.orElseThrow().summary();

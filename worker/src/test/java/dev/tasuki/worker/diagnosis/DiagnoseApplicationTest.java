@@ -55,6 +55,7 @@ final class DiagnoseApplicationTest {
   private final Set<String> unansweredOnce = ConcurrentHashMap.newKeySet();
   private Duration forTimeouts = Duration.ofMinutes(1);
   private volatile List<String> pods = List.of();
+  private volatile List<String> log = List.of();
   private volatile String usage = "";
   private final Map<String, String> lists = new ConcurrentHashMap<>();
   private List<TeamRow> teamRows = List.of();
@@ -255,6 +256,10 @@ final class DiagnoseApplicationTest {
             : path.equals("/api/v1/namespaces/shop")
                 ? "{\"metadata\": {\"name\": \"shop\"}}"
                 : "{\"metadata\": {}, \"items\": [" + items + "]}";
+    if (code == 200 && path.endsWith("/log")) {
+      int tail = Integer.parseInt(query.replaceFirst(".*tailLines=([0-9]+).*", "$1"));
+      body = String.join("\n", log.subList(Math.max(0, log.size() - tail), log.size()));
+    }
     try (exchange) {
       exchange.sendResponseHeaders(code, body.length());
       exchange.getResponseBody().write(body.getBytes(UTF_8));
@@ -424,6 +429,31 @@ final class DiagnoseApplicationTest {
 
     assertThat(result.code()).isEqualTo(1);
     assertThat(result.out()).contains("Pod/waits").doesNotContain("too many");
+  }
+
+  @Test
+  void aLongLogIsReadBackToItsFirstError() throws IOException {
+    kubeconfig("{token: right}");
+    pods =
+        List.of(
+            """
+   {"metadata":{"namespace":"shop","name":"api"},"spec":{"containers":[{"name":"main"}]},
+    "status":{"phase":"Running","conditions":[{"type":"Ready","status":"True"}],
+     "containerStatuses":[{"name":"main","ready":true,"state":{"running":{}}}]}}""");
+    // The errors still go on when the answer is given, however busy the machine is.
+    Instant start = Instant.now();
+    log =
+        IntStream.range(0, 10_100)
+            .mapToObj(
+                i ->
+                    start.plusMillis(50L * i)
+                        + (i == 0 ? " ERROR the tariff is empty" : " ERROR no price"))
+            .toList();
+
+    Result result = diagnose("shop");
+
+    assertThat(result.code()).isEqualTo(1);
+    assertThat(result.out()).contains("the tariff is empty").doesNotContain("only back to");
   }
 
   @Test

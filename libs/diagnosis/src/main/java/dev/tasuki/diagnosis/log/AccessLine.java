@@ -12,8 +12,13 @@ import java.util.stream.Stream;
  *
  * @param route its method and path, with {@code *} for what looks like an id
  * @param probe the kubelet or a load balancer has sent it
+ * @param client its sender's address; empty if the line has none
  */
-record AccessLine(String route, int status, boolean probe) {
+record AccessLine(String route, int status, boolean probe, String client) {
+  private static final Pattern CLIENT =
+      Pattern.compile(
+          "(?<![\\w.])[0-9]{1,3}(?:\\.[0-9]{1,3}){3}|^[0-9a-f]{0,4}(?::[0-9a-f]{0,4}){3,7}(?= |$)");
+
   private static final String REQUEST =
       "(?<method>GET|POST|PUT|PATCH|DELETE|HEAD|OPTIONS) {1,9}\"?(?:https?://[^/ ]{1,300})?(?<path>/[^ \"]{0,2000})";
   private static final String STATUS = "(?<status>[1-5][0-9]{2}|0)(?![\\w.])";
@@ -25,6 +30,10 @@ record AccessLine(String route, int status, boolean probe) {
       Stream.of(
               // nginx, Apache, gunicorn, uvicorn, Envoy, Traefik, PHP-FPM, morgan
               REQUEST + "(?: HTTP/[0-9.]{1,3})?\"? (?:- )?" + STATUS,
+              // chi, Gitea, and lines that programs write themselves
+              REQUEST
+                  + "(?: HTTP/[0-9.]{1,3})?\"? (?:from \\S{1,60} -|for \\S{1,60},|[-=]>|(?:- )?[Ss]tatus[=:]) ?"
+                  + STATUS,
               // uWSGI
               REQUEST + " => generated .{1,80}?\\(HTTP/[0-9.]{1,3} " + STATUS)
           .map(Pattern::compile)
@@ -56,7 +65,8 @@ record AccessLine(String route, int status, boolean probe) {
                 found.group("method"),
                 found.group("path"),
                 Integer.parseInt(found.group("status")),
-                line));
+                line,
+                line.substring(0, start)));
       }
     }
     Matcher request = ONLY_REQUEST.matcher(line).region(start, line.length());
@@ -67,7 +77,8 @@ record AccessLine(String route, int status, boolean probe) {
               request.group("method"),
               request.group("path"),
               Integer.parseInt(status.group("status")),
-              line));
+              line,
+              line.substring(0, start)));
     }
     return Optional.empty();
   }
@@ -85,15 +96,21 @@ record AccessLine(String route, int status, boolean probe) {
    * Of a request.
    *
    * @param agent text that has its user agent
+   * @param sender text that has its client's address
    */
-  static AccessLine of(String method, String target, int status, String agent) {
+  static AccessLine of(String method, String target, int status, String agent, String sender) {
     int query = target.indexOf('?');
     String path = query < 0 ? target : target.substring(0, query);
     boolean probe =
         agent.contains("kube-probe/")
             || agent.contains("ELB-HealthChecker")
             || HEALTH.matcher(path).matches();
-    return new AccessLine((method + " " + withoutIds(path)).strip(), status, probe);
+    Matcher client = CLIENT.matcher(sender);
+    return new AccessLine(
+        (method + " " + withoutIds(path)).strip(),
+        status,
+        probe,
+        client.find() ? client.group() : "");
   }
 
   private static String withoutIds(String path) {

@@ -20,7 +20,7 @@ public enum ErrorKind {
   REFUSED(
       "接続を?拒否|接続が拒否|接続できません|connection refused|econnrefused|connectionrefused|could(n't| not) connect|no healthy upstream|no live upstreams|upstream connect error|connect[ _]error:[ _]111|failed to connect to all addresses|no route to host|ehostunreach|network is unreachable|connection reset|econnreset"),
   TIMEOUT(
-      "タイムアウト|timed out|i/o timeout|etimedout|deadline[ _]?exceeded|timeout(exception|error| exceeded| expired)|connect(ion)? ?timeout"),
+      "タイムアウト|timed out|i/o timeout|etimedout|deadline[ _]?exceeded|timeout(exception|error| exceeded| expired| after | a?waiting | while | calling | connecting )|(request|read|upstream) timeout(?! ?[=:] ?[0-9]| is | set )|connect(ion)? ?timeout"),
   CREDENTIALS(
       "認証に失敗|unauthori[sz]ed|unauthenticated|authentication failed|auth failed|access denied for user|wrongpass|noauth|invalid (password|credentials|api[ _]?key)|credentials (are )?invalid|authenticationerror|(status|code|error|http\\S{0,4})\\W{1,3}401\\b"),
   FORBIDDEN(
@@ -59,7 +59,14 @@ public enum ErrorKind {
         return Optional.of(kind.getKey());
       }
     }
-    return level == LogLevel.ERROR || known.isPresent() ? Optional.of(OTHER) : Optional.empty();
+    return level == LogLevel.ERROR || isOfAnExhaustedPool(line) || known.isPresent()
+        ? Optional.of(OTHER)
+        : Optional.empty();
+  }
+
+  /** Whether a line says that a pool of connections, threads or workers had none to give. */
+  public static boolean isOfAnExhaustedPool(String line) {
+    return Compiled.POOL.matcher(line).find();
   }
 
   /** The request did not reach a program that could answer it. */
@@ -68,6 +75,10 @@ public enum ErrorKind {
   }
 
   private static final class Compiled {
+    static final Pattern POOL =
+        Pattern.compile(
+            "(?i)pool.{0,40}(?<!nearly |almost |not )(?:exhaust|starv|depleted)|exhausted.{0,30}pool|pool (?:is empty|limit.{0,40}reached)|pooltimeout|no (?:free|available|idle) (?:connection|worker|thread)s?\\b.{0,40}pool|(?:timeout|timed out|could not|cannot|unable to|failed to).{0,40}(?:acquir|obtain|get|wait|fetch|borrow).{0,40}(?:from|in) (?:the )?(?:\\w{1,20} )?pool|プール.{0,20}枯渇");
+
     static final SortedMap<ErrorKind, Pattern> ALL =
         new TreeMap<>(
             Stream.of(values())

@@ -31,6 +31,15 @@ final class LineFields {
     return first.lookingAt() ? ofPairs(line, first.end()) : Map.of();
   }
 
+  /**
+   * The fields that follow a plain message, as the console formats of zap, zerolog and slog have
+   * them.
+   */
+  static Map<String, String> behindText(String line) {
+    int json = line.indexOf("{\"");
+    return json < 0 ? ofPairs(line, 0) : ofJson(line.substring(json));
+  }
+
   private static Map<String, String> ofJson(String line) {
     Map<String, String> fields = new HashMap<>();
     try (JsonParser parser = Json.mapper().getFactory().createParser(line)) {
@@ -50,6 +59,8 @@ final class LineFields {
       JsonToken value = parser.nextToken();
       if (value == JsonToken.START_OBJECT && depth < DEEPEST) {
         readObject(parser, key + ".", depth + 1, fields);
+      } else if (value == JsonToken.START_ARRAY && key.endsWith("user-agent")) {
+        fields.put(key, parser.readValueAsTree().toString());
       } else if (value.isStructStart()) {
         parser.skipChildren();
       } else if (value != JsonToken.VALUE_NULL && fields.size() < MOST) {

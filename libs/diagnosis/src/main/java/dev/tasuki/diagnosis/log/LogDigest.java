@@ -34,6 +34,7 @@ public final class LogDigest {
 
   private static final class Group {
     final Occurrences times = new Occurrences();
+    final OwnTimes ownTimes = new OwnTimes();
     LogEntry latest;
 
     Group(LogEntry first) {
@@ -43,7 +44,8 @@ public final class LogDigest {
     LogEvent event(Instant watched) {
       Optional<Instant> surge = times.surge(watched);
       Instant since = surge.orElse(times.first());
-      return LogDigest.event(latest, latest.level(), since, times.since(since), surge.isPresent());
+      return LogDigest.event(latest, latest.level(), since, times.since(since), surge.isPresent())
+          .with(ownTimes);
     }
   }
 
@@ -52,10 +54,13 @@ public final class LogDigest {
   private final RecentlyUsed<String, Boolean> isError = new RecentlyUsed<>(TEMPLATES);
   private final RecentlyUsed<String, Group> errors = new RecentlyUsed<>(TEMPLATES);
   private final RecentlyUsed<String, Group> remarks = new RecentlyUsed<>(TEMPLATES);
+  private final SlowWork slow = new SlowWork();
   private final LastLines lastLines = new LastLines();
   private final Deque<LogEntry> last = new ArrayDeque<>();
   private Optional<LogEntry> first = Optional.empty();
   private Optional<LogEntry> open = Optional.empty();
+  private Optional<ParsedLine> lastRequest = Optional.empty();
+  private String messageOfSuccess = "";
   private boolean inPrivateKey;
 
   public LogDigest(ErrorTable table) {
@@ -81,14 +86,15 @@ public final class LogDigest {
       return;
     }
     ParsedLine parsed = ParsedLine.of(text);
+    slow.add(written.at(), parsed);
     if (parsed.access().isPresent()) {
-      addRequest(written.at(), parsed, parsed.access().get());
+      addRequest(written, parsed, parsed.access().get());
       return;
     }
     lastLines.add(written.at(), parsed);
     if (open.isEmpty() || !open.get().take(new LogLine(written.at(), text), parsed)) {
       open.ifPresent(this::count);
-      open = Optional.of(begin(written.at(), parsed));
+      open = Optional.of(begin(written, parsed));
     }
   }
 
@@ -96,16 +102,30 @@ public final class LogDigest {
    * Another thread may log a request in the middle of a stack trace, so a request line does not end
    * the trace.
    */
-  private void addRequest(Instant at, ParsedLine parsed, AccessLine request) {
-    requests.add(at, request, parsed.message());
-    LogEntry entry = begin(at, parsed);
-    if (request.status() >= 500 && parsed.level() != LogLevel.INFO) {
+  private void addRequest(LogLine written, ParsedLine parsed, AccessLine request) {
+    if (lastRequest.filter(earlier -> isErrorOf(earlier, parsed)).isEmpty()) {
+      requests.add(written.at(), request, parsed.message());
+    }
+    lastRequest = Optional.of(parsed);
+    if (request.status() < 400) {
+      messageOfSuccess = parsed.message();
+    }
+    LogEntry entry = begin(written, parsed);
+    boolean saysWhy = !parsed.message().equals(messageOfSuccess) || !parsed.trace().isEmpty();
+    if (request.status() >= 500 && parsed.level() != LogLevel.INFO && saysWhy) {
       count(entry);
     }
   }
 
-  private LogEntry begin(Instant at, ParsedLine parsed) {
-    LogEntry entry = new LogEntry(at, parsed);
+  /** Caddy logs a failed request twice: with its error, and in the access log. */
+  private static boolean isErrorOf(ParsedLine earlier, ParsedLine request) {
+    return earlier.level() == LogLevel.ERROR
+        && request.level() == LogLevel.INFO
+        && earlier.access().equals(request.access());
+  }
+
+  private LogEntry begin(LogLine written, ParsedLine parsed) {
+    LogEntry entry = new LogEntry(written, parsed);
     if (first.isEmpty()) {
       first = Optional.of(entry);
     }
@@ -133,6 +153,9 @@ public final class LogDigest {
     Group group = (error ? errors : remarks).get(template, () -> new Group(entry));
     group.times.add(entry.at());
     group.latest = entry;
+    if (error) {
+      group.ownTimes.add(entry.written());
+    }
   }
 
   private boolean isError(LogEntry entry) {
@@ -147,7 +170,14 @@ public final class LogDigest {
   public List<LogEvent> eventsOfAllRoles() {
     List<LogEvent> summary = events();
     return first.map(LogEntry::at).stream()
-        .flatMap(watched -> Stream.of(summary.stream(), remarks(watched), lastLines.events()))
+        .flatMap(
+            watched ->
+                Stream.of(
+                    summary.stream(),
+                    remarks(watched),
+                    lastLines.events(),
+                    slow.events(),
+                    requests.details(watched)))
         .flatMap(some -> some)
         .toList();
   }
@@ -190,7 +220,8 @@ public final class LogDigest {
   }
 
   /**
-   * In the order in which they were last seen. Those that name a cause are the last to be left out.
+   * In the order in which they were last seen. The first new one, and those that name a cause, are
+   * the last to be left out.
    */
   private List<Group> mostTelling() {
     List<Group> all = new ArrayList<>(errors.all().values());
@@ -205,11 +236,16 @@ public final class LogDigest {
                               .find(whole(group.latest))
                               .filter(KnownError::namesACause)
                               .isPresent()));
+      Optional<Group> firstNew =
+          all.stream()
+              .filter(group -> group.times.surge(first.orElseThrow().at()).isPresent())
+              .min(Comparator.comparing(group -> group.times.first()));
       all.retainAll(
           all.reversed().stream()
               .sorted(
-                  Comparator.comparing(
-                          (Group group) -> group.times.total() < 3 && !last.contains(group.latest))
+                  Comparator.comparing((Group group) -> !firstNew.equals(Optional.of(group)))
+                      .thenComparing(
+                          group -> group.times.total() < 3 && !last.contains(group.latest))
                       .thenComparing(group -> !namesACause.getOrDefault(group, false)))
               .limit(ERRORS)
               .toList());

@@ -38,7 +38,7 @@ final class LogEntry {
     GOROUTINES
   }
 
-  private final Instant at;
+  private final LogLine written;
   private final ParsedLine head;
   private Instant last;
   private Reading reading = Reading.HEADLINE;
@@ -49,9 +49,9 @@ final class LogEntry {
   /** Python has announced that another traceback belongs to this one. */
   private boolean chained;
 
-  LogEntry(Instant at, ParsedLine head) {
-    this.at = at;
-    this.last = at;
+  LogEntry(LogLine written, ParsedLine head) {
+    this.written = written;
+    this.last = written.at();
     this.head = head;
     if (head.message().contains(TRACEBACK)) {
       reading = Reading.PYTHON_FRAMES;
@@ -64,7 +64,12 @@ final class LogEntry {
   }
 
   Instant at() {
-    return at;
+    return written.at();
+  }
+
+  /** Its first line. */
+  LogLine written() {
+    return written;
   }
 
   /** A trace makes a line worth a look, whatever its level. */

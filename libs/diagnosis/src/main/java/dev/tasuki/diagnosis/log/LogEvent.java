@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param count how often since then; 0 for a line that is not parsed yet
  * @param surged the log shows a time in which it was absent or rare
  * @param answers present if these are lines of an access log
+ * @param ownTimes the periods that the lines name themselves, if they reached the log much later
  */
 public record LogEvent(
     Instant at,
@@ -26,7 +27,10 @@ public record LogEvent(
     long count,
     boolean surged,
     Optional<Answers> answers,
-    Role role) {
+    Role role,
+    Optional<Slowness> slowness,
+    Optional<RequestLoad> load,
+    Optional<String> ownTimes) {
   /** Why a digest has kept an event. One line may be kept for several reasons. */
   public enum Role {
     /** An error, a count of requests, or the entry with which the log begins or ends. */
@@ -37,7 +41,19 @@ public record LogEvent(
     LAST_LINE,
     /** Similar lines that are neither errors nor requests. */
     @JsonProperty("remark")
-    REMARK
+    REMARK,
+    /** The requests of one route with one outcome, also if they are no failure. */
+    @JsonProperty("route")
+    ROUTE,
+    /** The slow requests of a route, or the slow runs of an operation. */
+    @JsonProperty("slow")
+    SLOW,
+    /** Requests that met a rate limit or a time limit, on any route. */
+    @JsonProperty("limited")
+    LIMITED,
+    /** The log has earlier lines, which were not read. */
+    @JsonProperty("cut")
+    CUT
   }
 
   public LogEvent(
@@ -49,7 +65,19 @@ public record LogEvent(
       long count,
       boolean surged,
       Optional<Answers> answers) {
-    this(at, text, context, level, since, count, surged, answers, Role.SUMMARY);
+    this(
+        at,
+        text,
+        context,
+        level,
+        since,
+        count,
+        surged,
+        answers,
+        Role.SUMMARY,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   /** Snapshots of format 1 have only a time and a line. */
@@ -96,7 +124,61 @@ public record LogEvent(
   }
 
   LogEvent as(Role other) {
-    return new LogEvent(at, text, context, level, since, count, surged, answers, other);
+    return new LogEvent(
+        at, text, context, level, since, count, surged, answers, other, slowness, load, ownTimes);
+  }
+
+  LogEvent with(Slowness measured) {
+    return new LogEvent(
+        at,
+        text,
+        context,
+        level,
+        since,
+        count,
+        surged,
+        answers,
+        Role.SLOW,
+        Optional.of(measured),
+        load,
+        ownTimes);
+  }
+
+  LogEvent with(RequestLoad measured) {
+    return new LogEvent(
+        at,
+        text,
+        context,
+        level,
+        since,
+        count,
+        surged,
+        answers,
+        Role.LIMITED,
+        slowness,
+        Optional.of(measured),
+        ownTimes);
+  }
+
+  LogEvent with(OwnTimes named) {
+    return new LogEvent(
+        at,
+        text,
+        context,
+        level,
+        since,
+        count,
+        surged,
+        answers,
+        role,
+        slowness,
+        load,
+        named.periods());
+  }
+
+  /** Says that the lines before this time were not read. */
+  public static LogEvent cut(Instant at) {
+    return mark(at).as(Role.CUT);
   }
 
   public String whole() {

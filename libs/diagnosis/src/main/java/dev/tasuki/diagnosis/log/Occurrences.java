@@ -2,8 +2,8 @@ package dev.tasuki.diagnosis.log;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /** When something happened, to within some seconds, in bounded memory. */
@@ -15,11 +15,11 @@ final class Occurrences {
   private static final int SURGE = 4;
 
   /** The logarithm of how much likelier than a steady rate a surge must be. */
-  private static final double CONVINCING = 3;
+  static final double CONVINCING = 3;
 
   private record Period(Instant first, long count) {}
 
-  private final Deque<Period> periods = new ArrayDeque<>();
+  private final List<Period> periods = new ArrayList<>();
   private Instant last = Instant.EPOCH;
 
   void add(Instant at) {
@@ -30,7 +30,11 @@ final class Occurrences {
       periods.add(new Period(at, 1));
     }
     if (periods.size() > MOST_PERIODS) {
-      periods.removeFirst();
+      // The older half loses precision, so that the beginning is never forgotten.
+      for (int i = 0; i < MOST_PERIODS / 4; i++) {
+        Period older = periods.get(i);
+        periods.set(i, new Period(older.first(), older.count() + periods.remove(i + 1).count()));
+      }
     }
     last = at.isAfter(last) ? at : last;
   }
@@ -85,7 +89,7 @@ final class Occurrences {
     return count == 0 ? 0 : count * Math.log(count / seconds);
   }
 
-  private static double seconds(Instant from, Instant to) {
+  static double seconds(Instant from, Instant to) {
     return Math.max(RESOLUTION.toSeconds(), Duration.between(from, to).toSeconds());
   }
 }

@@ -1,6 +1,7 @@
 package dev.tasuki.diagnosis.log;
 
 import dev.tasuki.values.message.ShortText;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -16,6 +17,10 @@ import java.util.stream.Stream;
 final class RequestCounts {
   private static final int ROUTES = 300;
   private static final int KEPT = 6;
+  private static final int BUSIEST = 20;
+
+  /** Failures with a recovery of this length between them are separate outages. */
+  private static final Duration APART = Duration.ofMinutes(1);
 
   /** A route that has succeeded so often is one that users need. */
   private static final int IN_USE = 5;
@@ -32,8 +37,12 @@ final class RequestCounts {
     final Occurrences times = new Occurrences();
     final Deque<Instant> latest = new ArrayDeque<>();
     String line = "";
+
+    /** When the latest of several outages began. */
+    Optional<Instant> again = Optional.empty();
   }
 
+  private final LimitedRequests limited = new LimitedRequests();
   private final Outages outages = new Outages();
   private final Occurrences allServed = new Occurrences();
   private final RecentlyUsed<String, Occurrences> served = new RecentlyUsed<>(ROUTES);
@@ -43,16 +52,83 @@ final class RequestCounts {
     if (request.probe() || request.status() < 100) {
       return;
     }
+    limited.add(at, request, line);
     outages.add(at, request);
     if (request.status() < 400) {
       allServed.add(at);
       served.get(request.route(), Occurrences::new).add(at);
     } else {
       Refusals same = refused.get(new Outcome(request.route(), request.status()), Refusals::new);
+      if (request.status() >= 500 && hadRecovered(request, same, at)) {
+        same.again = Optional.of(at);
+      }
       same.times.add(at);
       Outages.append(same.latest, same.times.last(), Outages.TELLING);
       same.line = ShortText.of(line, LogDigest.LONGEST_PART);
     }
+  }
+
+  /**
+   * Whether most requests had failed, and the route or those that failed with it then worked for a
+   * while.
+   */
+  private boolean hadRecovered(AccessLine request, Refusals same, Instant at) {
+    Instant last = same.times.last();
+    if (same.latest.isEmpty() || last.plus(APART).isAfter(at)) {
+      return false;
+    }
+    Occurrences successes = served.all().getOrDefault(request.route(), new Occurrences());
+    Instant began = same.again.orElse(same.times.first());
+    long after = successes.since(last);
+    if (after < Outages.TELLING) {
+      return after > 0
+          && outages
+              .endFor(request.route(), request.status(), last)
+              .filter(end -> end.plus(APART).isBefore(at))
+              .isPresent();
+    }
+    return same.times.since(began) >= Outages.TELLING + successes.since(began) - after;
+  }
+
+  /** The limited requests, and the busiest routes that are served or not found. */
+  Stream<LogEvent> details(Instant watched) {
+    Map<String, Occurrences> successes = served.all();
+    Stream<LogEvent> unknown =
+        refused.all().entrySet().stream()
+            .filter(one -> one.getKey().status() == 404 || one.getKey().status() == 405)
+            .filter(one -> one.getValue().times.total() >= Outages.TELLING)
+            .map(
+                one ->
+                    event(
+                        one.getKey(),
+                        one.getValue(),
+                        successes.getOrDefault(one.getKey().route(), new Occurrences()),
+                        watched));
+    return Stream.of(
+            limited.events(),
+            busiest(unknown),
+            busiest(
+                successes.entrySet().stream().map(one -> success(one.getKey(), one.getValue()))))
+        .flatMap(some -> some);
+  }
+
+  private static Stream<LogEvent> busiest(Stream<LogEvent> routes) {
+    return routes
+        .sorted(Comparator.comparingLong(LogEvent::count).reversed())
+        .limit(BUSIEST)
+        .map(event -> event.as(LogEvent.Role.ROUTE));
+  }
+
+  private static LogEvent success(String route, Occurrences times) {
+    return new LogEvent(
+        times.last(),
+        "",
+        "",
+        LogLevel.INFO,
+        times.first(),
+        times.total(),
+        false,
+        Optional.of(new LogEvent.Answers(LogDigest.shown(route), 200, 0, 0, 0)));
   }
 
   /** The most frequent failures, and one event for all that succeeded. */
@@ -82,19 +158,7 @@ final class RequestCounts {
     if (allServed.total() == 0) {
       return failures.toList();
     }
-    return Stream.concat(
-            failures,
-            Stream.of(
-                new LogEvent(
-                    allServed.last(),
-                    "",
-                    "",
-                    LogLevel.INFO,
-                    allServed.first(),
-                    allServed.total(),
-                    false,
-                    Optional.of(new LogEvent.Answers("", 200, 0, 0, 0)))))
-        .toList();
+    return Stream.concat(failures, Stream.of(success("", allServed))).toList();
   }
 
   private LogEvent event(Outcome outcome, Refusals same, Occurrences successes, Instant watched) {
@@ -107,6 +171,8 @@ final class RequestCounts {
                 from ->
                     !unbroken
                         || same.times.since(from) >= Math.min(Outages.TELLING, same.times.total()));
+    Optional<Instant> again = same.again.filter(from -> same.times.since(from) >= Outages.TELLING);
+    surge = Stream.concat(surge.stream(), again.stream()).max(Comparator.naturalOrder());
     Instant since = surge.orElse(same.times.first());
     long later = successes.since(since);
     long after = successes.since(same.times.last().plusMillis(1));

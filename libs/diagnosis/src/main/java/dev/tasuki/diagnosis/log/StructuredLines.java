@@ -3,6 +3,7 @@ package dev.tasuki.diagnosis.log;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -139,7 +140,31 @@ final class StructuredLines {
           "http_user_agent",
           "useragent",
           "req.headers.user-agent",
+          "request.headers.user-agent",
+          "request_user-agent",
+          "user-agent",
           "user_agent.original");
+  private static final List<String> CLIENT =
+      List.of(
+          "client_ip",
+          "clientip",
+          "request.client_ip",
+          "request.remote_ip",
+          "clienthost",
+          "remote_addr",
+          "remote_ip",
+          "req.remoteaddress",
+          "client.ip",
+          "downstream_remote_address",
+          "httprequest.remoteip",
+          "client",
+          "ip");
+
+  /** A message of only these words says no more than that a request was answered. */
+  private static final Pattern ONLY_A_REQUEST =
+      Pattern.compile(
+          "(?i)(?:[\\p{Punct}\\s0-9]|(?:https?|log|access|requests?|response|incoming|handled|completed?|finished|served|processed|sent|done|errored|failed|with|status|code|internal|server|error|err|warn|wrn)(?![a-z]))*+");
+
   private static final Pattern HTTP_STATUS = Pattern.compile("[1-5][0-9]{2}");
 
   private StructuredLines() {}
@@ -157,13 +182,22 @@ final class StructuredLines {
     if (message.isEmpty() && error.isEmpty() && access.isEmpty()) {
       return level == LogLevel.NONE
           ? Optional.empty()
-          : Optional.of(new ParsedLine(level, true, line, "", access));
+          : Optional.of(new ParsedLine(level, true, line));
     }
+    boolean onlyARequest =
+        access.isPresent()
+            && first(fields, TRACE).isEmpty()
+            && saysNoMore(error)
+            && (saysNoMore(message) || AccessLine.in(message).isPresent());
     String request =
         access
-            .filter(_ -> message.isEmpty())
+            .filter(_ -> saysNoMore(message))
             .map(one -> one.route() + " " + one.status())
             .orElse(message);
+    OptionalDouble seconds = LoggedDurations.inFields(fields);
+    if (seconds.isEmpty()) {
+      seconds = LoggedDurations.inMessage(message);
+    }
     StringBuilder said = new StringBuilder(joined(request, request.contains(error) ? "" : error));
     if (level != LogLevel.INFO || access.isPresent()) {
       DETAILS.stream()
@@ -175,7 +209,53 @@ final class StructuredLines {
                       .append('=')
                       .append(fields.get(key)));
     }
-    return Optional.of(new ParsedLine(level, true, said.toString(), first(fields, TRACE), access));
+    if (seconds.isPresent() && access.isEmpty() && level != LogLevel.ERROR) {
+      said.append(operationOf(fields));
+    }
+    return Optional.of(
+        new ParsedLine(
+            onlyARequest ? LogLevel.INFO : level,
+            true,
+            said.toString(),
+            first(fields, TRACE),
+            access,
+            seconds));
+  }
+
+  /**
+   * Absent unless fields behind a plain message describe a request that the program has answered.
+   */
+  static Optional<ParsedLine> requestBehindText(LogLevel level, String line) {
+    if (!line.contains("method") || !line.contains("status")) {
+      return Optional.empty();
+    }
+    Map<String, String> fields = LineFields.behindText(line);
+    String words = line.split("\\{\"| [\\w.]{1,40}=", 2)[0];
+    boolean onlyARequest =
+        level == LogLevel.INFO || (saysNoMore(words) && saysNoMore(errorOf(fields)));
+    return accessOf(fields)
+        .filter(one -> onlyARequest || one.status() < 400 || one.status() >= 500)
+        .map(
+            one ->
+                new ParsedLine(
+                    onlyARequest ? LogLevel.INFO : level,
+                    true,
+                    onlyARequest
+                        ? one.route() + " " + one.status()
+                        : joined(words.strip(), errorOf(fields)),
+                    "",
+                    Optional.of(one),
+                    LoggedDurations.inFields(fields)));
+  }
+
+  private static boolean saysNoMore(String message) {
+    return message.length() < 100 && ONLY_A_REQUEST.matcher(message).matches();
+  }
+
+  /** What a line with a duration has timed, since its message is often the same for all. */
+  private static String operationOf(Map<String, String> fields) {
+    String name = first(fields, List.of("operation", "path", "route", "endpoint", "grpc.method"));
+    return name.isEmpty() ? "" : " (" + name.split("\\?", 2)[0] + ")";
   }
 
   private static String errorOf(Map<String, String> fields) {
@@ -187,20 +267,26 @@ final class StructuredLines {
 
   private static Optional<AccessLine> accessOf(Map<String, String> fields) {
     String status = first(fields, STATUS);
-    if (!HTTP_STATUS.matcher(status).matches()) {
+    // Caddy and Envoy log 0 if the client left before the answer.
+    boolean unanswered = status.equals("0") && !first(fields, METHOD).isEmpty();
+    if (!unanswered && !HTTP_STATUS.matcher(status).matches()) {
       return Optional.empty();
     }
     // nginx's own variable has method, path and protocol together.
     String[] request = fields.getOrDefault("request", "").split(" ", -1);
     boolean together = request.length == 3;
     String path = together ? request[1] : first(fields, PATH);
+    if (path.isEmpty()) {
+      path = fields.getOrDefault("endpoint", "");
+    }
     return path.startsWith("/")
         ? Optional.of(
             AccessLine.of(
                 together ? request[0] : first(fields, METHOD),
                 path,
                 Integer.parseInt(status),
-                first(fields, AGENT)))
+                first(fields, AGENT),
+                first(fields, CLIENT)))
         : Optional.empty();
   }
 

@@ -35,7 +35,8 @@ final class TextLines {
     String message = timed ? line.substring(time.end()) : line;
     Optional<AccessLine> access = AccessLine.in(message);
     if (access.isPresent()) {
-      return new ParsedLine(LogLevel.INFO, true, message, "", access);
+      return new ParsedLine(
+          LogLevel.INFO, true, message, "", access, LoggedDurations.inAccessLine(message));
     }
     Matcher klog = KLOG.matcher(line);
     if (klog.lookingAt()) {
@@ -48,11 +49,12 @@ final class TextLines {
           line.substring(redis.end()));
     }
     LogLevel level = levelOf(message);
-    return new ParsedLine(level, timed || level != LogLevel.NONE, message, "", Optional.empty());
+    return StructuredLines.requestBehindText(level, message)
+        .orElseGet(() -> new ParsedLine(level, timed || level != LogLevel.NONE, message));
   }
 
   private static ParsedLine headed(LogLevel level, String message) {
-    return new ParsedLine(level, true, message, "", Optional.empty());
+    return new ParsedLine(level, true, message);
   }
 
   private static LogLevel levelOf(String message) {

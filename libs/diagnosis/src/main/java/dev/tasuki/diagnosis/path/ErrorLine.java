@@ -76,10 +76,16 @@ public record ErrorLine(
   }
 
   /**
-   * The one to quote: one that names a cause, else one that says how a call failed, else the most
-   * frequent.
+   * The one to quote: one that names a cause, else one that says how a call failed, else one that
+   * came first, else the most frequent.
    */
   public static Optional<ErrorLine> mostTelling(List<ErrorLine> errors) {
+    Instant soonAfterTheFirst =
+        errors.stream()
+            .filter(one -> one.event().surged() && one.event().count() >= TELLING)
+            .map(one -> one.since().plusSeconds(10))
+            .min(Comparator.naturalOrder())
+            .orElse(Instant.MAX);
     return errors.reversed().stream()
         .max(
             Comparator.comparing((ErrorLine one) -> one.event().answers().isEmpty())
@@ -87,6 +93,8 @@ public record ErrorLine(
                 .thenComparing(ErrorLine::namesACause)
                 .thenComparing(one -> one.kind() != ErrorKind.OTHER)
                 .thenComparing(one -> one.event().surged())
+                .thenComparing(
+                    one -> one.event().surged() && one.since().isBefore(soonAfterTheFirst))
                 .thenComparingLong(one -> one.event().count()));
   }
 

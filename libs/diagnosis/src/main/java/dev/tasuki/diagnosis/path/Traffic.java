@@ -121,7 +121,7 @@ public final class Traffic {
   }
 
   /** It had a release, or an edit of what it reads, within the time that was asked about. */
-  static boolean wasChanged(Cluster cluster, Workload workload) {
+  public static boolean wasChanged(Cluster cluster, Workload workload) {
     Instant from = cluster.snapshot().at().minus(cluster.snapshot().asked().recent());
     Stream<Instant> edits =
         PodSetting.sources(workload).stream()
@@ -142,9 +142,51 @@ public final class Traffic {
     return failing.stream().filter(one -> one.workload().equals(workload)).toList();
   }
 
-  /** Its server errors of the last minutes, if none of its routes keeps failing. */
+  /**
+   * The same failures, added up over the replicas whose logs were read. A sidecar's are not counted
+   * twice.
+   */
+  public FailingRequests ofAllReplicas(FailingRequests one) {
+    List<LogEvent> same =
+        failing(one.workload()).stream()
+            .filter(
+                other ->
+                    other.answers().route().equals(one.answers().route())
+                        && other.answers().status() == one.answers().status())
+            .map(FailingRequests::event)
+            .toList();
+    return one.workload().live().stream()
+        .flatMap(
+            pod ->
+                pod.containers().stream()
+                    .flatMap(container -> cluster.log(pod, container, false).stream())
+                    .filter(same::contains)
+                    .max(Comparator.comparingLong(LogEvent::count))
+                    .stream())
+        .map(event -> new FailingRequests(one.workload(), event, event.answers().orElseThrow()))
+        .reduce(FailingRequests::plus)
+        .orElse(one);
+  }
+
+  /**
+   * The server errors of its last outage within the last minutes, if none of its routes keeps
+   * failing.
+   */
   public List<FailingRequests> ended(Workload workload) {
-    return ended.stream().filter(one -> one.workload().equals(workload)).toList();
+    List<FailingRequests> last = new ArrayList<>();
+    for (FailingRequests one :
+        ended.stream()
+            .filter(any -> any.workload().equals(workload))
+            .sorted(Comparator.comparing(FailingRequests::since))
+            .toList()) {
+      if (one.event().count() >= ErrorLine.TELLING
+          && last.stream()
+              .allMatch(earlier -> earlier.event().at().plusSeconds(60).isBefore(one.since()))) {
+        last.clear();
+      }
+      last.add(one);
+    }
+    return last;
   }
 
   /** The failures in a namespace that were part of an outage that is over. */

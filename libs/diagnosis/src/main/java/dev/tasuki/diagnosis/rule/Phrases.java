@@ -116,7 +116,8 @@ public final class Phrases {
     return at.truncatedTo(ChronoUnit.SECONDS);
   }
 
-  public static Text fails(Situation situation, FailingRequests requests) {
+  public static Text fails(Situation situation, FailingRequests ofOnePod) {
+    FailingRequests requests = situation.traffic().ofAllReplicas(ofOnePod);
     return Text.of(
         "diagnosis.requests-fail",
         requests.answers().route(),

@@ -175,7 +175,7 @@ public record Pod(ApiObject resource) {
         .thenComparing(pod -> pod.resource().created());
   }
 
-  public Read log(Container container, boolean previous) {
+  public Read.LogEnd log(Container container, boolean previous) {
     return new Read.LogEnd(
         resource.namespace(), name(), container.name(), previous, previous || !container.ready());
   }

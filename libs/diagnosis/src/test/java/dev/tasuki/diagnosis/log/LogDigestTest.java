@@ -85,6 +85,31 @@ class LogDigestTest {
         .containsExactly(new LogEvent.Answers("GET /orders/*", 502, 0, 0, 0));
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '#',
+      quoteCharacter = '`',
+      textBlock =
+          """
+   {"level":"error","logger":"http.log.access","msg":"handled request","request":{"proto":"HTTP/1.1","method":"GET","uri":"/a","headers":{"User-Agent":["curl"]}},"duration":2.5,"status":%d}
+   2027/01/05 03:00:00.123\tERROR\thttp.log.access.log0\thandled request\t{"request": {"proto": "HTTP/1.1", "method": "GET", "uri": "/a"}, "duration": 2.5, "status": %d}
+   {"DownstreamStatus":%d,"Duration":2500000000,"RequestMethod":"GET","RequestPath":"/a","level":"info","msg":""}
+   10.0.0.1 - - [05/Jan/2027:03:00:00 +0000] "GET /a HTTP/1.1" %d 11 "-" "-" 63 "web@file" "http://web:80" 2500ms
+   10.0.0.1:41234 [05/Jan/2027:03:00:00.123] web api/s1 0/0/1/2499/2500 %d 217 - - ---- 1/1/0/0/3 0/0 "GET /a HTTP/1.1"
+   [2027-01-05T03:00:00.310Z] "GET /a HTTP/1.1" %d - 154 0 2500 2499 "10.0.35.28" "curl" "cc21d9b0" "web" "10.0.2.1:80"
+   level=error msg="Request Completed" method=GET path=/a status=%d duration=2.5s
+   2027/01/05 03:00:00 ERROR request method=GET path=/a status=%d latency=2.5s
+   """)
+  void anAccessLineHasADurationAndIsNoErrorAtAnyLevel(String form) {
+    Stream.of(500, 200, 200).forEach(status -> write(0, form.replace("%d", status.toString())));
+
+    assertThat(errors()).isEmpty();
+    assertThat(failedRequests()).hasSize(1);
+    assertThat(kept(LogEvent.Role.SLOW))
+        .extracting(LogEvent::text, event -> event.slowness().orElseThrow().seconds())
+        .containsExactly(tuple("GET /a", 2.5));
+  }
+
   @Test
   void refusedInputAndProbesAreNoFailedRequestsButARouteThatStopsWorkingIs() {
     for (int second = 0; second < 120; second += 5) {

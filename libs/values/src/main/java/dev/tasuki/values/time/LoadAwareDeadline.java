@@ -44,9 +44,21 @@ public final class LoadAwareDeadline {
   /** Call it often: the present load counts for all the time since the last call. */
   public boolean hasPassed() {
     long now = nanos.getAsLong();
-    countedNanos += (now - checkedAt) / Math.clamp(loadPerCore.getAsDouble(), 1, MOST_SLOWDOWN);
+    countedNanos += (now - checkedAt) / slowdown();
     checkedAt = now;
     return countedNanos >= limit.toNanos();
+  }
+
+  /** The real time that is left if the load stays as it is. */
+  public Duration remaining() {
+    if (hasPassed()) {
+      return Duration.ZERO;
+    }
+    return Duration.ofNanos((long) ((limit.toNanos() - countedNanos) * slowdown()));
+  }
+
+  private double slowdown() {
+    return Math.clamp(loadPerCore.getAsDouble(), 1, MOST_SLOWDOWN);
   }
 
   /** Begins again, because the work has made progress. */

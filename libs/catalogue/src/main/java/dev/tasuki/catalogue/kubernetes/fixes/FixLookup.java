@@ -83,6 +83,7 @@ public record FixLookup(List<TeamRow> teamRows, String namespace, String asked, 
             CauseKind.SERVER,
             CauseKind.CONNECTION_LIMIT,
             CauseKind.DEPENDENCY,
+            CauseKind.ERRORS,
             CauseKind.SLOW,
             CauseKind.READINESS_PROBE);
     return causes.stream()

@@ -1,0 +1,205 @@
+package dev.tasuki.diagnosis.rule.traffic;
+
+import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
+import dev.tasuki.diagnosis.change.TemplateFields;
+import dev.tasuki.diagnosis.change.WorkloadRelease;
+import dev.tasuki.diagnosis.change.Writes;
+import dev.tasuki.diagnosis.log.LogEvent;
+import dev.tasuki.diagnosis.path.ErrorLine;
+import dev.tasuki.diagnosis.path.Situation;
+import dev.tasuki.diagnosis.rule.ConfigEdit;
+import dev.tasuki.diagnosis.rule.Phrases;
+import dev.tasuki.diagnosis.rule.Suspect;
+import dev.tasuki.diagnosis.snapshot.ApiFields;
+import dev.tasuki.diagnosis.snapshot.Container;
+import dev.tasuki.diagnosis.snapshot.Pod;
+import dev.tasuki.diagnosis.snapshot.Workload;
+import dev.tasuki.values.message.Text;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The present logs of a workload's Ready pods. */
+record WorkloadLogs(Situation situation, Workload workload) {
+  private static final Duration STARTING = Duration.ofSeconds(30);
+  private static final Duration LATELY = Duration.ofMinutes(15);
+  private static final Duration TAKES_EFFECT = Duration.ofMinutes(3);
+
+  /** A log is silent if so many lines are missing at its usual rate. */
+  private static final int MISSED = 500;
+
+  /** An event, and who has logged it. */
+  record Logged(Pod pod, Container container, LogEvent event) {}
+
+  Stream<Logged> logged(LogEvent.Role role) {
+    return workload.ready().stream()
+        .flatMap(
+            pod ->
+                pod.containers().stream()
+                    .filter(Container::running)
+                    .flatMap(
+                        container ->
+                            situation.cluster().log(pod, container, false, role).stream()
+                                .map(event -> new Logged(pod, container, event))));
+  }
+
+  Stream<LogEvent> events(LogEvent.Role role) {
+    return logged(role).map(Logged::event);
+  }
+
+  Stream<LogEvent> successes() {
+    return events(LogEvent.Role.SUMMARY).filter(event -> status(event) == 200);
+  }
+
+  /** Requests that succeeded, and lines that are no errors. */
+  Stream<LogEvent> ordinary() {
+    return Stream.concat(successes(), events(LogEvent.Role.REMARK));
+  }
+
+  /** The log has not gone on without it, and no fix may have ended it. */
+  boolean goesOn(LogEvent event) {
+    Duration pause =
+        Duration.between(event.since(), event.at()).dividedBy(Math.max(1, event.count() - 1));
+    Instant next = event.at().plus(pause.multipliedBy(3)).plusSeconds(10);
+    return event.goesOn(situation.now())
+        && next.isAfter(lastLine())
+        && (next.isAfter(situation.now()) || !mayBeFixed(event));
+  }
+
+  /**
+   * It has stopped, but all other work stopped soon afterwards, so that nothing shows a recovery.
+   */
+  boolean isUnresolved(LogEvent event) {
+    Instant last = lastLine();
+    return !situation.within(Duration.between(event.at(), last), last)
+        && hasFallenSilent()
+        && isRecentAndUnfixed(event);
+  }
+
+  private Instant lastLine() {
+    return ApiFields.latest(events(LogEvent.Role.SUMMARY).map(LogEvent::at));
+  }
+
+  boolean isRecentAndUnfixed(LogEvent event) {
+    return situation.within(LATELY, event.at()) && !mayBeFixed(event);
+  }
+
+  boolean hasFallenSilent() {
+    Instant last = lastLine();
+    List<LogEvent> work = ordinary().filter(event -> event.count() >= ErrorLine.TELLING).toList();
+    return count(work) >= MISSED
+        && !situation.within(
+            Duration.between(since(work), last)
+                .multipliedBy(MISSED)
+                .dividedBy(count(work))
+                .plusSeconds(20),
+            last);
+  }
+
+  /** Whether a pod became Ready, or settings were edited, around its end or later. */
+  private boolean mayBeFixed(LogEvent event) {
+    Instant from = ApiFields.latest(Stream.of(event.since(), event.at().minus(TAKES_EFFECT)));
+    Stream<Instant> starts =
+        situation.path().stream()
+            .filter(one -> !one.isJob())
+            .flatMap(one -> one.ready().stream())
+            .filter(
+                pod ->
+                    !workload.pods().contains(pod)
+                        || pod.readySince().isAfter(event.since().plus(STARTING)))
+            .map(Pod::readySince);
+    Stream<Instant> edits =
+        situation.path().stream().flatMap(one -> ConfigEdit.of(situation, one)).map(ConfigEdit::at);
+    Stream<Instant> services =
+        situation.cluster().all("Service", workload.namespace()).map(Writes::written);
+    return Stream.of(starts, edits, services).flatMap(some -> some).anyMatch(from::isBefore);
+  }
+
+  List<WorkloadLogs> callees() {
+    return situation.calls(workload).stream()
+        .flatMap(call -> situation.backends(call).stream())
+        .filter(one -> !one.equals(workload))
+        .distinct()
+        .map(one -> new WorkloadLogs(situation, one))
+        .toList();
+  }
+
+  /** How many workloads its requests may pass through, with itself. */
+  int reach() {
+    Set<WorkloadLogs> seen = new HashSet<>(Set.of(this));
+    Deque<WorkloadLogs> open = new ArrayDeque<>(seen);
+    while (!open.isEmpty()) {
+      open.remove().callees().stream().filter(seen::add).forEach(open::add);
+    }
+    return seen.size();
+  }
+
+  Optional<WorkloadRelease> releaseJustBefore(Instant onset) {
+    return WorkloadRelease.of(situation.cluster(), workload)
+        .filter(one -> one.touches(TemplateFields.SPEC) && isJustBefore(one.at(), onset));
+  }
+
+  Optional<ConfigEdit> editJustBefore(Instant onset) {
+    return ConfigEdit.of(situation, workload)
+        .filter(one -> isJustBefore(one.at(), onset))
+        .findFirst();
+  }
+
+  /** Empty if there was none. */
+  Text changeJustBefore(Instant onset) {
+    return editJustBefore(onset)
+        .map(edit -> Phrases.changed(situation, edit.change()))
+        .or(
+            () ->
+                releaseJustBefore(onset)
+                    .map(one -> Phrases.released(situation, workload, one, TemplateFields.SPEC)))
+        .orElse(Text.EMPTY);
+  }
+
+  static boolean isJustBefore(Instant change, Instant onset) {
+    return !change.isAfter(onset) && change.plus(TAKES_EFFECT).isAfter(onset);
+  }
+
+  /** Says why failures that have stopped still count; empty if the log goes on. */
+  Text silence() {
+    return hasFallenSilent()
+        ? Text.of("diagnosis.log-silent", workload, situation.age(lastLine()))
+        : Text.EMPTY;
+  }
+
+  Suspect suspect(CauseKind kind, String reason, Text summary) {
+    return new Suspect(kind, workload.resource(), summary).reason(reason).in(workload);
+  }
+
+  /** Returns 0 for lines that are no requests. */
+  static int status(LogEvent event) {
+    return event.answers().map(LogEvent.Answers::status).orElse(0);
+  }
+
+  static long count(List<LogEvent> events) {
+    return events.stream().mapToLong(LogEvent::count).sum();
+  }
+
+  static Instant since(List<LogEvent> events) {
+    return Phrases.moment(
+        events.stream().map(LogEvent::since).min(Comparator.naturalOrder()).orElseThrow());
+  }
+
+  static Instant until(List<LogEvent> events) {
+    return Phrases.moment(ApiFields.latest(events.stream().map(LogEvent::at)));
+  }
+
+  /** With two significant digits. */
+  static String rounded(double value) {
+    return BigDecimal.valueOf(value).round(new MathContext(2)).stripTrailingZeros().toPlainString();
+  }
+}

@@ -1,0 +1,5 @@
+/**
+ * The harm that only logs show, other than server errors, and its causes. Start at {@link
+ * dev.tasuki.diagnosis.rule.traffic.LoggedHarm}.
+ */
+package dev.tasuki.diagnosis.rule.traffic;
