@@ -57,7 +57,7 @@ public record Series(
   }
 
   public Series {
-    labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels));
+    labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels == null ? Map.of() : labels));
     times = List.copyOf(times);
     values = List.copyOf(values);
     if (times.isEmpty()
