@@ -29,3 +29,5 @@ steps:
         finish:
           outcome: handed-over
           finding: { object: "${vars.db.database}", cause: "${vars.db.summary.en}", evidence: ["${vars.db.holders.en}"] }
+outputs:
+  read: steps.sessions.database.orValue("") != ""

@@ -19,7 +19,7 @@ parameters.downtime: ロールアウト中の Pod 不足を許容する
 parameters.steady: 原因が解消した状態を保つべき時間
 aws.title: 経路上のリソースについて CloudTrail と AWS Health を確認
 why.title: 原因を診断
-nothing.message: '${vars.awsNote.ja}${params.only == "" ? "" : "次のオブジェクトに原因はありません: " + params.only + "。"}'
+nothing.message: '${vars.sqlNote.ja}${vars.awsNote.ja}${params.only == "" ? "" : "次のオブジェクトに原因はありません: " + params.only + "。"}'
 gone.message: >-
   障害はすでに解消しています。現在の診断では、原因も失敗しているリクエストも見つかりません。変更は行っていません。アラートが続く場合は、診断では検出できない原因があります。
 finding.fix: '${vars.fixes[0].fix.title.ja}'
@@ -37,7 +37,7 @@ around.title: 周辺の状況を確認
 elsewhere.title: 対応表が示すランブックとともに引き継ぐ
 trace.title: 診断時に応答が遅かった場合は Git を読み取り
 notInGit.message: ${vars.faultyCommit.ja}
-offered.message: ${vars.faultyCommit.ja}${vars.awsNote.ja}
+offered.message: ${vars.sqlNote.ja}${vars.faultyCommit.ja}${vars.awsNote.ja}
 last.title: ほかに残っている問題を確認
 before.title: 診断結果を証跡として保全
 nodes.title: ノードへの Pod の配置を許可

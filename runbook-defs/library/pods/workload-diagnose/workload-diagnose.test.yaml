@@ -513,6 +513,31 @@ cases:
       sql.sessions: { database: orders, cause: locks, sessions: [4711-7f3a], clients: [Job/backfill], summary: { en: Job/backfill holds a lock. } }
     responders: []
     expect: { outcome: handed-over, ran: [], message: Job/backfill holds a lock }
+  - name: a scanned table is named in place of the slowness
+    answers:
+      why: { causes: [{ kind: slow, related: true, fix: { action: manual } }] }
+      sql.sessions: { database: orders }
+      sql.statements: { database: orders, cause: scans, summary: { en: The table users is scanned. } }
+    responders: []
+    expect: { outcome: handed-over, ran: [], states: { statements/slow: done }, message: The table users is scanned }
+  - name: a statement that may be harmless is only mentioned
+    answers:
+      why: { causes: [] }
+      sql.sessions: { database: orders }
+      sql.statements: { database: orders, summary: { en: A report is worth a look. } }
+    responders: []
+    expect: { outcome: handed-over, states: { nothing: done }, message: A report is worth a look }
+  - name: statements that cannot be read are not taken for fast ones
+    answers: { why: { causes: [] }, sql.sessions: { database: orders }, sql.statements: { error: denied } }
+    responders: []
+    expect: { outcome: handed-over, message: The statements of the database could not be read }
+  - name: a slow statement does not hide a failing dependency
+    answers:
+      why: { causes: [{ kind: dependency, related: true, fix: { action: manual } }], finding: { en: The bank does not answer. } }
+      sql.sessions: { database: orders }
+      sql.statements: { database: orders, cause: slow }
+    responders: []
+    expect: { outcome: handed-over, message: The bank does not answer }
   - name: a lock does not hide a cause of another kind
     answers:
       why: { causes: [{ kind: image-denied, related: true, fix: { action: manual } }], finding: { en: The registry refuses. } }

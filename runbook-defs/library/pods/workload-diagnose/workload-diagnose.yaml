@@ -93,6 +93,14 @@ decide:
     when: params.only == "" && steps.why.mayBeLock
     run: db-sessions-check
     with: { namespace: "${params.namespace}", workload: "${params.workload}" }
+  - id: statements                        # so does a slow statement; one that may be harmless is only mentioned
+    when: >-
+      steps.database.read.orValue(false) && !(run.mode == "execute" && steps.why.clear)
+      && vars.causes.all(c, c.kind in ["slow", "database", "connection-limit"])
+    run: db-statements-check
+    with: { namespace: "${params.namespace}" }
+  - set:
+      sqlNote: 'steps.statements.note.orValue({"en": "", "ja": ""})'
 
   # No cause was found.
   - id: gone
@@ -107,7 +115,8 @@ decide:
     finish:
       outcome: handed-over
       finding: true
-      message: '${vars.awsNote.en}${params.only == "" ? "" : " No cause is in " + params.only + "."}'
+      message: >-
+        ${vars.sqlNote.en} ${vars.awsNote.en}${params.only == "" ? "" : " No cause is in " + params.only + "."}
 
   # The table names another runbook, or none. A team's row changes what is offered, but does not stop an execution.
   - id: elsewhere
@@ -131,7 +140,7 @@ decide:
                   message: "${vars.faultyCommit.en}" }
       - id: offered
         finish: { outcome: handed-over, finding: true, offer: "${vars.offer}",
-                  message: "${vars.faultyCommit.en} ${vars.awsNote.en}" }
+                  message: "${vars.sqlNote.en} ${vars.faultyCommit.en} ${vars.awsNote.en}" }
 
   # The table names this runbook. A diagnosis ends here, with a button that executes it.
   - id: finding

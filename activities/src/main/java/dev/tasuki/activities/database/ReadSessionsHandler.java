@@ -40,29 +40,29 @@ public record ReadSessionsHandler(
             List.of(),
             Instant.EPOCH);
     List<RunbookException> failures = new ArrayList<>();
-    for (DeclaredDatabase database : databases.values()) {
-      if (isMeant(database, input, attempt.call().target())) {
-        try {
-          SessionServer.Listed listed =
-              connections.with(
-                  database,
-                  database.login(),
-                  attempt,
-                  connection -> SessionServer.of(database, connection, attempt).list());
-          Output judged =
-              new SessionPressure(
-                      database, listed, SessionClients.of(database, clusters), input.olderThan())
-                  .judge();
-          // Databases that share a full server all have a cause, but only one has the sessions.
-          if (!judged.sessions().isEmpty()) {
-            return judged;
-          }
-          if (last.cause().isEmpty()) {
-            last = judged;
-          }
-        } catch (RunbookException e) {
-          failures.add(e);
+    for (DeclaredDatabase database :
+        new DatabaseChoice(databases, places)
+            .of(input.database(), input.namespace(), attempt.call().target())) {
+      try {
+        SessionServer.Listed listed =
+            connections.with(
+                database,
+                database.login(),
+                attempt,
+                connection -> SessionServer.of(database, connection, attempt).list());
+        Output judged =
+            new SessionPressure(
+                    database, listed, SessionClients.of(database, clusters), input.olderThan())
+                .judge();
+        // Databases that share a full server all have a cause, but only one has the sessions.
+        if (!judged.sessions().isEmpty()) {
+          return judged;
         }
+        if (last.cause().isEmpty()) {
+          last = judged;
+        }
+      } catch (RunbookException e) {
+        failures.add(e);
       }
     }
     // One that was not read may have the cause.
@@ -70,13 +70,5 @@ public record ReadSessionsHandler(
       throw failures.getFirst();
     }
     return last;
-  }
-
-  private boolean isMeant(DeclaredDatabase database, Input input, Target target) {
-    return (input.database().isEmpty() || input.database().equals(database.name()))
-        && (input.namespace().isEmpty() || database.namespaces().contains(input.namespace()))
-        && target.isPlace()
-        && (target.name().equals(database.cluster())
-            || target.name().equals(places.apply(database.cluster()).account()));
   }
 }

@@ -53,11 +53,12 @@ record SessionClients(Map<String, String> workloads) {
   }
 
   String nameOf(DatabaseSession session) {
+    return nameOf(session.user(), session.address());
+  }
+
+  String nameOf(String user, String address) {
     return workloads.getOrDefault(
-        session.address(),
-        OutsideText.line(
-            session.user() + "@" + (session.address().isEmpty() ? "localhost" : session.address()),
-            120));
+        address, OutsideText.line(user + "@" + (address.isEmpty() ? "localhost" : address), 120));
   }
 
   /** The address of a pod that has ended may be another's now, and that of a node is shared. */

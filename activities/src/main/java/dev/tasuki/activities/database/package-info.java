@@ -1,4 +1,7 @@
-/** Reads and ends the sessions of PostgreSQL and MySQL. Start with {@link ReadSessionsHandler}. */
+/**
+ * Reads and ends the sessions of PostgreSQL and MySQL, and watches their statements. Start with
+ * {@link ReadSessionsHandler} or {@link ReadStatementsHandler}.
+ */
 @NullMarked
 package dev.tasuki.activities.database;
 

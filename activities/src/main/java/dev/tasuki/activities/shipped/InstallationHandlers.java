@@ -3,6 +3,7 @@ package dev.tasuki.activities.shipped;
 import dev.tasuki.activities.aws.call.AwsCalls;
 import dev.tasuki.activities.database.EndSessionsHandler;
 import dev.tasuki.activities.database.ReadSessionsHandler;
+import dev.tasuki.activities.database.ReadStatementsHandler;
 import dev.tasuki.activities.dispatch.HandlerList;
 import dev.tasuki.activities.knowledge.ChangeFreezeHandler;
 import dev.tasuki.activities.knowledge.DescribeServiceHandler;
@@ -143,6 +144,7 @@ public record InstallationHandlers(
         new DatabaseConnections(systems.guard(), new ProbeSecrets(secrets, aws));
     return List.of(
         new ReadSessionsHandler(databases, places, connections, clusters),
+        new ReadStatementsHandler(databases, places, connections, clusters),
         new EndSessionsHandler(databases, connections, clusters));
   }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.tasuki.activities.aws.sdk.SdkCalls;
 import dev.tasuki.activities.database.EndSessionsHandler;
 import dev.tasuki.activities.database.ReadSessionsHandler;
+import dev.tasuki.activities.database.ReadStatementsHandler;
 import dev.tasuki.activities.kubernetes.access.ConfiguredClusters;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.outbound.AddressGuard;
@@ -16,6 +17,7 @@ import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.RunReference;
 import dev.tasuki.catalogue.database.EndSessions;
 import dev.tasuki.catalogue.database.ReadSessions;
+import dev.tasuki.catalogue.database.ReadStatements;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.configuration.systems.DeclaredDatabase;
 import dev.tasuki.configuration.systems.ProbeSettings;
@@ -39,6 +41,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -238,6 +242,58 @@ abstract class DatabaseSessionCases {
     declare(own);
 
     assertThat(await("not connected to this database").sessions()).isEmpty();
+  }
+
+  /**
+   * Looks customers up in a table that has no index, until that is found. Afterwards, it must be
+   * forgotten.
+   */
+  ReadStatements.Output findScans(String... settings) throws SQLException {
+    Connection application = session(settings);
+    AtomicBoolean goesOn = new AtomicBoolean(true);
+    CompletableFuture<?> lookups =
+        CompletableFuture.runAsync(
+            () -> {
+              while (goesOn.get()) {
+                execute(
+                    application,
+                    "select id from customers where md5(md5(email)) = 'hush' /* hush */");
+              }
+            },
+            task -> Thread.ofPlatform().daemon().start(task));
+    ReadStatements.Output found;
+    try {
+      found = watchUntil(one -> one.cause().equals("scans"));
+    } finally {
+      goesOn.set(false);
+    }
+    lookups.join();
+    assertThat(found.summary().english())
+        .contains("the table customers", "where md5(md5(email)) = ?");
+    assertThat(Json.write(found)).doesNotContain("hush");
+    assertThat(watch(Duration.ofSeconds(1)).statement()).isEmpty();
+
+    return found;
+  }
+
+  /** A busy machine needs the longest watch to end two statements. */
+  private ReadStatements.Output watchUntil(Predicate<ReadStatements.Output> wanted) {
+    List<ReadStatements.Output> seen = new ArrayList<>();
+    var _ =
+        Await.until(
+            PATIENCE.multipliedBy(2),
+            () -> {
+              seen.add(watch(Duration.ofSeconds(seen.isEmpty() ? 2 : 5)));
+              return wanted.test(seen.getLast());
+            });
+    assertThat(seen.getLast()).matches(wanted);
+    return seen.getLast();
+  }
+
+  ReadStatements.Output watch(Duration span) {
+    return new ReadStatementsHandler(
+            Map.of("orders", database), DatabaseSessionCases::cluster, connections(), noClusters)
+        .read(new ReadStatements.Input("", "shop", span), step("prod-a", () -> {}));
   }
 
   /** New sessions connect to this database, and the handlers take it for the declared one. */

@@ -31,7 +31,13 @@ final class LocalPostgres implements AutoCloseable {
             .fetchPostgresql();
     var _ = ServerCertificate.in(folder);
     certificate = folder.resolve("tls.crt");
-    process = PostgresServer.start(tool, folder, port, PASSWORD, "");
+    process =
+        PostgresServer.start(
+            tool,
+            folder,
+            port,
+            PASSWORD,
+            "alter system set shared_preload_libraries = pg_stat_statements");
   }
 
   void execute(String sql) throws SQLException {

@@ -9,6 +9,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -92,6 +93,16 @@ final class MysqlSessionsIT extends DatabaseSessionCases {
   }
 
   @Test
+  void aScannedTableAndItsStatementAreNamed() throws SQLException {
+    var _ =
+        session(
+            "create table customers (id int primary key, email text) select seq id, concat(seq, '@example.com') email from seq_1_to_200000");
+    user = "reader";
+
+    assertThat(findScans().table()).isEqualTo("customers");
+  }
+
+  @Test
   void theSettingThatHidesAHolderIsNamed(@TempDir Path folder) throws Exception {
     try (LocalMariadb blind = new LocalMariadb(folder, TABLES, false)) {
       DatabaseSessionCases on = new DatabaseSessionCases("mysql", "mariadb", blind.port, "shop") {};
@@ -99,6 +110,8 @@ final class MysqlSessionsIT extends DatabaseSessionCases {
       var _ = on.waiting(UPDATE);
 
       assertThat(on.await("performance_schema is off").cause()).isEqualTo("locks");
+      assertThat(on.watch(Duration.ofSeconds(1)).evidence().english())
+          .contains("performance_schema is off");
       on.disconnect();
     }
   }

@@ -34,6 +34,24 @@ final class PostgresSessionsIT extends DatabaseSessionCases {
   }
 
   @Test
+  void aScannedTableAndItsStatementAreNamedWithAndWithoutTheExtension() throws SQLException {
+    server.execute(
+        "create table customers as select id, id || '@example.com' email from generate_series(1, 300000) id; analyze customers");
+    server.execute("create user watcher password '%s'".formatted(LocalPostgres.PASSWORD));
+    user = "watcher";
+    assertThatThrownBy(() -> watch(Duration.ofSeconds(1)))
+        .hasMessageContaining("grant it pg_read_all_stats");
+    server.execute("grant pg_read_all_stats to watcher");
+
+    assertThat(findScans().evidence().english())
+        .contains("pg_stat_statements is not available", "came from probe@");
+    server.execute("create extension pg_stat_statements");
+    // No sample sees this session, so only the extension can name its statement.
+    assertThat(findScans("set track_activities = off").evidence().english())
+        .doesNotContain("pg_stat_statements");
+  }
+
+  @Test
   void aMissingPrivilegeShowsInThePreview() throws SQLException {
     server.execute(
         "create user app superuser password '%1$s'; create user ender password '%1$s' in role pg_read_all_stats"
