@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /** Tells the workloads that matter now from the Jobs and single pods that are history. */
-record CurrentWorkloads(Cluster cluster, List<Workload> all, Controllers controllers) {
+record CurrentWorkloads(Cluster cluster, List<Workload> all, WorkloadControllers controllers) {
   /** These replace their failed pods, and are judged as a whole. */
   private static final Pattern REPLACING =
       Pattern.compile("(ReplicaSet|ReplicationController|StatefulSet|DaemonSet|Job)/.*");

@@ -33,7 +33,7 @@ public record DiagnosisSubject(
       List<Workload> everywhere,
       List<Workload> current,
       Services services,
-      Controllers controllers) {
+      WorkloadControllers controllers) {
     Diagnose.Input asked = cluster.snapshot().asked();
     String namespace = asked.namespace();
     List<Workload> all =

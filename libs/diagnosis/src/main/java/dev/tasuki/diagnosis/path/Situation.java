@@ -32,7 +32,7 @@ public final class Situation {
   private final List<Workload> workloads;
   private final List<Workload> current;
   private final Services services;
-  private final Controllers controllers;
+  private final WorkloadControllers controllers;
   private final DiagnosisSubject subject;
   private final TeamKnowledge knowledge;
   private final Traffic traffic;
@@ -47,7 +47,7 @@ public final class Situation {
     knowledge = new TeamKnowledge(cluster);
     traffic = new Traffic(cluster, workloads);
     background = new Background(cluster, services, traffic);
-    controllers = new Controllers(cluster, workloads);
+    controllers = new WorkloadControllers(cluster, workloads);
     current = new CurrentWorkloads(cluster, workloads, controllers).in(namespace());
     subject = DiagnosisSubject.of(cluster, workloads, current, services, controllers);
     subject.workloads().forEach(one -> depths.put(one, 0));
@@ -74,7 +74,7 @@ public final class Situation {
     return services;
   }
 
-  public Controllers controllers() {
+  public WorkloadControllers controllers() {
     return controllers;
   }
 

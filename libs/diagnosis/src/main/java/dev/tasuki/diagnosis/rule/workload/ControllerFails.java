@@ -1,8 +1,8 @@
 package dev.tasuki.diagnosis.rule.workload;
 
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
-import dev.tasuki.diagnosis.path.Controllers;
 import dev.tasuki.diagnosis.path.Situation;
+import dev.tasuki.diagnosis.path.WorkloadControllers;
 import dev.tasuki.diagnosis.rule.ClusterRule;
 import dev.tasuki.diagnosis.rule.Phrases;
 import dev.tasuki.diagnosis.rule.Suspect;
@@ -25,7 +25,7 @@ public final class ControllerFails implements ClusterRule {
 
   @Override
   public Stream<Suspect> check(Situation situation) {
-    Controllers controllers = situation.controllers();
+    WorkloadControllers controllers = situation.controllers();
     Map<CustomResource, List<Workload>> controlled = new LinkedHashMap<>();
     for (Workload workload : situation.examined()) {
       controllers

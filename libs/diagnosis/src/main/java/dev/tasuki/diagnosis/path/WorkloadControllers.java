@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Ties workloads to the custom resources that own them, refer to them or have taken them over. */
-public final class Controllers {
+public final class WorkloadControllers {
   private static final int GENERATIONS = 4;
 
   private final Cluster cluster;
@@ -22,7 +22,7 @@ public final class Controllers {
   private final Map<String, CustomResource> byKey = new HashMap<>();
   private final Map<String, List<CustomResource>> byTarget = new HashMap<>();
 
-  Controllers(Cluster cluster, List<Workload> workloads) {
+  WorkloadControllers(Cluster cluster, List<Workload> workloads) {
     this.cluster = cluster;
     this.workloads = workloads;
     all = CustomResource.in(cluster);
