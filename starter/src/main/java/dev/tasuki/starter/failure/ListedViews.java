@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The views of runs in a list. Those of runs that are over are kept, since reading one replays its
- * history.
+ * history. The last view of an open run stands in for one that cannot be read.
  */
 @Singleton
 public final class ListedViews {
@@ -27,7 +27,7 @@ public final class ListedViews {
   private static final int AT_ONCE = 4;
 
   private final TemporalRuns temporal;
-  private final Cache<List<Object>, RunView> ended =
+  private final Cache<List<Object>, RunView> kept =
       CacheBuilder.newBuilder().maximumSize(200).build();
 
   ListedViews(TemporalRuns temporal) {
@@ -40,22 +40,24 @@ public final class ListedViews {
   public Map<String, RunView> of(List<RunSummary> runs, Duration patience) {
     long deadline = System.nanoTime() + patience.toNanos();
     return runs.stream()
-        .gather(
-            Gatherers.mapConcurrent(
-                AT_ONCE,
-                run ->
-                    Optional.ofNullable(ended.getIfPresent(key(run)))
-                        .or(() -> System.nanoTime() - deadline < 0 ? read(run) : Optional.empty())))
+        .gather(Gatherers.mapConcurrent(AT_ONCE, run -> view(run, deadline)))
         .flatMap(Optional::stream)
         .collect(Collectors.toMap(RunView::id, view -> view, (first, _) -> first));
+  }
+
+  private Optional<RunView> view(RunSummary run, long deadline) {
+    Optional<RunView> last = Optional.ofNullable(kept.getIfPresent(key(run)));
+    if (last.filter(it -> it.state().ended()).isPresent()) {
+      return last;
+    }
+    Optional<RunView> fresh = System.nanoTime() - deadline < 0 ? read(run) : Optional.empty();
+    return fresh.or(() -> last.filter(_ -> run.ended().isEmpty()));
   }
 
   private Optional<RunView> read(RunSummary run) {
     try {
       RunView view = temporal.within(PATIENCE, () -> temporal.view(run.id()));
-      if (view.state().ended()) {
-        ended.put(key(run), view);
-      }
+      kept.put(key(run), view);
       return Optional.of(view);
     } catch (RunbookException e) {
       LOG.debug("a run is listed without its finding: {}", e.error().id());

@@ -120,7 +120,7 @@ public final class OpenFailures {
                 unheard(language));
     List<RunSummary> wanted = newest.stream().map(FailureRows.Listed::summary).toList();
     Map<String, RunView> kept = views.of(wanted, Duration.ZERO);
-    if (kept.size() < wanted.size()) {
+    if (kept.values().stream().filter(it -> it.state().ended()).count() < wanted.size()) {
       meanwhile.accept(found.apply(kept));
     }
     return found.apply(views.of(wanted, PATIENCE));
