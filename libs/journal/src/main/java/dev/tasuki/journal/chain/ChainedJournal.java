@@ -97,7 +97,9 @@ public final class ChainedJournal implements Journal {
     this.store = store;
     this.writer = writer;
     this.end = new ChainEnd(store, writer);
-    this.upkeep = new JournalUpkeep(store);
+    this.upkeep =
+        new JournalUpkeep(
+            store, writer.name(), System::nanoTime, pin -> LOG.info("journal head {}", pin));
     this.spool = spoolFolder.map(folder -> new JournalSpool(folder, writer, new Spooling()));
     this.thread = Thread.ofPlatform().name("tasuki-journal").daemon().start(this::work);
     spool.ifPresent(it -> await(it.start(), System.nanoTime() + writer.patience().toNanos()));

@@ -6,6 +6,8 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,16 +19,29 @@ final class JournalUpkeep {
   private static final Logger LOG = LoggerFactory.getLogger(JournalUpkeep.class);
   private static final Duration BETWEEN_PINS = Duration.ofSeconds(10);
 
+  /**
+   * Each writer logs its own heads. Others repeat one only in case that writer was killed first.
+   */
+  private static final Duration BETWEEN_PINS_OF_OTHERS = Duration.ofMinutes(10);
+
   private final JournalStore store;
+  private final String writer;
+  private final LongSupplier nanos;
+  private final Consumer<String> pins;
   private final ExecutorService indexing =
       Executors.newSingleThreadExecutor(
           Thread.ofPlatform().name("tasuki-journal-index").daemon().factory());
   private Optional<SignedHead> unlogged = Optional.empty();
-  private long loggedNanos = System.nanoTime() - BETWEEN_PINS.toNanos();
+  private long loggedNanos;
+  private boolean hasWritten;
   private long seen;
 
-  JournalUpkeep(JournalStore store) {
+  JournalUpkeep(JournalStore store, String writer, LongSupplier nanos, Consumer<String> pins) {
     this.store = store;
+    this.writer = writer;
+    this.nanos = nanos;
+    this.pins = pins;
+    this.loggedNanos = nanos.getAsLong() - BETWEEN_PINS_OF_OTHERS.toNanos();
   }
 
   void reached(SignedHead head) {
@@ -36,9 +51,11 @@ final class JournalUpkeep {
     }
     if (number > seen) {
       unlogged = Optional.of(head);
+      hasWritten |= head.head().writer().equals(writer);
     }
     seen = number;
-    if (System.nanoTime() - loggedNanos >= BETWEEN_PINS.toNanos()) {
+    Duration pause = hasWritten ? BETWEEN_PINS : BETWEEN_PINS_OF_OTHERS;
+    if (nanos.getAsLong() - loggedNanos >= pause.toNanos()) {
       logHead();
     }
   }
@@ -46,8 +63,9 @@ final class JournalUpkeep {
   private void logHead() {
     unlogged.ifPresent(
         head -> {
-          LOG.info("journal head {}", head.pin());
-          loggedNanos = System.nanoTime();
+          pins.accept(head.pin());
+          loggedNanos = nanos.getAsLong();
+          hasWritten = false;
         });
     unlogged = Optional.empty();
   }
