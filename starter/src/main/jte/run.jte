@@ -1,14 +1,21 @@
+@import dev.tasuki.runs.view.run.RunFailure
 @import dev.tasuki.starter.console.Tone
 @import dev.tasuki.starter.console.Visit
 @import dev.tasuki.starter.console.run.RunScreen
 @param Visit visit
 @param RunScreen page
 !{var words = visit.words(); var run = page.run(); var told = words.card(run); var tone = Tone.of(told.status().verdict());}
-@template.parts.layout(visit = visit, title = run.title(), section = "", every = run.state().ended() ? 0 : 2, body = @`
+!{var failure = RunFailure.title(run, words.language(), words::withLocalTimes);}
+@template.parts.layout(visit = visit, title = failure.orElse(run.title()), section = "", every = run.state().ended() ? 0 : 2, body = @`
   <header class="top" id="head" data-live>
     <span class="mark">@template.parts.icon(name = tone.icon(), tone = tone.style())</span>
     <div class="grow">
-      <h1>${run.title()}</h1>
+      @if(failure.isPresent())
+        <h1 class="of-failure">${failure.get()}</h1>
+        <p class="muted runbook-title">${run.title()}</p>
+      @else
+        <h1>${run.title()}</h1>
+      @endif
       <p class="muted facts">
         @template.parts.badge(tone = tone, label = told.status().words())
         @if(run.start().drill())@template.parts.badge(tone = Tone.WAITING, label = words.text("web.incident.drill"))@endif

@@ -1,4 +1,5 @@
 @import dev.tasuki.runs.view.FindingCard
+@import dev.tasuki.runs.view.run.RunFailure
 @import dev.tasuki.starter.console.Visit
 @import dev.tasuki.starter.console.run.RunScreen
 @param Visit visit
@@ -8,7 +9,7 @@
 <section class="card pad finding">
   <div>
     <h2 class="kind">${words.text(run.changes().isEmpty() ? "web.run.finding" : "web.finding.before")}@if(!card.alert().isEmpty()) · ${words.text("web.finding.of", card.alert())}@endif</h2>
-    @if(!card.harm().isEmpty())<p class="harm ${asks ? "clamped" : ""}">${words.withLocalTimes(card.harm())}</p>@endif
+    @if(!card.harm().isEmpty())<p class="${RunFailure.isPast(run) ? "muted" : "harm"} ${asks ? "clamped" : ""}">${words.withLocalTimes(card.harm())}</p>@endif
     <p class="cause written ${asks ? "clamped" : ""}">${words.withLocalTimes(card.cause())}</p>
   </div>
   @if(!card.recovery().isEmpty() && !page.hasResult())

@@ -11,11 +11,11 @@
   <ol class="steps">
     @for(var row : page.steps())
       !{var step = row.step(); var tone = row.tone(page.run()); var state = words.text("view.step." + step.state().word());}
-      <li class="depth-${Math.min(step.depth(), 4)} ${row.took().isEmpty() ? "muted" : ""}">
+      <li class="depth-${Math.min(row.depth(), 4)} ${row.took().isEmpty() ? "muted" : ""}">
         <span class="state" role="img" aria-label="${state}" title="${state}">@template.parts.icon(name = tone.icon(), tone = tone.style())</span>
         <div class="grow">
           <p title="${step.action()}">@if(row.child().isPresent())<a href="${PagePaths.run(row.child().get())}">${row.title()}</a>@else${row.title()}@endif</p>
-          @if(!step.detail().isEmpty() && step.state() != StepState.SKIPPED && !step.kind().equals("finish"))<p class="muted detail">${row.detail(page.run(), words)}</p>@endif
+          @if(!step.detailInWords().isEmpty() && step.detailText().argumentOf("loop.item-count", 0).isEmpty() && !step.kind().equals("finish"))<p class="muted detail">${row.detail(page.run(), words)}</p>@endif
           @if(step.link().isPresent())<p class="detail"><a href="${step.link().get()}" rel="noreferrer">${words.text("web.run.workflow")}</a></p>@endif
           @if(step.attempts() > 1)<p class="muted detail">${words.text("view.step.attempts", step.attempts())}</p>@endif
         </div>

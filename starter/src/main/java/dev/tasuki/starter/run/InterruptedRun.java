@@ -56,7 +56,9 @@ record InterruptedRun(RunView last, JournaledAttempts.Found journal) {
         change.undo() == UndoState.RUNNING ? UndoState.DEBT : change.undo(),
         change.approvedBy(),
         change.at(),
-        change.cleanUp());
+        change.cleanUp(),
+        change.effects(),
+        change.effectTexts());
   }
 
   private Text wrong(Text how, List<RunChange> changes) {
@@ -101,7 +103,8 @@ record InterruptedRun(RunView last, JournaledAttempts.Found journal) {
         step.started(),
         step.ended().or(() -> step.started().map(_ -> at)),
         detail,
-        step.link());
+        step.link(),
+        step.omitted().filter(_ -> !journal.changed().contains(step.path())));
   }
 
   private StepState state(StepView step) {

@@ -1105,6 +1105,8 @@ components:
         approvedBy: { type: array, items: { type: string } }
         at: { type: string, format: date-time }
         cleanUp: { type: object, description: "The finally step that ends this change, with its title as what, and whether it is done", additionalProperties: true }
+        effects: { type: array, items: { type: string } }
+        effectTexts: { type: array, items: { $ref: "#/components/schemas/Text" } }
     RunQuestion:
       type: object
       required: [gate, revision, digest, ask, risk, steps, approvals, approved, differences, asked, expires, reminders, escalated, confirm, asides, excluded, missing]
@@ -1160,6 +1162,7 @@ components:
         ended: { type: string, format: date-time }
         detailText: { $ref: "#/components/schemas/Text" }
         link: { type: string }
+        omitted: { type: string, enum: [not-taken, not-configured] }
     RunStateChange:
       type: object
       description: "The body of a call-back, signed as Standard Webhooks says. The state is a RunState."

@@ -27,7 +27,6 @@ import io.temporal.workflow.TimerOptions;
 import io.temporal.workflow.Workflow;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Supplier;
@@ -224,8 +223,7 @@ final class Announcements {
     changed = false;
     RunView now = view.get();
     pause.announced(now);
-    // Earlier builds kept no finding, so in a replay a new one alone must not lead to a message.
-    RunView compared = now.withAnswers(List.of()).withFinding(Optional.empty());
+    RunView compared = now.worthAnnouncing();
     if (sent.equals(Optional.of(compared))) {
       return false;
     }

@@ -103,7 +103,11 @@ abstract class ScriptedCalls<W> {
   }
 
   W fails(String activity, RunbookError code, String message) {
-    return reply(activity, new Reply.Fails(CallFailure.reported(code, Text.unkeyed(message))));
+    return fails(activity, code, Text.unkeyed(message));
+  }
+
+  W fails(String activity, RunbookError code, Text message) {
+    return reply(activity, new Reply.Fails(CallFailure.reported(code, message)));
   }
 
   /** The handler, or its target, refuses it: nothing was changed. */

@@ -326,11 +326,11 @@ final class StepsTest {
                 check("enough", "2 < 3", OnFailure.HOLD),
                 gated(action("drain", "drain")))
             .go();
-    assertThat(RunMarkdown.of(good.view()))
-        .containsOnlyOnce("a check")
-        .doesNotContain("enough", "assert-1");
+    assertThat(RunMarkdown.of(good.view())).doesNotContain("a check", "enough", "assert-1");
     World held = World.of(check("assert-1", "2 < 1", OnFailure.HOLD)).go();
-    assertThat(RunMarkdown.of(held.view()).split("Steps", 2)[1]).contains("a check · held");
+    assertThat(RunMarkdown.of(held.view()).split("Steps", 2)[1])
+        .contains(" · held")
+        .doesNotContain("a check");
   }
 
   @Test

@@ -11,6 +11,7 @@ import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.parts.OpenForm;
+import dev.tasuki.runs.view.parts.RunChange;
 import dev.tasuki.runs.view.parts.StoredEvidence;
 import java.time.Instant;
 import java.util.List;
@@ -151,7 +152,7 @@ public record RunEntries(
             "outcome",
             view.state(),
             "changes",
-            view.changes(),
+            view.changes().stream().map(RunChange::withoutEffects).toList(),
             "steps",
             steps,
             "outputs",

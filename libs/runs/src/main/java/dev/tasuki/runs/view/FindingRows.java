@@ -1,5 +1,6 @@
 package dev.tasuki.runs.view;
 
+import dev.tasuki.runs.view.run.RunFailure;
 import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,12 +25,14 @@ public final class FindingRows {
     if (view.results().finding().isEmpty() && view.start().origin().isEmpty()) {
       return List.of();
     }
-    return FindingCard.of(view, language).map(new FindingRows(language)::rows).orElse(List.of());
+    return FindingCard.of(view, language)
+        .map(card -> new FindingRows(language).rows(card, RunFailure.isPast(view)))
+        .orElse(List.of());
   }
 
-  private List<Row> rows(FindingCard card) {
+  private List<Row> rows(FindingCard card, boolean past) {
     add("view.finding.object", List.of(card.object()));
-    add("view.finding.harm", List.of(card.harm()));
+    add(past ? "view.finding.past-harm" : "view.finding.harm", List.of(card.harm()));
     add(card.named() ? "view.finding.cause" : "view.finding.result", List.of(card.cause()));
     add("view.finding.evidence", card.evidence());
     add("view.finding.route", List.of(String.join(" → ", card.route())));

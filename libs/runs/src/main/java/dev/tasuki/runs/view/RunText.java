@@ -9,6 +9,7 @@ import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.parts.OpenForm;
 import dev.tasuki.runs.view.run.ChangeLine;
 import dev.tasuki.runs.view.run.RunCard;
+import dev.tasuki.runs.view.run.RunFailure;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A run as text for a terminal: what is wrong, what was changed, what happens now, who is waited
@@ -202,7 +204,8 @@ public final class RunText {
   private List<String> summary(RunView view, RunCard card, Optional<List<String>> yours) {
     TextColumns table = new TextColumns();
     if (!card.problems().isEmpty()) {
-      table.row(label("view.wrong"), new Cell(TerminalText.line(card.wrong()), TerminalColour.BAD));
+      TerminalColour colour = RunFailure.isPast(view) ? TerminalColour.PLAIN : TerminalColour.BAD;
+      table.row(label("view.wrong"), new Cell(TerminalText.line(card.wrong()), colour));
     }
     List<FindingRows.Row> finding = FindingRows.of(view, style.language());
     for (FindingRows.Row row : finding) {
@@ -214,7 +217,9 @@ public final class RunText {
     rows(
         table,
         Text.of("view.changed").in(language),
-        card.changes().stream().map(it -> change(view, it)).toList());
+        card.changes().stream()
+            .flatMap(it -> Stream.concat(Stream.of(change(view, it)), effects(it)))
+            .toList());
     if (view.changes().isEmpty()) {
       table.row(label("view.changed"), Cell.of(Text.of("view.changed.nothing").in(language)));
     }
@@ -243,6 +248,10 @@ public final class RunText {
 
   private Cell label(String key) {
     return new Cell(Text.of(key).in(language), TerminalColour.BOLD);
+  }
+
+  private static Stream<String> effects(ChangeLine change) {
+    return change.effects().stream().map(effect -> INDENT + TerminalText.line(effect));
   }
 
   private String change(RunView view, ChangeLine change) {

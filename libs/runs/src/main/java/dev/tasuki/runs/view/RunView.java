@@ -128,6 +128,25 @@ public record RunView(
     return withResults(results.withFinding(finding));
   }
 
+  /**
+   * The part whose change leads to a new chat message. Earlier builds did not have the rest, so in
+   * a replay it must not cause one.
+   */
+  public RunView worthAnnouncing() {
+    return new RunView(
+        id,
+        runbook,
+        title,
+        target,
+        start,
+        progress,
+        open,
+        changes.stream().map(RunChange::withoutEffects).toList(),
+        steps.stream().map(step -> step.withOmission(Optional.empty())).toList(),
+        List.of(),
+        results.withFinding(Optional.empty()));
+  }
+
   public RunView withUnavailable(List<UnavailableFix> fixes) {
     return withResults(results.withUnavailable(fixes));
   }

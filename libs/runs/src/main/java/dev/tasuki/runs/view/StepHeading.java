@@ -3,44 +3,15 @@ package dev.tasuki.runs.view;
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.runs.view.run.StepTitles;
 import dev.tasuki.values.message.Text;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
-import java.util.List;
 import java.util.Locale;
 
 /**
  * A step as responders are told of it.
  *
  * @param depth among the steps that are shown
- * @param text its title; else what its action does, or what kind of step it is
+ * @param text its title; else what its action does, or what it reports
  */
 public record StepHeading(StepView step, int depth, String text) {
-  /** Without the steps that only an author cares about. */
-  public static List<StepHeading> of(List<StepView> steps, Locale language) {
-    List<StepHeading> shown = new ArrayList<>();
-    Deque<Integer> around = new ArrayDeque<>();
-    for (StepView step : StepView.folded(steps)) {
-      while (!around.isEmpty() && around.getLast() >= step.depth()) {
-        around.removeLast();
-      }
-      if (isTold(step)) {
-        shown.add(new StepHeading(step, around.size(), text(step, language)));
-        around.addLast(step.depth());
-      }
-    }
-    return shown;
-  }
-
-  private static boolean isTold(StepView step) {
-    boolean idle =
-        List.of(StepState.PENDING, StepState.SKIPPED, StepState.NOT_RUN).contains(step.state());
-    if (step.kind().equals("wait") && !idle) {
-      return true;
-    }
-    return !step.quiet() && (isTitled(step) || !step.action().isEmpty() || !idle);
-  }
-
   /** A step without a title has its path there, and after it what it works on. */
   public static boolean isTitled(StepView step) {
     return !step.title().isEmpty() && !(step.title() + " ").startsWith(step.path() + " ");
@@ -51,7 +22,7 @@ public record StepHeading(StepView step, int depth, String text) {
     return StepTitles.of(view).name(path).in(language);
   }
 
-  /** What one step is called, whether {@link #of} shows it or not. */
+  /** What one step is called, whether {@link ShownSteps} shows it or not. */
   public static String text(StepView step, Locale language) {
     if (isTitled(step)) {
       return TerminalText.line(step.title());

@@ -26,7 +26,7 @@ public final class StepTreeText {
   /** The steps that are shown. */
   public List<StepHeading> headings(RunView view) {
     if (!style.details()) {
-      return StepHeading.of(view.steps(), style.language());
+      return ShownSteps.of(view, language, times -> LocalTimes.in(times, style.zone()));
     }
     return StepView.folded(view.steps()).stream()
         .map(

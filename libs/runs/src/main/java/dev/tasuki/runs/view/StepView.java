@@ -1,5 +1,6 @@
 package dev.tasuki.runs.view;
 
+import com.fasterxml.jackson.annotation.JsonFormat;
 import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
  * @param detail what a person should know of its state in one line: result, progress, reason of
  *     failure
  * @param link the page of the workflow that the step started last, in Temporal's Web UI
+ * @param omitted why responders are not shown it
  */
 public record StepView(
     String path,
@@ -31,7 +33,9 @@ public record StepView(
     Optional<Instant> started,
     Optional<Instant> ended,
     @Beside Text detailText,
-    Optional<String> link) {
+    Optional<String> link,
+    @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
+        Optional<Omission> omitted) {
   /** How the end of a path looks where the runbook gives a step no name. */
   private static final Pattern UNNAMED =
       Pattern.compile(
@@ -68,6 +72,7 @@ public record StepView(
         started,
         ended,
         detailText,
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -123,6 +128,43 @@ public record StepView(
         started,
         ended,
         text,
-        link);
+        link,
+        omitted);
+  }
+
+  /** The same step in a run that has ended, where nothing is pending any more. */
+  StepView afterTheEnd() {
+    StepState last = state == StepState.PENDING ? StepState.NOT_RUN : state;
+    return new StepView(
+        path,
+        depth,
+        kind,
+        title,
+        action,
+        last,
+        detail,
+        attempts,
+        started,
+        ended,
+        detailText,
+        link,
+        omitted);
+  }
+
+  public StepView withOmission(Optional<Omission> reason) {
+    return new StepView(
+        path,
+        depth,
+        kind,
+        title,
+        action,
+        state,
+        detail,
+        attempts,
+        started,
+        ended,
+        detailText,
+        link,
+        reason);
   }
 }

@@ -8,6 +8,8 @@ import dev.tasuki.runs.finding.RunFinding;
 import dev.tasuki.runs.finding.SeriesChart;
 import dev.tasuki.runs.signed.FixOrigin;
 import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.view.parts.RunChange;
+import dev.tasuki.runs.view.run.RunFailure;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
@@ -67,6 +69,47 @@ class FindingCardTest {
             ended(Mode.DIAGNOSE, RunState.DONE, message, Map.of("finding", finding(pod))),
             Locale.ENGLISH)
         .orElseThrow();
+  }
+
+  @Test
+  void aRunIsCalledAfterItsFailureOnceThatIsKnown() {
+    RunView found = ended(Mode.DIAGNOSE, RunState.DONE, "", Map.of("finding", finding("api-1")));
+
+    assertThat(RunFailure.title(found, Locale.ENGLISH, it -> it))
+        .contains("Deployment/api crashes with api:1.8");
+    assertThat(RunFailure.isPast(found)).isFalse();
+    assertThat(RunFailure.title(found.withFinding(Optional.empty()), Locale.ENGLISH, it -> it))
+        .isEmpty();
+  }
+
+  @Test
+  void theHarmIsPastOnlyAfterAChangeThatHasWorked() {
+    RunView fixed = changed(RunState.DONE, true);
+
+    assertThat(RunFailure.title(fixed, Locale.ENGLISH, it -> it))
+        .contains("Fixed: Deployment/api crashes with api:1.8");
+    assertThat(FindingRows.of(fixed, Locale.ENGLISH))
+        .contains(new FindingRows.Row("Impact was", List.of("POST /cart fails.")));
+    assertThat(List.of(changed(RunState.DONE, false), changed(RunState.HANDED_OVER, true)))
+        .noneMatch(RunFailure::isPast);
+  }
+
+  private static RunView changed(RunState state, boolean verified) {
+    RunChange change =
+        new RunChange(
+            "back",
+            "kubernetes.patch",
+            "Roll back",
+            true,
+            UndoState.NONE,
+            List.of(),
+            NOON,
+            Optional.empty());
+    return ended(
+        Mode.EXECUTE,
+        state,
+        "",
+        Map.of("finding", finding("api-1"), "changes", List.of(change), "verified", verified));
   }
 
   @Test

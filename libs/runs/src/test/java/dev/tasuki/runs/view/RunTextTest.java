@@ -289,7 +289,7 @@ class RunTextTest {
     RunView view = view("", RunState.HELD, List.of(), "", List.of(), List.of(), steps);
 
     assertThat(english(ZoneOffset.UTC).tree(view, NOW).replaceAll("(?<=\\S) +", " "))
-        .isEqualTo("  - skipped Ask AWS\n  ! held a check Pods are left.\n");
+        .isEqualTo("  - skipped Ask AWS\n  ! held Pods are left.\n");
     assertThat(
             new RunText(new RunText.Style(Locale.ENGLISH, false, ZoneOffset.UTC, 200, true))
                 .tree(view, NOW))

@@ -2,6 +2,7 @@ package dev.tasuki.runs.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,14 @@ final class StepViewTest {
         Optional.empty(),
         Optional.empty(),
         Text.EMPTY);
+  }
+
+  @Test
+  void aStepThatANewerWorkerOmitsForAnUnknownReasonIsShown() {
+    var json = Json.tree(step("a", "action", StepState.FAILED));
+    json.put("omitted", "for-a-new-reason");
+
+    assertThat(Json.convert(json, StepView.class).omitted()).isEmpty();
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.tasuki.slack.run;
 
 import dev.tasuki.runs.view.FindingCard;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.run.RunFailure;
 import dev.tasuki.slack.blockkit.Lines;
 import dev.tasuki.slack.blockkit.SlackText;
 import dev.tasuki.values.message.Text;
@@ -89,7 +90,7 @@ public record FindingLines(RunView view, FindingCard card, Locale language) {
   private List<Line> withEvidence(int most) {
     List<Line> lines = new ArrayList<>();
     lines.add(line("alert", card.alert(), LONGEST));
-    lines.add(line("harm", card.harm(), LONGEST));
+    lines.add(line(RunFailure.isPast(view) ? "past-harm" : "harm", card.harm(), LONGEST));
     lines.add(cause(card.cause(), LONGEST_PARAGRAPH));
     card.evidence().stream().limit(most).forEach(it -> lines.add(new Line("", it, LONGEST)));
     if (view.changes().isEmpty()) {

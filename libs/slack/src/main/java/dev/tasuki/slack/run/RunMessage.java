@@ -7,6 +7,7 @@ import dev.tasuki.runs.view.FindingCard;
 import dev.tasuki.runs.view.FixOffer;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.ShownSteps;
 import dev.tasuki.runs.view.StepHeading;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.StepView;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** The one message that a run keeps: what a person wants to know first stands first. */
 public final class RunMessage {
@@ -165,7 +167,7 @@ public final class RunMessage {
     }
     RunCard.of(view, language).changes().stream()
         .skip(hidden)
-        .map(RunMessage::change)
+        .map(change -> change(change) + (view.state().ended() ? effects(change) : ""))
         .forEach(lines::add);
     return lines;
   }
@@ -222,9 +224,15 @@ public final class RunMessage {
     return INDENT + "• " + SlackText.line(change.what(), 150) + doubt + undo;
   }
 
+  private static String effects(ChangeLine change) {
+    return change.effects().isEmpty()
+        ? ""
+        : ": " + SlackText.said(String.join("; ", change.effects()), LONGEST_LINE);
+  }
+
   private List<String> steps(RunView view) {
     List<String> lines = new ArrayList<>();
-    for (StepHeading heading : StepHeading.of(view.steps(), language)) {
+    for (StepHeading heading : ShownSteps.of(view, language, UnaryOperator.identity())) {
       StepView step = heading.step();
       String said = StepTitles.of(view).in(step.detailInWords()).in(language);
       String detail = said.isEmpty() ? "" : " — " + SlackText.said(said, 120);

@@ -142,7 +142,7 @@ final class RunPageRoutes {
                 .map(it -> new RunScreen.Asked<>(it, it.value().map(forms::of).orElse(List.of()))),
             forms.controls(),
             next(visit, run),
-            StepRow.of(run, visit.words().now(), visit.words().language()),
+            StepRow.of(run, visit.words()),
             configuration.journal().isPresent(),
             FindingCard.of(run, visit.words().language()),
             charts(run, visit.words().language()),

@@ -1,6 +1,7 @@
 package dev.tasuki.starter.console.run;
 
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.ShownSteps;
 import dev.tasuki.runs.view.StepHeading;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.StepView;
@@ -17,12 +18,14 @@ import java.util.stream.Stream;
 /**
  * A step in the timeline of a run.
  *
+ * @param depth among the steps that are shown
  * @param from where its bar begins, in thousandths of the run so far
  * @param width of its bar likewise; 0 for a step that has not begun
  * @param child the id of the run that it has started
  */
 public record StepRow(
     StepView step,
+    int depth,
     String title,
     Optional<Duration> took,
     long from,
@@ -31,15 +34,13 @@ public record StepRow(
   private static final int WHOLE = 1_000;
   private static final int NARROWEST = 12;
 
-  static List<StepRow> of(RunView run, Instant now, Locale language) {
-    Instant end = run.progress().ended().orElse(now);
+  static List<StepRow> of(RunView run, PageWords words) {
+    Instant end = run.progress().ended().orElse(words.now());
     long total = Math.max(1, Duration.between(run.start().at(), end).toMillis());
-    return StepView.folded(run.steps()).stream()
-        .filter(
-            step ->
-                !step.quiet() && (StepHeading.isTitled(step) || step.state() != StepState.SKIPPED))
+    return ShownSteps.of(run, words.language(), words::withLocalTimes).stream()
         .map(
-            step -> {
+            heading -> {
+              StepView step = heading.step();
               Optional<Duration> took =
                   step.started().map(at -> Duration.between(at, step.ended().orElse(end)));
               long from =
@@ -50,7 +51,8 @@ public record StepRow(
                   took.map(it -> Math.max(NARROWEST, it.toMillis() * WHOLE / total)).orElse(0L);
               return new StepRow(
                   step,
-                  title(step, language),
+                  heading.depth(),
+                  capitalised(step, heading.text()),
                   took,
                   Math.clamp(from, 0, WHOLE - NARROWEST),
                   width,
@@ -64,7 +66,7 @@ public record StepRow(
     boolean passed =
         step.state() == StepState.TIMED_OUT
             && run.steps().stream()
-                .dropWhile(other -> !other.equals(step))
+                .dropWhile(other -> !other.path().equals(step.path()))
                 .anyMatch(later -> later.state() == StepState.DONE);
     return passed && Tone.ofRun(run.shownState(), run.start().mode().word()) != Tone.BAD
         ? Tone.SKIPPED
@@ -73,7 +75,7 @@ public record StepRow(
 
   /** What the step says of itself; a run that it has started is called by the step's name. */
   public String detail(RunView run, PageWords words) {
-    String said = words.said(StepTitles.of(run).in(step.detailText()));
+    String said = words.said(StepTitles.of(run).in(step.detailInWords()));
     return child.map(id -> said.replace(id, id.substring(id.lastIndexOf(':') + 1))).orElse(said);
   }
 
@@ -88,17 +90,18 @@ public record StepRow(
     return run.steps().stream()
         .filter(step -> step.path().equals(path))
         .findFirst()
-        .map(step -> title(step, language))
+        .map(step -> capitalised(step, StepHeading.text(step, language)))
         .orElseGet(() -> StepHeading.named(run, path, language));
   }
 
   /**
    * The words for a kind of step also stand within sentences, so they begin with a small letter.
    */
-  private static String title(StepView step, Locale language) {
-    String text = StepHeading.text(step, language);
+  private static String capitalised(StepView step, String text) {
     boolean byKind =
         !StepHeading.isTitled(step) && step.action().isEmpty() && !step.kind().equals("item");
-    return byKind ? text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1) : text;
+    return byKind && !text.isEmpty()
+        ? text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1)
+        : text;
   }
 }

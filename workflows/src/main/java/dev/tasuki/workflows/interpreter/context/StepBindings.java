@@ -32,6 +32,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -242,20 +243,42 @@ public final class StepBindings {
 
   /** The step that a reader means by a name: of {@code steps}, {@code state} or {@code vars}. */
   public Optional<Node> meant(Node reader, Reference reference) {
+    return allMeant(reader, reference).findFirst();
+  }
+
+  private Stream<Node> allMeant(Node reader, Reference reference) {
     boolean variable = reference.root().equals("vars");
     if (!variable && !List.of("steps", "state", "failure").contains(reference.root())) {
-      return Optional.empty();
+      return Stream.empty();
     }
+    List<Node> named = new ArrayList<>();
     for (Optional<Frame> at = Optional.of(reader.frame); at.isPresent(); at = at.get().outer) {
-      Frame here = at.get();
-      List<Node> named = variable ? here.setting(reference.name()) : here.named(reference.name());
-      for (Node node : named) {
-        if (Outline.visibility(node.placed, reader.placed).visible()) {
-          return Optional.of(node);
-        }
-      }
+      named.addAll(
+          variable ? at.get().setting(reference.name()) : at.get().named(reference.name()));
     }
-    return Optional.empty();
+    return named.stream().filter(node -> Outline.visibility(node.placed, reader.placed).visible());
+  }
+
+  /** Whether an expression of a step that has not begun has its final value already. */
+  public boolean isSettled(Node reader, Expression expression) {
+    boolean inBlockAhead =
+        reader.outwards().stream()
+            .skip(1)
+            .anyMatch(it -> it.step instanceof Step.Block && !run.step(it).entered);
+    return !inBlockAhead && read(expression).stream().allMatch(it -> isSettled(reader, it));
+  }
+
+  private boolean isSettled(Node reader, Reference reference) {
+    return switch (reference.root()) {
+      case "now" -> false;
+      case "target" -> reader.outwards().stream().noneMatch(run::targetUnknown);
+      case "steps", "state", "failure", "vars" -> {
+        List<Node> sources = allMeant(reader, reference).toList();
+        yield !sources.isEmpty()
+            && sources.stream().allMatch(it -> run.step(it).over() && !run.dryRun.lacks(it));
+      }
+      default -> !reference.root().startsWith(".");
+    };
   }
 
   /** What a JSON tree with templates, or an expression, names. */

@@ -9,6 +9,7 @@ import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.view.parts.ExcludedApprover;
 import dev.tasuki.runs.view.parts.OpenApproval;
+import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Receivers;
@@ -28,6 +29,9 @@ import java.util.SortedMap;
 
 /** Asks approvers, counts what they say, and sees that what runs is what they approved. */
 public final class Gatekeeper {
+  private static final int KEPT_EFFECTS = 6;
+  private static final int LONGEST_EFFECT = 300;
+
   private final Run run;
   private final Approvals approvals;
   private final ApprovalRequests requests;
@@ -136,7 +140,10 @@ public final class Gatekeeper {
       ask(gate, node, differences);
       return false;
     }
-    runOn(node, approvals.approvedFacts(gate, node).orElse(approvals.approvalFacts(node, look)));
+    runOn(
+        node,
+        approvals.approvedFacts(gate, node).orElse(approvals.approvalFacts(node, look)),
+        look.effectTexts());
     return true;
   }
 
@@ -146,15 +153,22 @@ public final class Gatekeeper {
    * @return false where they saw none, since its inputs were not known yet
    */
   public boolean useApprovedFacts(Node node) {
-    var facts = approvals.approvedFacts(node.gatekeeper().orElseThrow(), node);
-    facts.ifPresent(seen -> runOn(node, seen));
+    Node gate = node.gatekeeper().orElseThrow();
+    var facts = approvals.approvedFacts(gate, node);
+    List<Text> effects =
+        run.gate(gate).part(node.path).map(it -> it.shown().effectTexts()).orElse(List.of());
+    facts.ifPresent(seen -> runOn(node, seen, effects));
     return facts.isPresent();
   }
 
-  private void runOn(Node node, SortedMap<String, Object> facts) {
+  private void runOn(Node node, SortedMap<String, Object> facts, List<Text> effects) {
     Node gate = node.gatekeeper().orElseThrow();
     StepMemory step = run.step(node);
     step.facts = Optional.of(facts);
+    step.effects =
+        ShortList.ofTexts(effects, KEPT_EFFECTS).stream()
+            .map(it -> it.cut(LONGEST_EFFECT))
+            .toList();
     step.approval = Optional.of(new StepMemory.Approval(gate.path, run.gate(gate).revision));
   }
 

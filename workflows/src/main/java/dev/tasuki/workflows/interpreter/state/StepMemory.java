@@ -77,6 +77,9 @@ public final class StepMemory {
   /** What users have to do as long as its change stays. It is only shown. */
   public List<Text> advice = List.of();
 
+  /** What the preview of its approved change said. It is only shown. */
+  public List<Text> effects = List.of();
+
   /** Some attempt was taken by a worker: the step may have changed something. */
   public boolean began;
 
@@ -229,6 +232,7 @@ public final class StepMemory {
     forUndo = Optional.empty();
     began = false;
     approval = Optional.empty();
+    effects = List.of();
     facts = Optional.empty();
     hint = Optional.empty();
   }

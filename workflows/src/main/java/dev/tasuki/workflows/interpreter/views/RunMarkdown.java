@@ -10,6 +10,7 @@ import dev.tasuki.runs.view.FindingRows;
 import dev.tasuki.runs.view.LocalTimes;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.ShownSteps;
 import dev.tasuki.runs.view.StepHeading;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.StepView;
@@ -99,9 +100,9 @@ public final class RunMarkdown {
           .append(Text.of("temporal-ui.run.steps.before", number(excerpt.before())).in(language))
           .append('\n');
     }
-    StepHeading.of(view.steps().stream().limit(STEPS).toList(), language)
-        .forEach(heading -> step(view, heading, text));
-    int more = excerpt.after() + Math.max(0, view.steps().size() - STEPS);
+    List<StepHeading> shown = ShownSteps.of(view, language, this::local);
+    shown.stream().limit(STEPS).forEach(heading -> step(view, heading, text));
+    int more = excerpt.after() + Math.max(0, shown.size() - STEPS);
     if (more > 0) {
       text.append("- ")
           .append(Text.of("temporal-ui.run.steps.more", number(more)).in(language))

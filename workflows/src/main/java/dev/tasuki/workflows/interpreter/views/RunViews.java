@@ -144,7 +144,9 @@ public final class RunViews {
     int from = Math.max(0, run.memory.stack.size() - GLANCE_CHANGES);
     Open open = open();
     // Where users look first: what is held or asked, else what runs.
-    StepViews.Window window = steps.around(open.first().flatMap(run.tree::find).or(this::active));
+    StepViews.Window window =
+        steps.around(
+            open.first().flatMap(run.tree::find).or(this::active), open.first().isPresent());
     RunView view =
         view(
             open, changes(run.memory.stack.subList(from, run.memory.stack.size())), window.steps());
@@ -204,8 +206,14 @@ public final class RunViews {
               undone ? undo.state : UndoState.NONE,
               run.decisions(node).stream().map(d -> d.body().person().name()).distinct().toList(),
               step.ended.or(() -> step.started).orElse(run.now),
-              cleanUps.of(node)));
+              cleanUps.of(node),
+              Text.inEnglish(step.effects),
+              step.effects));
     }
+    // Each announcement stores the view, so only the latest changes keep their effects.
+    changes
+        .subList(0, Math.max(0, changes.size() - GLANCE_CHANGES))
+        .replaceAll(RunChange::withoutEffects);
     return changes;
   }
 

@@ -41,10 +41,11 @@ final class StepViews {
   List<StepView> all() {
     List<StepView> steps = of(run.tree.body(), this::label);
     addOwnEnd(steps);
-    return steps;
+    return withOmissions(steps, true);
   }
 
-  Window around(Optional<Node> focus) {
+  /** A window is made at every event, so it looks ahead only while the run waits for users. */
+  Window around(Optional<Node> focus, boolean waitsForUsers) {
     List<Node> body = run.tree.body();
     int at = focus.map(this::position).orElse(0);
     int from = Math.max(0, Math.min(at - BEFORE, body.size() - WINDOW));
@@ -57,7 +58,14 @@ final class StepViews {
     steps.stream()
         .filter(step -> step.ended().isPresent())
         .forEach(step -> ended.put(step.path(), step));
-    return new Window(steps, from, body.size() - to);
+    return new Window(withOmissions(steps, waitsForUsers), from, body.size() - to);
+  }
+
+  private List<StepView> withOmissions(List<StepView> steps, boolean looksAhead) {
+    Omissions omissions = new Omissions(run, looksAhead);
+    return steps.stream()
+        .map(step -> step.withOmission(run.tree.find(step.path()).flatMap(omissions::of)))
+        .toList();
   }
 
   /** Without what {@link StepView#folded} would leave out. */
@@ -146,6 +154,7 @@ final class StepViews {
         step.started,
         step.ended,
         step.detail(),
-        step.link);
+        step.link,
+        Optional.empty());
   }
 }

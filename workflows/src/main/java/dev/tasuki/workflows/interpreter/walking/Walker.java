@@ -152,7 +152,7 @@ public final class Walker implements Walk {
       run.ends.fail(node, e);
       return;
     }
-    if (stopsDiagnosis(node)) {
+    if (stopsDiagnosis(run, node)) {
       run.end(RunState.DONE, Text.of("ending.diagnosed", run.templates.label(node)), false);
       return;
     }
@@ -189,16 +189,17 @@ public final class Walker implements Walk {
         && (node.gate().isPresent() || run.tree.changes(node) || node.step instanceof Step.Run);
   }
 
-  private boolean stopsDiagnosis(Node node) {
+  /** Whether the run is a diagnosis, and ends instead of taking this step. */
+  public static boolean stopsDiagnosis(Run run, Node node) {
     return run.start.body().mode() == Mode.DIAGNOSE
         && !node.aside()
         && (node.gate().isPresent()
-            || (run.tree.lasts(node) && !isTest(node))
+            || (run.tree.lasts(node) && !isTest(run, node))
             || node.step instanceof Step.Ask);
   }
 
   /** A worker refuses a connection test in a diagnosis, and the steps after it may still read. */
-  private boolean isTest(Node node) {
+  private static boolean isTest(Run run, Node node) {
     return run.memory.follows(RuleChange.CONNECTION_TEST_IS_APPROVED)
         && ConnectionTests.is(node.step);
   }

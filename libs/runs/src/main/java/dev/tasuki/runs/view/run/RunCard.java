@@ -87,7 +87,7 @@ public record RunCard(
         parts(run.progress().wrongText()).stream()
             .map(part -> new Problem(said.apply(part), source(run, part.english())))
             .toList(),
-        run.changes().stream().map(change -> ChangeLine.of(run, change, language)).toList(),
+        run.changes().stream().map(change -> ChangeLine.of(run, change, language, times)).toList(),
         NowText.of(run, language, times),
         run.state().ended() ? said.apply(run.result()) : "",
         run.state().ended() ? List.of() : waits(run, language),

@@ -50,11 +50,11 @@ class AnnouncerTest {
     steps.put("enough", StepState.DONE);
     RunMessage message = english();
     assertThat(Json.write(message.details(Views.withSteps(view, steps))))
-        .containsOnlyOnce("a check")
-        .doesNotContain("enough", "assert-1", "assert-2");
+        .doesNotContain("a check", "enough", "assert-1", "assert-2");
     steps.put("each.0/assert-2", StepState.HELD);
     assertThat(Json.write(message.details(Views.withSteps(view, steps))))
-        .contains("● a check", "‖ a check")
+        .containsOnlyOnce("a check")
+        .contains("‖ a check")
         .doesNotContain("assert-");
   }
 
