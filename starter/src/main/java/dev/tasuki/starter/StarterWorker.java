@@ -124,7 +124,7 @@ final class StarterWorker {
       }
       keeper.keep(this::poll);
     } catch (RunbookException | StatusRuntimeException e) {
-      LOG.info("schedules and call-backs wait for Temporal: {}", e.getMessage());
+      LOG.warn("schedules and call-backs wait for Temporal: {}", e.getMessage());
     } catch (RuntimeException e) {
       LOG.error("schedules cannot be kept, by a mistake of Tasuki", e);
     }

@@ -171,8 +171,11 @@ final class ServerParts implements AutoCloseable {
         TEMPORAL,
         () ->
             ChildProcess.service(
-                TEMPORAL,
-                wanted.server(TemporalProgram.choose(temporalPrograms, wanted.database()))));
+                    TEMPORAL,
+                    wanted
+                        .server(TemporalProgram.choose(temporalPrograms, wanted.database()))
+                        .redirectError(ProcessBuilder.Redirect.PIPE))
+                .readErrorsWith(log -> TemporalLog.copy(log, this::log)));
   }
 
   private void stopServices() {
@@ -227,6 +230,11 @@ final class ServerParts implements AutoCloseable {
           ExitCode.CANNOT_REACH,
           command.text("cli.server.late", port.setting(), TO_START.toMinutes()));
     }
+  }
+
+  private void log(String line) {
+    command.terminal().err().println(line);
+    command.terminal().err().flush();
   }
 
   private void report(Supervisor.PartFailure failure) {

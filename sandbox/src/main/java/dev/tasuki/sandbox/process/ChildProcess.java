@@ -5,6 +5,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.values.time.LoadAwareDeadline;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -16,10 +17,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * A process that does not outlive this JVM: a shutdown hook ends it, and should this JVM be killed,
@@ -46,6 +49,7 @@ public final class ChildProcess implements AutoCloseable {
   private final Optional<Path> log;
   private final Process process;
   private volatile boolean endedOnPurpose;
+  private volatile CompletableFuture<Void> errorsRead = CompletableFuture.allOf();
 
   private ChildProcess(String name, Optional<Path> log, Process process) {
     this.name = name;
@@ -126,6 +130,15 @@ public final class ChildProcess implements AutoCloseable {
     List<String> guarded = new ArrayList<>(List.of("/bin/sh", "-c", GUARDED, name));
     guarded.addAll(command);
     return List.copyOf(guarded);
+  }
+
+  /** Has its standard error, which must be a pipe, read to the end in another thread. */
+  public ChildProcess readErrorsWith(Consumer<BufferedReader> reader) {
+    errorsRead =
+        CompletableFuture.runAsync(
+            () -> reader.accept(process.errorReader(StandardCharsets.UTF_8)),
+            Thread.ofPlatform().name("errors-of-" + name).daemon()::start);
+    return this;
   }
 
   public long pid() {
@@ -218,7 +231,9 @@ public final class ChildProcess implements AutoCloseable {
 
   private boolean waitFor(Duration atMost) {
     try {
-      var _ = LoadAwareDeadline.after(atMost).await(process.onExit());
+      var _ =
+          LoadAwareDeadline.after(atMost)
+              .await(CompletableFuture.allOf(process.onExit(), errorsRead));
       return true;
     } catch (TimeoutException | ExecutionException stillThere) {
       return false;

@@ -72,7 +72,7 @@ public final class SwitchesWatch {
       failing = false;
     } catch (RuntimeException e) {
       if (!failing) {
-        LOG.info("pauses and freezes cannot be read now: {}", e.getMessage());
+        LOG.warn("pauses and freezes cannot be read now: {}", e.getMessage());
       }
       failing = true;
     }

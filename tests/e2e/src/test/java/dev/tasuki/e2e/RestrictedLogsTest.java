@@ -47,16 +47,7 @@ final class RestrictedLogsTest {
   void nothingIsWrittenAboutWhatIsRestrictedAndAllElseAsItIs(
       String module, String name, String work) throws JoranException {
     context.setMDCAdapter(new LogbackMDCAdapter());
-    JoranConfigurator configurator = new JoranConfigurator();
-    configurator.setContext(context);
-    configurator.doConfigure(
-        Path.of(
-                System.getProperty("tasuki.home", "../.."),
-                module,
-                "src/main/resources/logback.xml")
-            .toFile());
-    Logger log = context.getLogger(name);
-    ((OutputStreamAppender<?>) log.iteratorForAppenders().next()).setOutputStream(written);
+    Logger log = configure(context, module, name, written);
 
     RESTRICTED.forEach(id -> assertThat(logged(log, work, id)).as(id).isEmpty());
     assertThat(RESTRICTED).allMatch(RestrictedIds::areIn);
@@ -70,6 +61,9 @@ final class RestrictedLogsTest {
               line -> assertThat(line).matches("[0-9]{4}-\\S+ ERROR \\S+ on its thread"));
     }
 
+    // A new appender, for which the same errors are no repeats.
+    context.reset();
+    configure(context, module, name, written);
     JsonLogs.use(context, module);
     RESTRICTED.forEach(id -> assertThat(logged(log, work, id)).as(id).isEmpty());
     for (String id : OTHERS) {
@@ -82,6 +76,22 @@ final class RestrictedLogsTest {
     }
     log.warn("WorkflowType='tasuki-incident'\nhush", new IllegalStateException("hush"));
     assertThat(written.toString(UTF_8)).contains("WorkflowType").doesNotContain("hush");
+  }
+
+  static Logger configure(
+      LoggerContext context, String module, String name, ByteArrayOutputStream written)
+      throws JoranException {
+    JoranConfigurator configurator = new JoranConfigurator();
+    configurator.setContext(context);
+    configurator.doConfigure(
+        Path.of(
+                System.getProperty("tasuki.home", "../.."),
+                module,
+                "src/main/resources/logback.xml")
+            .toFile());
+    Logger log = context.getLogger(name);
+    ((OutputStreamAppender<?>) log.iteratorForAppenders().next()).setOutputStream(written);
+    return log;
   }
 
   private String logged(Logger log, String work, String id) {

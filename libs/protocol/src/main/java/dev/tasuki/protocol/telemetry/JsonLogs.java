@@ -46,6 +46,10 @@ public final class JsonLogs {
     }
   }
 
+  static boolean isOfIncident(String message) {
+    return OF_AN_INCIDENT.matcher(message).find();
+  }
+
   private static String line(ILoggingEvent event, String service) {
     Map<String, String> about = event.getMDCPropertyMap();
     String message = String.valueOf(event.getFormattedMessage());
@@ -53,7 +57,7 @@ public final class JsonLogs {
     if (RestrictedIds.areIn(about + " " + message + " " + exception)) {
       return "";
     }
-    boolean ofIncident = OF_AN_INCIDENT.matcher(message).find();
+    boolean ofIncident = isOfIncident(message);
     ObjectNode line =
         Json.mapper()
             .createObjectNode()

@@ -112,7 +112,7 @@ public final class SearchableNamespace {
       known = server.get();
     } catch (StatusRuntimeException e) {
       Status.Code code = e.getStatus().getCode();
-      LOG.info("Temporal does not say which search attributes it has: {}", code);
+      LOG.warn("Temporal does not say which search attributes it has: {}", code);
       known =
           switch (code) {
             case PERMISSION_DENIED, UNAUTHENTICATED, UNIMPLEMENTED -> unsaid;

@@ -164,7 +164,7 @@ public final class RestoreWatch {
       failing = false;
     } catch (IOException | RuntimeException e) {
       if (!failing && !looking.isShutdown()) {
-        LOG.info("Temporal cannot be compared with the journal yet: {}", e.getMessage());
+        LOG.warn("Temporal cannot be compared with the journal yet: {}", e.getMessage());
       }
       failing = true;
     }
