@@ -1,10 +1,10 @@
 package dev.tasuki.workflows.interpreter;
 
-import dev.tasuki.record.Mode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.record.Mode;
 import dev.tasuki.runbook.check.RunbookChecker;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
@@ -78,7 +78,8 @@ final class ShownStepsTest {
     var checked = RunbookChecker.check(new SourceText("a.yaml", RUNBOOK), StandardCatalogue.get());
     World reading = new World(checked.runbook().orElseThrow().pin(), Mode.DIAGNOSE);
 
-    assertThat(shown(reading.hangs("script.hosts").go())).containsExactly("Look around = running", " Optional read = running", "Skipped = pending");
+    assertThat(shown(reading.hangs("script.hosts").go()))
+        .containsExactly("Look around = running", " Optional read = running", "Skipped = pending");
   }
 
   @Test

@@ -1,7 +1,5 @@
 package dev.tasuki.protocol.telemetry;
 
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -14,6 +12,8 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The log of worker and starter, as text or JSON. An expected failure is one line without a stack
@@ -72,7 +72,8 @@ public final class ConciseAppender extends ConsoleAppender<ILoggingEvent> {
     Line line = new Line(event.getLoggerName(), event.getLevel(), text, about, failure.isPresent());
     Optional<LoggedFailure> unexpected = failure.filter(it -> !it.isExpected());
     if (!repeats.isFirst(
-        subject(event) + why + unexpected.map(it -> it.origin() + runIn(message)).orElse(""), line)) {
+        subject(event) + why + unexpected.map(it -> it.origin() + runIn(message)).orElse(""),
+        line)) {
       return;
     }
     if (failure.isPresent() && unexpected.isEmpty()) {

@@ -1,6 +1,5 @@
 package dev.tasuki.workflows.interpreter.views;
 
-import dev.tasuki.workflows.interpreter.walking.Walker;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.runbook.definition.OnFailure;
@@ -14,6 +13,7 @@ import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.state.GateMemory;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
+import dev.tasuki.workflows.interpreter.walking.Walker;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -116,7 +116,9 @@ final class Omissions {
       return false;
     }
     try {
-      return Walker.stopsDiagnosis(run, node) || comesAfterTheEnd(node) || node.step.head().when().filter(when -> isKnownToBe(false, node, when)).isPresent()
+      return Walker.stopsDiagnosis(run, node)
+          || comesAfterTheEnd(node)
+          || node.step.head().when().filter(when -> isKnownToBe(false, node, when)).isPresent()
           || isInAnotherCase(node)
           || (node.step instanceof Step.Loop loop
               && mayEvaluate(node, loop.in())
@@ -129,11 +131,13 @@ final class Omissions {
 
   private boolean comesAfterTheEnd(Node node) {
     Node around = node.around().orElseThrow();
-    if (evaluationsLeft == 0 || !(around.step instanceof Step.Group || around.step instanceof Step.Block)) {
+    if (evaluationsLeft == 0
+        || !(around.step instanceof Step.Group || around.step instanceof Step.Block)) {
       return false;
     }
     return endings
-        .computeIfAbsent(around.path, _ -> around.children.stream().filter(this::willEndTheRun).findFirst())
+        .computeIfAbsent(
+            around.path, _ -> around.children.stream().filter(this::willEndTheRun).findFirst())
         .filter(ending -> ending.position < node.position)
         .isPresent();
   }
