@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 
 /** Writes the NetworkPolicy rules that allow blocked calls and nothing else. */
 record PolicyAllowance(Situation situation, BlockedTraffic blocked) {
-  /** WorkloadControllers give these labels another value for each Job or revision. */
+  /** Controllers give these labels another value for each Job or revision. */
   private static final Pattern CHANGING_LABEL =
       Pattern.compile("(.*/)?(controller-uid|job-name)|.*-hash");
 
