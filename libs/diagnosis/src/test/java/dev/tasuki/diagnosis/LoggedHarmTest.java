@@ -95,8 +95,9 @@ final class LoggedHarmTest {
   void aBusyLogThatFallsSilentAfterItsFailuresShowsNoRecovery() {
     write("web", ONSET - 200, ONSET, 5, "INFO sorted parcel 17");
     write("web", ONSET, ONSET + 20, 1, POOL);
+    write("web", NOW - 4, NOW, 1, "INFO heartbeat");
 
-    assertHarm("connection-limit Deployment/web manual", "has been silent for 4m");
+    assertHarm("connection-limit Deployment/web manual", "stopped 5m ago");
   }
 
   @Test
@@ -175,6 +176,34 @@ final class LoggedHarmTest {
     write("web", ONSET, NOW, 1, nginx("/", 502, "0.001"));
 
     assertThat(Diagnoser.of(snapshot()).harm().english()).endsWith("for 5m (300 of 300 requests).");
+  }
+
+  @Test
+  void aRouteThatDoesNotExistDoesNotMergeOutagesEither() {
+    write("web", 0, 500, 1, nginx("/admin.php", 502, "0.001"));
+    write("web", 500, ONSET, 1, nginx("/admin.php", 404, "0.001"));
+    write("web", ONSET, NOW, 1, nginx("/admin.php", 502, "0.001"));
+
+    assertThat(Diagnoser.of(snapshot()).harm().english()).endsWith("for 5m (300 of 300 requests).");
+  }
+
+  @Test
+  void aFloodIsOverOnlyOnceTheLogShowsSomethingElse() {
+    write("web", ONSET, ONSET + 100, 12, "ERROR parcel 17 has no price");
+    assertHarm("errors Deployment/web manual", "1200 failures");
+
+    write("web", ONSET + 110, ONSET + 111, 1, "INFO the tariff was loaded");
+    assertHealthy();
+  }
+
+  @Test
+  void aGatewayWithoutALogIsFoundByItsTwoBackends() {
+    objects = Recordings.software("shop-healthy");
+    served("api");
+    write("cart", 0, ONSET, 1, nginx("/cart", 200, "0.010"));
+    write("api", ONSET, NOW, 1, nginx("/cart", 404, "0.001"));
+
+    assertHarm("wrong-address Deployment/web manual", "Deployment/api instead of Deployment/cart");
   }
 
   @Test

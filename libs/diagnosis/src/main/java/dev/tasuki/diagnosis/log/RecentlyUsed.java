@@ -2,6 +2,7 @@ package dev.tasuki.diagnosis.log;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Supplier;
 
@@ -20,6 +21,15 @@ final class RecentlyUsed<K, V> {
       values.pollFirstEntry();
     }
     return value;
+  }
+
+  /** Absent if the key was never asked for, or is forgotten. */
+  Optional<V> find(K key) {
+    return Optional.ofNullable(values.get(key));
+  }
+
+  void forget(K key) {
+    values.remove(key);
   }
 
   /** The one that was asked for last comes last. */

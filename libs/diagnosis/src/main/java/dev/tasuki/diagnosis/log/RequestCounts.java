@@ -58,7 +58,11 @@ final class RequestCounts {
       allServed.add(at);
       served.get(request.route(), Occurrences::new).add(at);
     } else {
-      Refusals same = refused.get(new Outcome(request.route(), request.status()), Refusals::new);
+      Outcome outcome = new Outcome(request.route(), request.status());
+      if (request.status() >= 500 && wasNotFoundSince(outcome, at)) {
+        refused.forget(outcome);
+      }
+      Refusals same = refused.get(outcome, Refusals::new);
       if (request.status() >= 500 && hadRecovered(request, same, at)) {
         same.again = Optional.of(at);
       }
@@ -77,7 +81,7 @@ final class RequestCounts {
     if (same.latest.isEmpty() || last.plus(APART).isAfter(at)) {
       return false;
     }
-    Occurrences successes = served.all().getOrDefault(request.route(), new Occurrences());
+    Occurrences successes = served.find(request.route()).orElseGet(Occurrences::new);
     Instant began = same.again.orElse(same.times.first());
     long after = successes.since(last);
     if (after < Outages.TELLING) {
@@ -209,6 +213,16 @@ final class RequestCounts {
       }
     }
     return Optional.empty();
+  }
+
+  /** A route that does not exist shows the end of an outage by getting its usual 404 again. */
+  private boolean wasNotFoundSince(Outcome failure, Instant now) {
+    Instant last = refused.find(failure).map(same -> same.times.last()).orElse(now);
+    return last.plus(APART).isBefore(now)
+        && refused
+            .find(new Outcome(failure.route(), 404))
+            .filter(usual -> usual.times.since(last) >= Outages.TELLING)
+            .isPresent();
   }
 
   private static boolean isOver(LogEvent event) {

@@ -79,7 +79,7 @@ record WorkloadLogs(Situation situation, Workload workload) {
    * It has stopped, but all other work stopped soon afterwards, so that nothing shows a recovery.
    */
   boolean isUnresolved(LogEvent event) {
-    Instant last = lastLine();
+    Instant last = lastWork();
     return !situation.within(Duration.between(event.at(), last), last)
         && hasFallenSilent()
         && isRecentAndUnfixed(event);
@@ -89,13 +89,35 @@ record WorkloadLogs(Situation situation, Workload workload) {
     return ApiFields.latest(events(LogEvent.Role.SUMMARY).map(LogEvent::at));
   }
 
+  /**
+   * What makes the log busy: its frequent ordinary lines, and a flood of errors with which it ends.
+   */
+  private List<LogEvent> work() {
+    long fewest = Math.max(ErrorLine.TELLING, count(ordinary().toList()) / 100);
+    Instant end = lastLine().minusSeconds(1);
+    return Stream.concat(
+            ordinary().filter(one -> one.count() >= fewest),
+            events(LogEvent.Role.SUMMARY)
+                .filter(
+                    one ->
+                        status(one) == 0
+                            && one.count() >= ManyFailures.FLOOD
+                            && one.at().isAfter(end)))
+        .toList();
+  }
+
+  /** A rare line, such as a heartbeat, does not show that the work goes on. A request does. */
+  private Instant lastWork() {
+    return ApiFields.latest(Stream.concat(work().stream(), successes()).map(LogEvent::at));
+  }
+
   boolean isRecentAndUnfixed(LogEvent event) {
     return situation.within(LATELY, event.at()) && !mayBeFixed(event);
   }
 
   boolean hasFallenSilent() {
-    Instant last = lastLine();
-    List<LogEvent> work = ordinary().filter(event -> event.count() >= ErrorLine.TELLING).toList();
+    Instant last = lastWork();
+    List<LogEvent> work = work();
     return count(work) >= MISSED
         && !situation.within(
             Duration.between(since(work), last)
@@ -115,6 +137,8 @@ record WorkloadLogs(Situation situation, Workload workload) {
             .filter(
                 pod ->
                     !workload.pods().contains(pod)
+                        || pod.containers().stream()
+                            .anyMatch(one -> one.spec().has("readinessProbe"))
                         || pod.readySince().isAfter(event.since().plus(STARTING)))
             .map(Pod::readySince);
     Stream<Instant> edits =
@@ -172,7 +196,7 @@ record WorkloadLogs(Situation situation, Workload workload) {
   /** Says why failures that have stopped still count; empty if the log goes on. */
   Text silence() {
     return hasFallenSilent()
-        ? Text.of("diagnosis.log-silent", workload, situation.age(lastLine()))
+        ? Text.of("diagnosis.log-silent", workload, situation.age(lastWork()))
         : Text.EMPTY;
   }
 
