@@ -23,13 +23,13 @@ cases:
     requester: "alert:main"
     answers: { job: { error: not-found, message: there is no Job shop/bill-1 } }
     responders: []
-    expect: { outcome: failed, message: "The diagnosis could not check it/job" }
+    expect: { outcome: failed, message: "The diagnosis could not be finished: there is no Job" }
   - name: the diagnosis of an alert says that it went on without the logs
     mode: diagnose
     requester: "alert:main"
     answers: { log: { error: denied } }
     responders: []
-    expect: { outcome: done, message: "The diagnosis is incomplete (could not check log" }
+    expect: { outcome: done, message: "One check could not be made." }
   - name: a responder who diagnoses is asked if the Job is gone
     mode: diagnose
     answers: { job: { error: not-found } }

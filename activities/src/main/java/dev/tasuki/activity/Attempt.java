@@ -1,6 +1,7 @@
 package dev.tasuki.activity;
 
 import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.catalogue.Timing;
 import dev.tasuki.protocol.activity.LiveLine;
 import dev.tasuki.trust.Proven;
 import dev.tasuki.values.json.Json;
@@ -20,6 +21,11 @@ public interface Attempt {
   /** Which attempt of a read this is, from 1. Temporal repeats reads, always with the same call. */
   default int readAttempt() {
     return 1;
+  }
+
+  /** How long until this attempt is given up. */
+  default Duration timeLeft() {
+    return Timing.ofRead().attempt();
   }
 
   /** The requester and approvers, verified by signature. There are none outside a run. */

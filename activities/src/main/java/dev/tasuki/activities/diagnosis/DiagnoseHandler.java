@@ -9,6 +9,7 @@ import dev.tasuki.activities.kubernetes.control.ApplicationSearch;
 import dev.tasuki.activities.systems.monitoring.MonitoringApis;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHandler;
+import dev.tasuki.catalogue.Timing;
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Fix;
@@ -42,7 +43,8 @@ public record DiagnoseHandler(
 
   @Override
   public Diagnose.Output read(Diagnose.Input input, Attempt attempt) {
-    long deadline = System.nanoTime() + WITH_GIT.toNanos();
+    Duration extra = extraTime(attempt.timeLeft());
+    long deadline = System.nanoTime() + WITH_GIT.plus(extra).toNanos();
     KubernetesClient client = clients.reading(attempt.call());
     Snapshot snapshot =
         new Gatherer(
@@ -50,10 +52,17 @@ public record DiagnoseHandler(
                 new ApplicationSearch(clients, attempt.call().target().name()),
                 clock,
                 MetricSources.configured(monitoring, attempt, client))
-            .gather(input);
+            .gather(input, extra);
     Tracer tracer = new Tracer(renderings, attempt.call(), clock);
-    return judge(
-        snapshot, teamRows.get(), attempt.readAttempt(), new FindingOrigins(tracer, deadline)::of);
+    // A run that has given this read more time decides by itself whether to repeat it.
+    int number = extra.isZero() ? attempt.readAttempt() : MOST_ATTEMPTS;
+    return judge(snapshot, teamRows.get(), number, new FindingOrigins(tracer, deadline)::of);
+  }
+
+  /** Half of the time beyond the usual is for reading, since a slow machine also judges slowly. */
+  static Duration extraTime(Duration left) {
+    Duration beyond = left.minus(Timing.ofRead().attempt());
+    return beyond.isPositive() ? beyond.dividedBy(2) : Duration.ZERO;
   }
 
   static Diagnose.Output judge(

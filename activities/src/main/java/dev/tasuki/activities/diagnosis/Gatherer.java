@@ -93,8 +93,14 @@ public final class Gatherer {
    *     nothing can be judged
    */
   public Snapshot gather(Diagnose.Input input) {
-    long end = System.nanoTime() + ALL_ROUNDS.toNanos();
-    LongSupplier left = () -> Math.min(ONE_ROUND.toNanos(), end - System.nanoTime());
+    return gather(input, Duration.ZERO);
+  }
+
+  /** The same for an attempt that has more time than usual. */
+  Snapshot gather(Diagnose.Input input, Duration extra) {
+    long end = System.nanoTime() + ALL_ROUNDS.plus(extra).toNanos();
+    long round = ONE_ROUND.plus(extra.dividedBy(2)).toNanos();
+    LongSupplier left = () -> Math.min(round, end - System.nanoTime());
     return lookBack(gather(input, left, left), left.getAsLong());
   }
 

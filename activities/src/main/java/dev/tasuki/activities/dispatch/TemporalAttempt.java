@@ -114,6 +114,11 @@ final class TemporalAttempt implements Attempt, AutoCloseable {
   }
 
   @Override
+  public Duration timeLeft() {
+    return Duration.ofNanos(deadlineNanos - nanos.getAsLong());
+  }
+
+  @Override
   public int readAttempt() {
     return readAttempt;
   }

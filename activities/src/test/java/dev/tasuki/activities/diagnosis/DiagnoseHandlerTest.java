@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
@@ -57,6 +58,12 @@ final class DiagnoseHandlerTest {
                     (_, _) -> FaultOrigin.UNKNOWN)
                 .causes())
         .isEmpty();
+  }
+
+  @Test
+  void onlyALongerAttemptReadsForLonger() {
+    assertThat(DiagnoseHandler.extraTime(Duration.ofSeconds(19))).isZero();
+    assertThat(DiagnoseHandler.extraTime(Duration.ofSeconds(60))).hasSeconds(20);
   }
 
   private static Snapshot lacking(String recording, Unread.Why why) throws IOException {

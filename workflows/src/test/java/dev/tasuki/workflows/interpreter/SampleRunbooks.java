@@ -5,6 +5,7 @@ import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.TargetKind;
+import dev.tasuki.catalogue.Timing;
 import dev.tasuki.catalogue.kubernetes.traffic.TestConnection;
 import dev.tasuki.catalogue.systems.DoTask;
 import dev.tasuki.runbook.definition.ActionBuilder;
@@ -87,6 +88,30 @@ public final class SampleRunbooks {
     put(all, facts("people.notify", Risk.REVERSIBLE, Repeat.PROBE, none));
     put(all, facts("mail.send", Risk.REVERSIBLE, Repeat.ASK, none));
     put(all, facts("pager.event", Risk.REVERSIBLE, Repeat.SAFE, none));
+    return new PinnedRunbook(of(steps).definition(), all);
+  }
+
+  /** A runbook whose catalogue has only the diagnosis of a cluster, with the times of a read. */
+  static PinnedRunbook withClusterDiagnosis(Step... steps) {
+    SortedMap<String, ActionFacts> all = new TreeMap<>();
+    Timing times = Timing.ofRead();
+    put(
+        all,
+        new ActionFacts(
+            "kubernetes.diagnose",
+            Risk.READ,
+            Repeat.SAFE,
+            times.attempt(),
+            times.heartbeat(),
+            times.total(),
+            times.settle(),
+            Optional.empty(),
+            new Inverse.NotNeeded("it reads"),
+            Fidelity.FULL,
+            List.of("node"),
+            List.of(),
+            new ValueType.Dyn(),
+            List.of()));
     return new PinnedRunbook(of(steps).definition(), all);
   }
 

@@ -76,7 +76,7 @@ final class TriageDiagnosisTest {
     RunView view = diagnose(RuleChange.LATEST, action("dns", "look"));
     assertThat(view.state()).isEqualTo(RunState.FAILED);
     assertThat(view.progress().now())
-        .contains("The diagnosis could not check dns", "there is no coredns");
+        .contains("The diagnosis could not be finished: there is no coredns");
     assertThat(view.open().held()).isEmpty();
     assertThat(IncidentRun.of(view).unattended()).contains(true);
   }

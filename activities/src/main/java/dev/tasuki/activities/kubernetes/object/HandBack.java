@@ -1,5 +1,6 @@
 package dev.tasuki.activities.kubernetes.object;
 
+import java.time.Duration;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.view.Tree;
@@ -180,7 +181,12 @@ final class HandBack {
     }
 
     @Override
-    public int readAttempt() {
+    public Duration timeLeft() {
+return attempt.timeLeft();
+}
+
+@Override
+public int readAttempt() {
       return attempt.readAttempt();
     }
 

@@ -29,12 +29,18 @@ import java.util.TreeMap;
 /** What follows an answer: {@code keep}, {@code until} and evidence. */
 final class ActionResults {
   private final Run run;
+  private final SlowReads slowReads;
 
   ActionResults(Run run) {
     this.run = run;
+    this.slowReads = new SlowReads(run);
   }
 
   void answered(Node node, ActionAnswer answer) {
+    if (slowReads.deservesRepeat(node, answer)) {
+      slowReads.repeat(node);
+      return;
+    }
     StepMemory step = run.step(node);
     step.output = Optional.of(answer.kept() ? new TreeMap<>() : answer.output());
     run.undoValues.answered(node, answer);

@@ -30,6 +30,7 @@ import java.util.Optional;
 /** Leads an action step to its next attempt: inputs, approval, guards, time and locks. */
 final class Actions {
   private final Run run;
+  private final SlowReads slowReads;
   private final Gatekeeper gates;
   private final Guards guards;
   private final Locks locks;
@@ -41,6 +42,7 @@ final class Actions {
   Actions(
       Run run, Gatekeeper gates, Guards guards, Locks locks, Forms forms, Standstills standstills) {
     this.run = run;
+    this.slowReads = new SlowReads(run);
     this.gates = gates;
     this.guards = guards;
     this.locks = locks;
@@ -208,7 +210,8 @@ final class Actions {
             node.action().action(),
             changes ? CallKind.CHANGE : CallKind.READ,
             run.calls.of(node, step).followedBy(together.after(node)),
-            new Outbox.Timeouts(longest, facts.heartbeat(), changes ? longest : left),
+            slowReads.timeouts(
+                node, new Outbox.Timeouts(longest, facts.heartbeat(), changes ? longest : left)),
             run.templates.label(node) + " · attempt " + step.attempts));
   }
 

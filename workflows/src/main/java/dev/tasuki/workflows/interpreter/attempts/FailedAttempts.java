@@ -27,6 +27,7 @@ final class FailedAttempts {
   private static final Duration LONGEST_BACKOFF = Duration.ofMinutes(1);
 
   private final Run run;
+  private final SlowReads slowReads;
   private final Gatekeeper gates;
   private final Actions actions;
   private final LostAttempts lost;
@@ -41,6 +42,7 @@ final class FailedAttempts {
       Resets resets,
       Standstills standstills) {
     this.run = run;
+    this.slowReads = new SlowReads(run);
     this.gates = gates;
     this.actions = actions;
     this.lost = lost;
@@ -56,6 +58,10 @@ final class FailedAttempts {
     step.failure = Optional.of(failure.code());
     if (failure.hint().isPresent()) {
       step.hint = failure.hint();
+    }
+    if (slowReads.deservesRepeat(node, failure)) {
+      slowReads.repeat(node);
+      return;
     }
     if (failure.neverStarted()) {
       step.attempt--;

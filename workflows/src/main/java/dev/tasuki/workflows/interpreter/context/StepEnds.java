@@ -21,6 +21,9 @@ import java.util.Optional;
 
 /** How steps fail, are held, or come to rest. */
 public final class StepEnds {
+  /** Leaves room in a result for the sentence about failed reads. */
+  private static final int LONGEST_FINDING = 940;
+
   private final Run run;
   private final WaysOn ways;
 
@@ -49,7 +52,11 @@ public final class StepEnds {
     Text late =
         run.step(node)
             .deadline
-            .map(by -> Text.of("run.late.plain", by))
+            .map(
+                by ->
+                    unattended()
+                        ? Text.of("diagnosis.step-late", by)
+                        : Text.of("run.late.plain", by))
             .orElse(Text.of("step.late"));
     Text why =
         withLastSaid(because.isEmpty() ? late : Text.join(": ", late, because), run.step(node));
@@ -60,7 +67,7 @@ public final class StepEnds {
         case CONTINUE -> run.over(node, StepState.TIMED_OUT, why);
         case UNDO -> {
           run.over(node, StepState.TIMED_OUT, why);
-          run.end(RunState.FAILED, Text.join(" ", run.templates.label(node), why), true);
+          run.end(RunState.FAILED, Text.join(": ", run.templates.label(node), why), true);
         }
       }
       return;
@@ -157,15 +164,15 @@ public final class StepEnds {
   }
 
   /**
-   * The result of a run. That of an automatic diagnosis begins with the reads that it went on
-   * without; "not found" is an answer to such a read, and an optional system that is not configured
-   * was never to be read.
+   * The result of a run. That of an automatic diagnosis counts the reads that it went on without,
+   * behind the cause if it has one; "not found" is an answer to such a read, and an optional system
+   * that is not configured was never to be read.
    */
   public Text result(RunMemory.Ending ending) {
     if (!unattended() || !ending.outcome().good()) {
       return ending.messageText();
     }
-    List<String> unread =
+    long unread =
         run.memory.steps.entrySet().stream()
             .filter(
                 it ->
@@ -179,14 +186,18 @@ public final class StepEnds {
                         .isPresent())
             .flatMap(it -> run.tree.find(it.getKey()).stream())
             .filter(node -> node.step instanceof Step.Action)
-            .toList()
-            .stream()
-            .map(run.templates::label)
-            .toList();
-    return unread.isEmpty()
-        ? ending.messageText()
-        : Text.of(
-            "diagnosis.incomplete", Run.cut(String.join(", ", unread), 200), ending.messageText());
+            .count();
+    Text said = ending.messageText();
+    if (unread == 0) {
+      return said;
+    }
+    Text gaps = Text.of("diagnosis.reads-failed", unread);
+    if (said.isEmpty()) {
+      return gaps;
+    }
+    return run.memory.knowsCause()
+        ? Text.join(" ", Run.cut(said, LONGEST_FINDING), gaps)
+        : Text.join(" ", gaps, said);
   }
 
   /** Never a good end: that an object is gone does not show that all is healthy. */
@@ -196,8 +207,7 @@ public final class StepEnds {
     if (code == RunbookError.ASSERT_FAILED) {
       run.end(RunState.REFUSED, why, true);
     } else {
-      run.end(
-          RunState.FAILED, Text.of("diagnosis.unchecked", run.templates.label(node), why), true);
+      run.end(RunState.FAILED, Text.of("diagnosis.stopped", why), true);
     }
   }
 

@@ -59,7 +59,9 @@ public enum RuleChange {
   /** Before, a shipped action could lose its unknown outcome while its repeat was waiting. */
   DELAYED_REPEAT_STAYS_IN_DOUBT(9),
   /** Before, an optional notification whose outcome was unknown held the run like any change. */
-  UNKNOWN_NOTIFICATION_HOLDS_NOTHING(9);
+  UNKNOWN_NOTIFICATION_HOLDS_NOTHING(9),
+  /** The diagnosis of an alert repeats a read that has timed out, and gives it more time. */
+  SLOW_READS_ARE_REPEATED_WHILE_THE_ALERT_FIRES(9);
 
   /** The rules of the first release, which have none of these changes. */
   public static final int FIRST = 1;

@@ -190,6 +190,10 @@ public final class RunMemory {
     return semantics >= change.since();
   }
 
+  public boolean knowsCause() {
+    return finding.filter(it -> !it.causes().isEmpty()).isPresent();
+  }
+
   /** One entry of the stack. */
   @JsonFields
   public static final class Undoable {

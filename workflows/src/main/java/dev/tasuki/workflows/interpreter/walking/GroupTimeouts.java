@@ -74,7 +74,7 @@ final class GroupTimeouts {
       case UNDO -> {
         run.leaveInside(node);
         run.over(node, StepState.TIMED_OUT, why);
-        run.end(RunState.FAILED, Text.join(" ", run.templates.label(node), why), true);
+        run.end(RunState.FAILED, Text.join(": ", run.templates.label(node), why), true);
       }
     }
   }
