@@ -1,14 +1,18 @@
 texts: ja
-title: ノードやクラスターのアラートの調査
+title: ノード・URL・クラスターのアラートの調査
 summary: >-
   専用のランブックがないアラート向けです。API サーバーの状態、ノードのコンディションとイベント、失敗中や待機中の Pod を読み取り、最初の Pod を診断します。
   ノードを指定すると、そのインスタンスについて CloudTrail と AWS Health も確認します。
   アラートが Namespace なしでワークロードを示している場合は、それを検索し、該当する Namespace が 1 つだけなら診断します。何も変更せず、適したランブックを提案します。
+  外形監視のアラートでは、URL の先にある Service を診断します。URL へのリクエストは送信しません。
   原因が見つからなくても、正常とは限りません。
 symptoms.1: node-exporter のアラートに対応するランブックがない
 symptoms.2: スケジューラーやコントローラーマネージャーの停止が通知された
 parameters.node: 名前、インスタンス ID、または IP アドレス。空ならクラスター全体
 parameters.workload: "Namespace が分からないワークロード。例: Service/api"
+parameters.url: 外形監視が失敗している URL またはアドレス
+parameters.namespace: その URL の先に Service が見つからない場合に診断する Namespace
+probed.title: URL の先を診断
 api.title: API サーバーの状態を確認
 apiFails.message: 'API サーバーが正常ではありません: ${listed(steps.api.failed, "応答なし")}。'
 ofWorkload.title: ${params.workload} の原因を診断

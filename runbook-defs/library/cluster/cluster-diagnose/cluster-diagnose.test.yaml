@@ -24,6 +24,49 @@ cases:
   - name: a critical alert that sums by service and drops the namespace names its Service
     alert: { name: IstioHighHTTPRequestErrorsCritical, cluster: prod-a, labels: { severity: critical, destination_canonical_service: api } }
     expect: { starts: { target: prod-a, start: diagnose, params: { workload: Service/api } } }
+  - name: the alert of a probe gives its URL and its namespace
+    alert: { name: BlackboxProbeFailed, cluster: prod-a, labels: { severity: critical, job: blackbox, namespace: shop, instance: "http://web.store/" } }
+    expect: { starts: { params: { url: "http://web.store/", namespace: shop } } }
+  - name: the warning of a probe needs no namespace
+    alert: { name: BlackboxProbeFailed, cluster: prod-a, labels: { severity: warning, instance: "db.store:5432" } }
+    expect: { starts: { params: { url: "db.store:5432" } } }
+
+  - name: the Service behind a URL is diagnosed, and the fix is offered
+    params: { url: "http://web.store/", namespace: shop }
+    answers:
+      backend: { namespace: store, workload: Service/web }
+      cause:
+        finding: { en: Service/api selects no pod. }
+        causes:
+          - { kind: service-selector, namespace: store, object: Service/api, related: true, fix: { action: set-field, namespace: store,
+              object: Service/api, field: /spec/selector, known: true, title: { en: Restore the selector of Service/api } } }
+    expect:
+      message: Service/api selects no pod. http://web.store/ leads to Service/web in store.
+      inputs: { probed/cause: { namespace: store, of: Service/web } }
+      proposes: { runbook: workload-diagnose, title: Restore the selector of Service/api }
+  - name: without a Service behind the URL the alert's namespace is diagnosed
+    params: { url: "https://shop.example.com", namespace: shop }
+    answers: { backend: { unread: [Gateway] }, cause: {} }
+    expect: { message: "could not be listed: Gateway", inputs: { probed/cause: { namespace: shop, of: "" } } }
+  - name: a database lock behind a URL gets its fix
+    params: { url: "http://web.store/" }
+    answers:
+      backend: { namespace: store, workload: Service/web }
+      cause: {}
+      sql.sessions: { database: orders, cause: locks, sessions: [4711-7f3a], clients: [batch], summary: { en: A session blocks 9 others. } }
+    expect: { proposes: { runbook: db-sessions-end, params: { database: orders, namespace: store, workload: Service/web } } }
+  - name: AWS and the database behind a URL are asked too
+    params: { url: "http://web.store/" }
+    answers:
+      backend: { namespace: store, workload: Service/web }
+      cause: { aws: [{ type: rds, id: orders }] }
+      resources: { finding: { en: No cause was found in AWS. } }
+      sql.sessions: { database: orders, cause: locks, summary: { en: A session blocks 9 others. } }
+    expect: { message: A session blocks 9 others., states: { probed/resources: done } }
+  - name: a URL outside the cluster is not blamed on any failing pod
+    params: { url: "https://pay.example.com" }
+    answers: { backend: {}, pods: { items: [{ namespace: mail, name: send-1 }] } }
+    expect: { outcome: handed-over, message: Nothing was diagnosed, proposes: false }
 
   - name: a Service that one namespace has is diagnosed there
     params: { workload: Service/api }

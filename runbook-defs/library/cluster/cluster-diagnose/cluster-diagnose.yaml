@@ -1,11 +1,12 @@
 runbook: cluster-diagnose
-title: Look into an alert about a node or the cluster
+title: Look into an alert about a node, a URL or the cluster
 category: cluster
 owner: "@platform-sre"
 summary: >-
   For alerts that have no runbook of their own. Reads the API server's health, the conditions and events of the nodes, and the
   pods that fail or wait, and diagnoses the first of them. For one node it also asks CloudTrail and AWS Health about its instance.
   A workload that the alert names without its namespace is looked up and diagnosed, if only one namespace has it.
+  For the alert of a probe, it diagnoses the Service behind the URL, which it never requests.
   It changes nothing, and proposes the runbook that fits. Finding no cause is not an all-clear.
 symptoms: [an alert of node-exporter has no runbook, the scheduler or controller manager is reported down]
 target: cluster
@@ -14,7 +15,15 @@ parameters:
   node: { type: string, default: "", pattern: "[-a-z0-9.:]{0,253}", description: "Name, instance id or IP address; empty for the whole cluster" }
   workload: { type: string, default: "", pattern: "((Pod|Service|Deployment)/[-a-z0-9.]+)?",
               description: "A workload whose namespace is not known, such as Service/api" }
+  url: { type: string, default: "", max: 500, description: "The URL or address at which a probe fails" }
+  namespace: { type: string, default: "", pattern: "([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)?",
+               description: The namespace to diagnose if no Service is found behind that URL }
 triggers:
+  - source: any
+    when: alert.meaning == "failure" && alert.severity in ["critical", "high", "medium"] && has(alert.object.url)
+    otherwise: true
+    target: ${alert.object.cluster}
+    with: { url: "${alert.object.url}", namespace: "${alert.object.?namespace}" }
   - source: any                           # a rule that sums by service or pod drops the namespace
     when: >-
       alert.meaning == "failure" && alert.severity in ["critical", "high", "medium"]
@@ -31,6 +40,11 @@ triggers:
     with: { node: "${alert.object.?node}" }
 
 preflight:
+  - id: probed                            # ends the run
+    title: Diagnose what is behind the URL
+    when: params.url != ""
+    run: url-diagnose
+    with: { url: "${params.url}", namespace: "${params.namespace}" }
   - { id: api, title: Is the API server ready?, action: kubernetes.health }
   - id: apiFails
     when: "!steps.api.ok"

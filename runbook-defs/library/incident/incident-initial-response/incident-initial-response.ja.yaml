@@ -12,6 +12,7 @@ parameters.summary: 何が起きているか（1 行）
 parameters.service: 疑わしいサービス（カタログ上の名前）
 parameters.namespace: クラスター内の Namespace
 parameters.workload: 障害の対象（Deployment/api など）。空ならサービスと同じ名前の Service
+parameters.url: 外形監視が失敗している URL またはアドレス。その先にある Service を診断する
 parameters.impact: 影響を受ける利用者の範囲。unknown ならサービスの tier か alertSeverity で判断し、どちらも使えなければ most とみなす
 parameters.security: 攻撃の兆候がある（CSIRT も呼び出す）
 parameters.category: 点検する領域
@@ -20,9 +21,11 @@ parameters.alertSeverity: アラートの重大度。影響範囲が不明で、
 parameters.detected: 検知日時
 probes.title: 簡易点検
 around.title: 周辺の状況
-service.title: ${params.service} の影響範囲
+service.title: サービスの影響範囲
 fitting.title: 候補のランブック
 fitting.evidence: 一次切り分け時点の候補ランブック
+explained.message: '一次切り分けで検出: ${vars.seen.join(", ")}。インシデントの起票と呼び出しは行っていません。'
+finding.fix: インシデントを起票して関係者を呼び出す
 finding.message: >-
   利用者への影響: ${vars.impact}（${listed(vars.whom, "カタログに記載なし")}）。検出: ${listed(vars.seen, "なし（正常とは限りません）")}。${steps.probes.cause.ja}
   点検できなかった項目: ${listed(steps.probes.unread, "なし")}。候補のランブック: ${listed(vars.next, "なし")}。

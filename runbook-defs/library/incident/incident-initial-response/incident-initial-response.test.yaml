@@ -202,6 +202,31 @@ cases:
         cause: { text: Service/api selects no pod. }
         diagnose: { known: [namespace=store], candidates: [workload-diagnose namespace=store workload=Service/frontend, db-failover, release-rollback] }
 
+  - name: the alert of a probe keeps its namespace and gives its URL
+    alert: { name: BlackboxProbeFailed, cluster: prod-a, labels: { severity: critical, job: blackbox, namespace: shop, instance: "http://web.store/" } }
+    expect: { starts: { params: { namespace: shop, url: "http://web.store/" } } }
+
+  - name: the diagnosis of an alert ends with the cause and its fix, whatever else could not be read
+    mode: diagnose
+    requester: "alert:main"
+    params: { category: pod, namespace: shop, url: "http://web.store/", alertName: BlackboxProbeFailed }
+    answers:
+      probes/pods: { error: denied }
+      fitting: { error: denied }
+      probes/backend: { namespace: store, workload: Service/web }
+      probes/why:
+        finding: { en: Service/api selects no pod. }
+        causes:
+          - { kind: service-selector, namespace: store, object: Service/api, related: true, fix: { action: set-field, namespace: store,
+              object: Service/api, field: /spec/selector, known: true, title: { en: Restore the selector of Service/api } } }
+    expect:
+      outcome: handed-over
+      message: >-
+        Service/api selects no pod. The triage found: Service/api (service-selector). No incident was opened, and nobody was paged.
+        2 checks could not be made.
+      inputs: { probes/why: { namespace: store, of: Service/web } }
+      proposes: { runbook: workload-diagnose, title: Restore the selector of Service/api }
+
   - name: requests that fail for no known cause are found
     params: { category: pod, namespace: store, service: frontend }
     answers:

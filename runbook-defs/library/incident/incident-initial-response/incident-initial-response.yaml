@@ -22,6 +22,7 @@ parameters:
   namespace: { type: string, default: "", pattern: "([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)?", description: Its namespace in the cluster }
   workload: { type: string, default: "", pattern: "((Deployment|StatefulSet|DaemonSet|Pod|Job|CronJob|Service|Ingress)/[-a-z0-9.]+)?",
               description: "What fails there, such as Deployment/api; empty for the Service with the service's name" }
+  url: { type: string, default: "", max: 500, description: "The URL or address at which a probe fails; the Service behind it is diagnosed" }
   impact: { type: string, default: unknown, choices: [none, some, most, unknown],
             description: "How many users are affected. If unknown the service's tier decides, or alertSeverity; otherwise it counts as most" }
   security: { type: bool, default: false, description: "There are signs of an attacker, so the CSIRT is paged too" }
@@ -41,6 +42,7 @@ triggers:
       service: '${alert.meaning == "no-data" ? "monitoring" : alert.object.service}'
       namespace: '${alert.meaning == "no-data" ? "" : alert.object.namespace}'
       workload: '${alert.meaning == "no-data" ? "" : alert.object.workload}'
+      url: '${alert.meaning == "no-data" ? "" : alert.object.url}'
       impact: '${alert.meaning == "no-data" ? "unknown" : alert.annotations.?tasuki_impact.or(alert.labels.?tasuki_impact).value().lowerAscii()}'
       security: ${alert.meaning == "threat"}
       alertName: '${alert.name != "" ? alert.name : alert.source}'
@@ -53,10 +55,11 @@ preflight:
       - id: probes
         title: Quick probes
         run: incident-probes
-        with: { category: "${params.category}", service: "${params.service}", namespace: "${params.namespace}", workload: "${params.workload}" }
+        with: { category: "${params.category}", service: "${params.service}", namespace: "${params.namespace}", workload: "${params.workload}",
+                url: "${params.url}" }
       - { id: around, title: Check for other ongoing problems, run: preflight }
       - id: service
-        title: Who uses ${params.service}?
+        title: Who uses the service?
         when: params.service != ""
         action: service.describe
         with: { name: "${params.service}" }
@@ -85,10 +88,18 @@ decide:
       seen: 'take(vars.found, 8) + (size(vars.found) > 8 ? [fill("+{0}", size(vars.found) - 8)] : [])'
       whom: take(vars.hit, 8)
       next: take(distinct(vars.candidates.map(c, c.split(" ")[0])), 8)
+  - id: explained                         # the same card as for a warning
+    when: run.mode == "diagnose" && params.alertName != "" && size(steps.probes.offers) > 0
+    finish:
+      outcome: handed-over
+      finding: true
+      offer: ${steps.probes.offers[0]}
+      message: 'The triage found: ${vars.seen.join(", ")}. No incident was opened, and nobody was paged.'
   - id: finding
     when: run.mode == "diagnose"
     finish:
       outcome: done
+      fix: Open an incident and page responders
       message: >-
         Users affected: ${vars.impact} (${listed(vars.whom, "the catalogue does not say who")}). Found: ${listed(vars.seen,
         "nothing, which is not an all-clear")}.${steps.probes.cause.en} Not probed: ${listed(steps.probes.unread, "nothing")}.

@@ -5,7 +5,9 @@ parameters.category: 14 の領域のいずれか、または all
 parameters.service: 疑わしいサービス
 parameters.workload: 障害の対象
 parameters.namespace: その Namespace
-why.title: ${vars.home} のワークロードの障害原因
+parameters.url: 外形監視が失敗している URL またはアドレス
+backend.title: URL の先にある Service を特定
+why.title: 原因を診断
 api.title: API サーバーの状態
 nodes.title: NotReady のノード
 pods.title: クラッシュ中・待機中の Pod

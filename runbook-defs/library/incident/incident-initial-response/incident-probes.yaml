@@ -8,6 +8,7 @@ parameters:
   service: { type: string, default: "", max: 100, description: The service that is suspected }
   namespace: { type: string, default: "", max: 63, description: Its namespace }
   workload: { type: string, default: "", max: 320, description: What fails there }
+  url: { type: string, default: "", max: 500, description: The URL or address at which a probe fails }
 limits:
   widePercent: { type: int, default: 20, min: 1, max: 100,
                  description: "If more than this percentage of the nodes are NotReady, and at least two, the incident is SEV2 or higher" }
@@ -29,6 +30,13 @@ steps:
         run: incident-probes-apps
         with: { category: "${params.category}", service: "${params.service}", namespace: "${params.namespace}" }
       - { id: account, title: Probe the account, run: incident-probes-account, with: { category: "${params.category}" } }
+      - id: backend
+        title: Find the Service behind the URL
+        when: params.url != ""
+        action: kubernetes.backend
+        with: { url: "${params.url}", namespace: "${params.namespace}" }
+        timeout: 1m
+        on-failure: continue
       - id: api
         title: Is the API server ready?
         when: params.category in ["all", "cluster"]
@@ -67,22 +75,24 @@ steps:
   - set:                                  # where the service runs, if one Deployment has its name
       knownNamespace: steps.apps.known[?0].orValue("").replace("namespace=", "")
       knownWorkload: steps.apps.known[?1].orValue("").replace("workload=", "")
+      behindUrl: steps.backend.namespace.orValue("")
       serviceObject: 'params.service.matches("^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$") ? "Service/" + params.service : ""'
   - set:
-      home: listed(params.namespace, vars.knownNamespace)
-      subject: 'params.namespace == "" ? vars.knownWorkload : listed(params.workload, vars.serviceObject)'
+      home: listed(vars.behindUrl, listed(params.namespace, vars.knownNamespace))
+      subject: >-
+        vars.behindUrl != "" ? steps.backend.workload.orValue("")
+        : params.namespace == "" ? vars.knownWorkload : listed(params.workload, vars.serviceObject)
   - id: why
-    title: Why do the workloads of ${vars.home} fail?
+    title: Find the cause
     when: vars.home != "" && params.category in ["all", "pod", "network", "ci-cd"]
     action: kubernetes.diagnose
     with: { namespace: "${vars.home}", of: "${vars.subject}" }
-    keep:
-      causes: >-                          # requests that fail are found even if no rule names their cause
-        result.harmed && result.causes.all(c, !c.related) ? ["Namespace/" + vars.home + " (errors)"]
-        : result.causes.filter(c, c.related).map(c, c.object + " (" + c.kind + ")")
-      finding: '{"en": " " + result.finding.en, "ja": result.finding.ja}'
     timeout: 1m
     on-failure: continue
+  - set:
+      related: steps.why.causes.orValue([]).filter(c, c.related).map(c, c.object + " (" + c.kind + ")")
+  - set:                                  # requests that fail are found even if no rule names their cause
+      causes: 'size(vars.related) == 0 && steps.why.harmed.orValue(false) ? ["Namespace/" + vars.home + " (errors)"] : vars.related'
   - set:                                  # each hit is [finding, runbook with its parameters]
       apiFails: '!steps.api.ok.orValue(state.api == "skipped")'
       ofCluster: >-
@@ -92,9 +102,11 @@ steps:
         (steps.pods.symptoms.orValue([]) + steps.claims.symptoms.orValue([]))
         .map(s, [s.summary, fill(vars.diagnosedBy[s.kind], s.namespace, s.name)]) + steps.apps.hits
       diagnosed: >-
-        size(steps.why.causes.orValue([])) == 0 ? [] : [[steps.why.causes.orValue([]).join(", "),
+        size(vars.causes) == 0 ? [] : [[vars.causes.join(", "),
         "workload-diagnose namespace=" + vars.home + (vars.subject == "" ? "" : " workload=" + vars.subject)]]
-      states: '{"API": state.api, "Node": state.nodes, "Pod": state.pods, "DNS/CNI": state.network, "PVC": state.claims, "Workload": state.why}'
+      states: >-
+        {"API": state.api, "Node": state.nodes, "Pod": state.pods, "DNS/CNI": state.network, "PVC": state.claims,
+        "URL": state.backend, "Workload": state.why}
   - set:
       ofApi: 'vars.apiFails ? [[steps.api.ok.hasValue() ? "API NotReady" : "", "eks-api-unreachable"]] : []'
       guesses: >-                         # other namespaces are not suspected, and a diagnosis replaces the guesses about its own
@@ -106,7 +118,8 @@ steps:
 outputs:
   findings: vars.hits.map(h, h[0]).filter(f, f != "")
   candidates: vars.hits.map(h, h[1]).filter(c, c != "")
-  cause: 'steps.why.finding.orValue({"en": "", "ja": ""})'
+  cause: 'steps.why.finding.optMap(f, {"en": " " + f.en, "ja": f.ja}).orValue({"en": "", "ja": ""})'
+  offers: 'size(vars.related) > 0 ? [steps.why.value().offer] : []'    # one, if the cause is known
   known: 'size(steps.apps.known) == 0 && vars.home != "" ? ["namespace=" + vars.home] : steps.apps.known'
   unread: sort(vars.states.filter(name, !(vars.states[name] in ["done", "skipped"])) + steps.apps.unread + steps.account.unread)
   wide: vars.apiFails || vars.manyNodesDown || steps.account.unaudited

@@ -30,6 +30,14 @@ cases:
     alert: { name: HighErrorRate, severity: medium, cluster: prod-a, labels: { namespace: shop, service: frontend, pod: frontend-1 } }
     expect: { starts: { target: prod-a, start: propose, params: { namespace: shop, workload: Service/frontend } } }
 
+  - name: a critical alert starts it too, so that the cause does not wait for the triage
+    alert: { name: HighErrorRate, severity: critical, cluster: prod-a, labels: { namespace: shop, service: frontend } }
+    expect: { starts: { start: propose, params: { namespace: shop, workload: Service/frontend } } }
+
+  - name: the URL of a probe is looked up by another runbook
+    alert: { name: BlackboxProbeFailed, severity: medium, cluster: prod-a, labels: { namespace: shop, instance: "http://web.store" } }
+    expect: { starts: false }
+
   - name: a stock alert names its workload and not the exporter
     alert: { name: KubeDaemonSetMisScheduled, severity: medium, cluster: prod-a, labels: { namespace: shop, daemonset: agent, service: kube-state-metrics } }
     expect: { starts: { params: { workload: DaemonSet/agent } } }

@@ -43,10 +43,10 @@ parameters:
   downtime: { type: bool, default: false, description: Accept a rollout that leaves too few pods }
   steady: { type: duration, default: 5m, min: 5s, max: 1h, description: How long the cause must stay gone }
 triggers:
-  - source: any                           # a critical alert starts the triage, which starts this
+  - source: any                           # beside the triage of a critical alert; cluster-diagnose looks up a URL
     when: >-
-      alert.meaning == "failure" && alert.severity in ["high", "medium"]
-      && alert.object.kind in ["workload", "claim", "namespace"]
+      alert.meaning == "failure" && alert.severity in ["critical", "high", "medium"]
+      && alert.object.kind in ["workload", "claim", "namespace"] && !has(alert.object.url)
     otherwise: true
     target: ${alert.object.cluster}
     with: { namespace: "${alert.object.namespace}", workload: "${alert.object.?workload}" }

@@ -9,6 +9,7 @@ import dev.tasuki.activities.aws.sdk.SdkCalls;
 import dev.tasuki.activities.diagnosis.DiagnoseCapacityHandler;
 import dev.tasuki.activities.diagnosis.DiagnoseHandler;
 import dev.tasuki.activities.diagnosis.DiagnoseNodeLoadHandler;
+import dev.tasuki.activities.diagnosis.FindBackendHandler;
 import dev.tasuki.activities.diagnosis.FindSymptomsHandler;
 import dev.tasuki.activities.diagnosis.MeasureRecoveryHandler;
 import dev.tasuki.activities.dispatch.HandlerList;
@@ -134,6 +135,7 @@ public final class ShippedHandlers {
             new FindOutdatedNodesHandler(clusters),
             new FindUsersHandler(clusters),
             new FindVariableHandler(clusters),
+            new FindBackendHandler(clusters),
             new FindSymptomsHandler(clusters, clock),
             new ForceDeletePodHandler(clusters),
             new GetObjectHandler(clusters),

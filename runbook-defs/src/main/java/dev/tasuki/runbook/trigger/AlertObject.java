@@ -16,15 +16,26 @@ public final class AlertObject {
   /** Field → the label that is usual for it, where that has another name. */
   private static final Map<String, String> LABELS =
       Map.of(
-          "nodeName", "node",
-          "workload", "pod",
-          "service", "destination_service_name",
-          "job", "job_name",
-          "claim", "persistentvolumeclaim",
-          "autoscaler", "horizontalpodautoscaler",
-          "budget", "poddisruptionbudget",
-          "application", "name",
-          "certificate", "name");
+          "nodeName",
+          "node",
+          "url",
+          "instance",
+          "workload",
+          "pod",
+          "service",
+          "destination_service_name",
+          "job",
+          "job_name",
+          "claim",
+          "persistentvolumeclaim",
+          "autoscaler",
+          "horizontalpodautoscaler",
+          "budget",
+          "poddisruptionbudget",
+          "application",
+          "name",
+          "certificate",
+          "name");
 
   private AlertObject() {}
 

@@ -76,14 +76,21 @@ final class AlertedKubernetesObject {
     String budget = labels.first("poddisruptionbudget", "kubepdb");
     String named = owner + pod + claim + autoscaler + budget + labels.first("resourcequota");
     boolean namedAsNode = scraped && OF_A_NODE.matcher(name).lookingAt();
+    boolean namesWorkload = !owner.isEmpty() && !owner.startsWith("Ingress/");
+    String url = failure.isEmpty() && !namesWorkload ? ProbeTarget.of(labels, scraped) : "";
     if (failure.isEmpty()
+        && !url.contains("://")
         && named.isEmpty()
         && (namedAsNode || labels.reportedByNode() || namespace(false).isEmpty())
         && (namedAsNode || labels.reportedByNode() || !nodeLabel().isEmpty())
         && node()) {
       return "node";
     }
-    String namespace = namespace(!named.isEmpty() || is("target-down") || is("quota-full"));
+    field.accept("url", url);
+    // A probe has the labels of its target, unless it was scraped through the exporter's Service.
+    boolean ofProbed = !url.isEmpty() && !labels.nameTheExporter();
+    String namespace =
+        namespace(ofProbed || !named.isEmpty() || is("target-down") || is("quota-full"));
     String destination =
         labels.first(
             "destinationservicename",

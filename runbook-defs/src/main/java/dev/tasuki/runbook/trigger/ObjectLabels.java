@@ -82,6 +82,11 @@ final class ObjectLabels {
     return reportedByExporter() && (!reporter(OF_NAMESPACES) || !first("service").isEmpty());
   }
 
+  /** Whether {@code pod} or {@code service} is that of an exporter. */
+  boolean nameTheExporter() {
+    return Stream.of("pod", "service").anyMatch(name -> !own(name).equals(first(name)));
+  }
+
   private boolean reporter(Pattern program) {
     return Stream.of("job", "service").anyMatch(name -> program.matcher(first(name)).find());
   }

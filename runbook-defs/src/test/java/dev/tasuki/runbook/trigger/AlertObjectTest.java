@@ -50,6 +50,16 @@ final class AlertObjectTest {
           alertmanager | KubePersistentVolumeFillingUp | kubelet | namespace=shop persistentvolumeclaim=data | kind=claim namespace=shop claim=data node=n1
           alertmanager | KubeClientErrors | api | a=b | kind=cluster
           alertmanager | KubeAPIInstanceUnreachable | api | a=b | kind=cluster
+          alertmanager | BlackboxProbeFailed | - | job=blackbox namespace=shop instance=http://web.shop/cart | kind=namespace namespace=shop url=http://web.shop/cart
+          alertmanager | DatabaseGone | - | job=probe/shop/db namespace=shop instance=db:5432 | kind=namespace namespace=shop url=db:5432
+          alertmanager | HostUnreachable | - | job=sites instance=https://taro:p@ss@shop.example.com/cart?token | kind=unknown url=https://shop.example.com/cart
+          alertmanager | SiteGone | - | namespace=monitoring service=prometheus-blackbox-exporter target=shop instance=shop.example.com | kind=unknown url=shop.example.com
+          alertmanager | BlackboxConfigurationReloadFailure | - | job=blackbox namespace=monitoring instance=10.0.2.2:9115 | kind=unknown
+          alertmanager | HostUnreachable | - | job=blackbox instance=10.0.1.17 | kind=node node=10.0.1.17
+          alertmanager | ProbesFail | kubelet | namespace=shop pod=api-1 | kind=workload namespace=shop workload=Pod/api-1 pod=api-1 node=n1
+          alertmanager | CallsFail | - | namespace=shop pod=api-1 url=https://pay.example.com | kind=workload namespace=shop workload=Pod/api-1 pod=api-1
+          alertmanager | FewOrders | - | namespace=shop url=https://grafana.example.com/d/1 | kind=namespace namespace=shop
+          datadog | Site | - | instance=shop url=https://shop.example.com | kind=unknown url=https://shop.example.com
           alertmanager | PostgresqlDown | postgres | a=b | kind=unknown
           alertmanager | PrometheusBadConfig | - | namespace=monitoring pod=prometheus-0 service=prometheus | kind=monitoring service=monitoring
           alertmanager | HighErrorRate | - | namespace=shop service=api pod=api-1 | kind=workload namespace=shop workload=Service/api pod=api-1 service=api

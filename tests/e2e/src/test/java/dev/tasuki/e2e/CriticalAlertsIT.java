@@ -32,10 +32,11 @@ final class CriticalAlertsIT {
     Files.writeString(
         sandbox.configuration(),
         Files.readString(sandbox.configuration())
-            .replace(
-                "shipped: [node-replace]",
-                "shipped: [incident-initial-response, incident-open-from-alert, cluster-diagnose, aws-resource-diagnose]")
-            .replaceAll("(?m)^  prod-b:.*\n", ""));
+                .replace(
+                    "shipped: [node-replace]",
+                    "shipped: [incident-initial-response, incident-open-from-alert, workload-diagnose, cluster-diagnose, aws-resource-diagnose]")
+                .replaceAll("(?m)^  prod-b:.*\n", "")
+            + "\nstorms: { runs-per-hour: 20 }\n");
     sandbox.startApplications();
   }
 
@@ -109,6 +110,19 @@ final class CriticalAlertsIT {
 
     assertThat(findingOf(run("cluster-diagnose", "main", post)))
         .contains("Pod/" + name + " is in " + pod.path("namespace").asText());
+  }
+
+  @Test
+  void aNamespaceAndTheUrlOfAProbeAreDiagnosedBesideTheIncident() {
+    String namespace = sandbox.kubernetes().pods().getFirst().at("/metadata/namespace").asText();
+    String url = "http://web." + namespace + ".svc/cart";
+    String ofNamespace = group("4", "FewOrders", namespace).replace("\"service\"", "\"namespace\"");
+    String ofProbe = group("4", "BlackboxProbeFailed", url).replace("\"service\"", "\"instance\"");
+
+    assertThat(findingOf(run("workload-diagnose", "main", ofNamespace))).contains(namespace);
+    assertThat(findingOf(run("cluster-diagnose", "main", ofProbe)))
+        .contains(url + " leads to Service/web in " + namespace);
+    assertThat(endOf(run("main", ofProbe))).contains("Service/web");
   }
 
   @Test

@@ -116,7 +116,9 @@ final class TriageDiagnosesIT {
   @Test
   void aDiagnosisWhoseObjectIsMissingEndsWithTheCauseAndBlocksNothing() {
     IncidentRun dns = run("cluster-dns-recover", it -> !it.open() || !it.waits().isEmpty());
-    assertThat(dns.now()).startsWith("failed: The diagnosis could not be finished").contains("coredns");
+    assertThat(dns.now())
+        .startsWith("failed: The diagnosis could not be finished")
+        .contains("coredns");
     assertThat(incident().obstacles()).noneMatch(it -> it.run().equals(dns.id()));
   }
 

@@ -1,6 +1,5 @@
 package dev.tasuki.activities.kubernetes.object;
 
-import java.time.Duration;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.view.Tree;
@@ -182,11 +181,11 @@ final class HandBack {
 
     @Override
     public Duration timeLeft() {
-return attempt.timeLeft();
-}
+      return attempt.timeLeft();
+    }
 
-@Override
-public int readAttempt() {
+    @Override
+    public int readAttempt() {
       return attempt.readAttempt();
     }
 
