@@ -75,7 +75,8 @@ final class CauseSearch {
   }
 
   private static boolean saysWhereToLook(FoundCause cause) {
-    return cause.isRelated() && (!cause.isVague() || cause.suspect.kind() == CauseKind.DEPENDENCY);
+    return cause.mayExplainAnOutage()
+        && (!cause.isVague() || cause.suspect.kind() == CauseKind.DEPENDENCY);
   }
 
   private void addAsCauseOfTheFailures(Suspect suspect) {

@@ -1,5 +1,6 @@
 package dev.tasuki.diagnosis;
 
+import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.diagnosis.rule.Suspect;
 import dev.tasuki.values.message.Text;
 import java.util.LinkedHashSet;
@@ -25,6 +26,21 @@ final class FoundCause {
 
   boolean isRelated() {
     return depth >= 0;
+  }
+
+  /** It is on the path, and is not a mere task or schedule, which says nothing about requests. */
+  boolean mayExplainAnOutage() {
+    boolean ofATask =
+        suspect.kind() == CauseKind.CRONJOB
+            || suspect
+                .workload()
+                .filter(
+                    one ->
+                        one.toString().equals(suspect.object())
+                            && (one.isJob() || one.resource().is("Pod"))
+                            && one.live().isEmpty())
+                .isPresent();
+    return isRelated() && (!ofATask || ofSubject);
   }
 
   boolean isVague() {

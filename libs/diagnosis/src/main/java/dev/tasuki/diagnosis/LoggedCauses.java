@@ -47,7 +47,7 @@ record LoggedCauses(
   }
 
   private Stream<FoundCause> related() {
-    return found.values().stream().filter(FoundCause::isRelated);
+    return found.values().stream().filter(FoundCause::mayExplainAnOutage);
   }
 
   private void add(LoggedHarm logged) {

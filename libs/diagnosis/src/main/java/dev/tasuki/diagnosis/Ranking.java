@@ -19,7 +19,7 @@ record Ranking(List<FoundCause> shown, List<FoundCause> more) {
    * shows only for want of better.
    */
   static Ranking of(List<FoundCause> found) {
-    boolean named = found.stream().anyMatch(one -> one.isRelated() && !one.isVague());
+    boolean named = found.stream().anyMatch(one -> one.mayExplainAnOutage() && !one.isVague());
     Comparator<FoundCause> order =
         Comparator.comparing((FoundCause one) -> !one.ofSubject || (named && one.isVague()))
             .thenComparing(one -> !one.isRelated())

@@ -22,14 +22,15 @@ public enum ErrorKind {
   TIMEOUT(
       "タイムアウト|timed out|i/o timeout|etimedout|deadline[ _]?exceeded|timeout(exception|error| exceeded| expired| after | a?waiting | while | calling | connecting )|(request|read|upstream) timeout(?! ?[=:] ?[0-9]| is | set )|connect(ion)? ?timeout"),
   CREDENTIALS(
-      "認証に失敗|unauthori[sz]ed|unauthenticated|authentication failed|auth failed|access denied for user|wrongpass|noauth|invalid (password|credentials|api[ _]?key)|credentials (are )?invalid|authenticationerror|(status|code|error|http\\S{0,4})\\W{1,3}401\\b"),
+      "認証に失敗|not authori[sz]ed(?! to )|unauthori[sz]ed|(bad|wrong|incorrect) (user ?name or )?(password|credentials)|login failed|authentication failure|unauthenticated|authentication failed|auth failed|access denied for user|wrongpass|noauth|invalid (password|credentials|api[ _]?key)|credentials (are )?invalid|authenticationerror|(status|code|error|http\\S{0,4})\\W{1,3}401\\b"),
   FORBIDDEN(
       "forbidden|permission_?denied|rbac: access denied|(status|code|error|http\\S{0,4})\\W{1,3}403\\b"),
   TLS("x509:|certificate (has expired|verify failed)|sslhandshake|cert_has_expired|pkix path"),
   ANSWER(
       "bad gateway|service unavailable|gateway time-?out|internal server error|code = (unavailable|internal|unimplemented)|(status|code|error|http\\S{0,4})\\W{1,3}5\\d\\d\\b"),
   OTHER(
-      "\\b(error|fatal|panic|crit|critical|emerg|severe|traceback)\\b(?![\"']?[=:] ?(null|nil|<nil>|false|0\\b|\"\"))|\\w(exception|error):|失敗|エラー|例外|できません");
+      "\\b(error|fatal|panic|crit|critical|emerg|severe|traceback)\\b(?![\"']?[=:] ?(null|nil|<nil>|false|0\\b|\"\"))|\\w(exception|error):|失敗|エラー|例外|できません"
+          + "|(?<!\\b(?:0|no) )\\b(?:failed|failure|cannot|can't|could not|couldn't|unable to|refused|rejected|denied|unreachable|unavailable)\\b(?!\"?[=:] ?(?:0|false)\\b)");
 
   private final String words;
 

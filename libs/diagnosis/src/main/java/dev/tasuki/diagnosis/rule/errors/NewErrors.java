@@ -146,7 +146,8 @@ public record NewErrors(Situation situation) {
                   one ->
                       one.event().surged()
                           && !one.kind().unanswered()
-                          && one.kind() != ErrorKind.ANSWER);
+                          && one.kind() != ErrorKind.ANSWER)
+              .filter(one -> !ErrorKind.isOfAnExhaustedPool(one.text()));
       if (seenTwice && !passesOn && error.isPresent()) {
         LogEvent event = error.get().event();
         return Optional.of(
