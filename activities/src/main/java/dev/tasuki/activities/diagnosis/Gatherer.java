@@ -7,7 +7,7 @@ import dev.tasuki.activities.diagnosis.metrics.ReadFailures;
 import dev.tasuki.activities.kubernetes.control.ApplicationSearch;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Unread;
-import dev.tasuki.diagnosis.LookBack;
+import dev.tasuki.diagnosis.LogExtent;
 import dev.tasuki.diagnosis.Reads;
 import dev.tasuki.diagnosis.log.LogEvent;
 import dev.tasuki.diagnosis.metrics.Series;
@@ -154,7 +154,7 @@ public final class Gatherer {
    * cut.
    */
   private Snapshot lookBack(Snapshot snapshot, long nanos) {
-    List<LookBack> reads = LookBack.further(snapshot);
+    List<LogExtent> reads = LogExtent.further(snapshot);
     SnapshotReads reader = new SnapshotReads(client, applications, new Redaction(), metrics, clock);
     TeamKnowledge knowledge = new TeamKnowledge(new Cluster(snapshot));
     List<Future<SnapshotReads.Answer>> answers =

@@ -5,7 +5,7 @@ import dev.tasuki.activities.diagnosis.metrics.MetricSource;
 import dev.tasuki.activities.kubernetes.control.ApplicationSearch;
 import dev.tasuki.activities.kubernetes.read.LogReads;
 import dev.tasuki.activities.kubernetes.read.ObjectReads;
-import dev.tasuki.diagnosis.LookBack;
+import dev.tasuki.diagnosis.LogExtent;
 import dev.tasuki.diagnosis.errors.ErrorTable;
 import dev.tasuki.diagnosis.log.LogDigest;
 import dev.tasuki.diagnosis.log.LogEvent;
@@ -70,7 +70,7 @@ record SnapshotReads(
               Optional.empty(),
               true,
               metrics.read(series, knowledge.signals(series.scope().namespace()), clock.instant()));
-      case Read.LogEnd end -> read(LookBack.first(end), knowledge);
+      case Read.LogEnd end -> read(LogExtent.first(end), knowledge);
       case Read.CustomKinds _ ->
           new Answer(new CustomReads(client, redaction).kinds(), Optional.empty(), true);
       case Read.Custom custom ->
@@ -78,7 +78,7 @@ record SnapshotReads(
     };
   }
 
-  Answer read(LookBack back, TeamKnowledge knowledge) {
+  Answer read(LogExtent back, TeamKnowledge knowledge) {
     return new Answer(
         List.of(), Optional.of(log(back, knowledge.table(back.log().namespace()))), true);
   }
@@ -144,7 +144,7 @@ record SnapshotReads(
         true);
   }
 
-  private List<LogEvent> log(LookBack back, ErrorTable table) {
+  private List<LogEvent> log(LogExtent back, ErrorTable table) {
     Read.LogEnd read = back.log();
     String path =
         "/api/v1/namespaces/%s/pods/%s/log?container=%s&previous=%s&timestamps=true&tailLines=%d%s"

@@ -38,7 +38,7 @@ record Harm(boolean seen, boolean ofRequests, Text text, Optional<KeptSeries> se
 
   private static Text withBounds(Situation situation, Text text) {
     for (Workload workload : situation.path()) {
-      Optional<Instant> cut = LookBack.cutAt(situation, workload);
+      Optional<Instant> cut = LogExtent.cutAt(situation, workload);
       if (cut.isPresent()) {
         return Phrases.sentences(
             text, Text.of("diagnosis.log-cut", workload, Phrases.moment(cut.get())));

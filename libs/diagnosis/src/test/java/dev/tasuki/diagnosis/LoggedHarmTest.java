@@ -219,11 +219,11 @@ final class LoggedHarmTest {
   @Test
   void onlyALogThatWasCutIsReadFurtherBackAndTheCutIsStated() {
     served("web");
-    assertThat(LookBack.further(snapshot())).isEmpty();
+    assertThat(LogExtent.further(snapshot())).isEmpty();
 
     written.put("db", List.of(LogEvent.cut(START)));
 
-    assertThat(LookBack.further(snapshot()))
+    assertThat(LogExtent.further(snapshot()))
         .singleElement()
         .matches(one -> one.log().pod().startsWith("db"));
     assertThat(Diagnoser.of(snapshot()).harm().english())

@@ -9,8 +9,8 @@ final class SlowWork {
   private static final int WATCHED = 300;
   private static final int KEPT = 5;
 
-  private final RecentlyUsed<String, Timings> routes = new RecentlyUsed<>(WATCHED);
-  private final RecentlyUsed<String, Timings> operations = new RecentlyUsed<>(WATCHED);
+  private final RecentlyUsed<String, DurationHistory> routes = new RecentlyUsed<>(WATCHED);
+  private final RecentlyUsed<String, DurationHistory> operations = new RecentlyUsed<>(WATCHED);
 
   /**
    * Failed requests are counted elsewhere, and an upgraded connection lasts as long as its client
@@ -24,10 +24,12 @@ final class SlowWork {
     if (line.access().isPresent()) {
       AccessLine request = line.access().get();
       if (!request.probe() && request.status() >= 200 && request.status() < 400) {
-        routes.get(request.route(), Timings::new).add(at, seconds, request.route());
+        routes.get(request.route(), DurationHistory::new).add(at, seconds, request.route());
       }
     } else if (line.level() != LogLevel.ERROR && !LogEntry.continuesAStatement(line.message())) {
-      operations.get(LogTemplate.of(line.message()), Timings::new).add(at, seconds, line.message());
+      operations
+          .get(LogTemplate.of(line.message()), DurationHistory::new)
+          .add(at, seconds, line.message());
     }
   }
 
@@ -35,7 +37,8 @@ final class SlowWork {
     return Stream.concat(slowest(routes, true), slowest(operations, false));
   }
 
-  private static Stream<LogEvent> slowest(RecentlyUsed<String, Timings> all, boolean ofRoute) {
+  private static Stream<LogEvent> slowest(
+      RecentlyUsed<String, DurationHistory> all, boolean ofRoute) {
     return all.all().values().stream()
         .flatMap(one -> one.event(ofRoute).stream())
         .sorted(

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The durations of one route or operation, in bounded memory. */
-final class Timings {
+final class DurationHistory {
   /** What takes so many seconds keeps a user waiting. */
   private static final double SLOW = 1;
 

@@ -20,19 +20,19 @@ import java.util.stream.Stream;
  * How much of a log is read. A few logs are read a second time and further back, to find where
  * their errors begin.
  */
-public record LookBack(Read.LogEnd log, int lines, Duration age) {
+public record LogExtent(Read.LogEnd log, int lines, Duration age) {
   private static final int LINES = 10_000;
   private static final Duration AGE = Duration.ofHours(1);
   private static final int MOST_LINES = 200_000;
   private static final Duration GREATEST_AGE = Duration.ofHours(24);
   private static final int LOGS = 4;
 
-  public static LookBack first(Read.LogEnd log) {
-    return new LookBack(log, LINES, AGE);
+  public static LogExtent first(Read.LogEnd log) {
+    return new LogExtent(log, LINES, AGE);
   }
 
   /** The logs to read again: those of workloads that fail come first, then the nearest. */
-  public static List<LookBack> further(Snapshot snapshot) {
+  public static List<LogExtent> further(Snapshot snapshot) {
     Situation situation = new Situation(snapshot);
     return situation.path().stream()
         .sorted(Comparator.comparing(one -> failures(situation, one).findAny().isEmpty()))
@@ -49,7 +49,7 @@ public record LookBack(Read.LogEnd log, int lines, Duration age) {
         .toList();
   }
 
-  private static Optional<LookBack> further(
+  private static Optional<LogExtent> further(
       Situation situation, Workload workload, Pod pod, Container container) {
     List<LogEvent> log = situation.cluster().log(pod, container, false);
     Optional<Instant> cut = cutAt(situation, pod, container);
@@ -64,7 +64,7 @@ public record LookBack(Read.LogEnd log, int lines, Duration age) {
                             && log.contains(one));
     return beganEarlier || cut.isPresent()
         ? Optional.of(
-            new LookBack(pod.log(container, false), MOST_LINES, beganEarlier ? GREATEST_AGE : AGE))
+            new LogExtent(pod.log(container, false), MOST_LINES, beganEarlier ? GREATEST_AGE : AGE))
         : Optional.empty();
   }
 
