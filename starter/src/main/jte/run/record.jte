@@ -13,7 +13,7 @@
       @template.parts.icon(name = change.alarming() ? "alert" : "bolt", tone = change.alarming() ? "bad" : "busy")
       <div class="grow">
         <p>${change.what()}</p>
-        @for(var effect : change.effects())<p class="muted written sentence">${effect}</p>@endfor
+        @for(var effect : change.effects())<p class="muted written">${effect}</p>@endfor
         <p class="muted facts">
           <span>@template.parts.time(words = words, at = change.at())</span>
           @if(!change.approved().isEmpty())<span>${change.approved()}</span>@endif

@@ -225,9 +225,8 @@ public final class RunMessage {
   }
 
   private static String effects(ChangeLine change) {
-    return change.effects().isEmpty()
-        ? ""
-        : ": " + SlackText.said(String.join("; ", change.effects()), LONGEST_LINE);
+    String effects = String.join("; ", change.effects()).replace(":; ", ": ");
+    return effects.isEmpty() ? "" : " — " + SlackText.said(effects, LONGEST_LINE);
   }
 
   private List<String> steps(RunView view) {
