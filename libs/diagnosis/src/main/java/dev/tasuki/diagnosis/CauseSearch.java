@@ -80,7 +80,7 @@ final class CauseSearch {
   }
 
   private void addAsCauseOfTheFailures(Suspect suspect) {
-    FoundCause cause = add(suspect, depthOf(suspect));
+    FoundCause cause = add(suspect, Math.max(0, depthOf(suspect)));
     cause.failsRequests = true;
     ofWorkloads.put(suspect.workload().orElseThrow(), List.of(cause));
   }

@@ -134,6 +134,63 @@ class ChangeAndItsErrorsTest {
   }
 
   @Test
+  void aRejectionThatBeginsWithAnEditOfTheServerIsNotBlamedOnTheClientsSecret() {
+    story
+        .withoutTheRelease()
+        .without("Service/web")
+        .repeats("web", 204, NOW, "send failed: not authorized");
+
+    assertThat(story.causes()).containsExactly("credentials Secret/login manual");
+    assertThat(story.reconfiguresDb(200).causes())
+        .containsExactly("config-changed ConfigMap/settings manual");
+  }
+
+  @Test
+  void slownessThatBeginsWithAnEditOnItsWayIsBlamedOnIt() {
+    story
+        .withoutTheRelease()
+        .reconfiguresDb(200)
+        .repeats("web", 6, 204, ANSWERS.formatted(200) + " 0.020");
+
+    assertThat(story.causes()).isEmpty();
+    assertThat(story.repeats("web", 204, NOW, ANSWERS.formatted(200) + " 6.500").causes())
+        .containsExactly("config-changed ConfigMap/settings manual");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"200,release Deployment/writer roll-back", "60,''"})
+  void aReaderThatFailsSinceTheReleaseOfAWriterPointsAtIt(int released, String cause) {
+    story
+        .withAnotherClient(released, true)
+        .withoutTheRelease()
+        .repeats("web", 204, NOW, "cannot add a text to a number");
+
+    assertThat(story.causes()).isEqualTo(cause.lines().toList());
+  }
+
+  @Test
+  void aClientThatStartedWhenAServerBeganToRefuseIsNamed() {
+    story
+        .withAnotherClient(200, false)
+        .withoutTheRelease()
+        .repeats("web", 204, NOW, UNKNOWN)
+        .repeats("db", 204, NOW, "one more visitor was denied");
+
+    assertThat(story.finding()).contains("visitor was denied", "another client, Deployment/writer");
+  }
+
+  @Test
+  void theEverydayErrorsOfAServerDoNotBlameItsHarmlessRelease() {
+    assertThat(
+            story
+                .withoutTheRelease()
+                .releasesDb(200)
+                .repeats("db", 215, NOW, "ERROR a probe left early")
+                .causes())
+        .isEmpty();
+  }
+
+  @Test
   void withoutAChangeTheServerWhoseNewErrorBeganWithTheFailuresIsTheCause() {
     story
         .withoutTheRelease()

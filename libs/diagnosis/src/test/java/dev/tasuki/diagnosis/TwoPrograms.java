@@ -1,6 +1,7 @@
 package dev.tasuki.diagnosis;
 
 import dev.tasuki.diagnosis.log.LogEvent;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Snapshot;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -120,6 +121,33 @@ final class TwoPrograms {
         "Pod/db",
         "/status/conditions",
         "[{'type':'Ready','status':'True','lastTransitionTime':%s}]".formatted(time(second + 3)));
+  }
+
+  /** Adds a silent client of db, whose pod started with a new release or beside an older pod. */
+  TwoPrograms withAnotherClient(int second, boolean released) {
+    for (ApiObject object : snapshot.objects()) {
+      if (object.id().matches("(Deployment|ReplicaSet|Pod)/web.*")) {
+        snapshot = Recordings.with(snapshot, object.json().toString().replace("\"web", "\"writer"));
+      }
+    }
+    set("Pod/writer", "/metadata/creationTimestamp", time(second));
+    set(
+        "Pod/writer",
+        "/status/conditions",
+        "[{'type':'Ready','status':'True','lastTransitionTime':%s}]".formatted(time(second + 3)));
+    return released
+        ? set("ReplicaSet/writer-5bf", "/metadata/creationTimestamp", time(second))
+        : without("ReplicaSet/writer-6db");
+  }
+
+  /** Edits the ConfigMap of db, and restarts it. */
+  TwoPrograms reconfiguresDb(int second) {
+    set(
+        "ConfigMap/settings",
+        "/metadata/managedFields",
+        "[{'manager':'writer','time':%s,'fieldsV1':{'f:data':{'f:POOL':{}}}}]"
+            .formatted(time(second)));
+    return set("Pod/db", "/status/containerStatuses/0/state/running/startedAt", time(second + 2));
   }
 
   /** An event of a pod of web's earlier revision. */

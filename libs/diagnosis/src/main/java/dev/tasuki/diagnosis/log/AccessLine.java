@@ -41,9 +41,10 @@ record AccessLine(String route, int status, boolean probe, String client) {
 
   private static final Pattern ONLY_REQUEST = Pattern.compile(REQUEST);
 
-  /** After the timers of HAProxy, or between the bars of Gin. */
+  /** After the timers of HAProxy or the result of Squid, or between the bars of Gin. */
   private static final Pattern STATUS_BEFORE =
-      Pattern.compile("(?:/\\+?-?[0-9]{1,9} (?=[0-9]{3} \\+?[0-9]{1,12} )|\\| )" + STATUS);
+      Pattern.compile(
+          "(?:/\\+?-?[0-9]{1,9} (?=[0-9]{3} \\+?[0-9]{1,12} )| TCP_[A-Z_]{1,40}/|\\| )" + STATUS);
 
   private static final Pattern HEALTH =
       Pattern.compile(

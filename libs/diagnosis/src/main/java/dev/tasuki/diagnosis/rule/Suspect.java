@@ -98,9 +98,9 @@ public final class Suspect {
     return vague;
   }
 
-  /** Adds evidence, unless the text is empty. */
+  /** Adds evidence, unless the text is empty or is there already. */
   public Suspect because(Text text) {
-    if (!text.isEmpty()) {
+    if (!text.isEmpty() && !evidence.contains(text)) {
       evidence.add(text);
     }
     return this;

@@ -74,9 +74,7 @@ record ChangeAtFault(ErrorEvidence evidence) {
       return Optional.empty();
     }
     if (release.touches(SPEC)
-        && (evidence.failsItselfSince(release.at())
-            || evidence.isOnlyIn(release)
-            || evidence.doesNothingButFail(release))) {
+        && (evidence.failsItselfSince(release.at()) || evidence.isOnlyIn(release))) {
       return Optional.of(SPEC);
     }
     if (release.touches(WIRING)

@@ -148,6 +148,17 @@ public final class CredentialsRejected implements CallRule {
             .blame(situation, side, release.get(), anyOf(CREDENTIALS, COMMAND));
       }
     }
+    // A server keeps its users and their rights in any kind of setting.
+    Optional<Suspect> ofTheServer =
+        new NewErrors(situation)
+            .ofErrors(caller)
+            .flatMap(
+                onset ->
+                    onset.blameAmong(
+                        onset.way().stream().filter(one -> !one.equals(caller)).toList()));
+    if (ofTheServer.isPresent()) {
+      return ofTheServer.get();
+    }
     String object =
         secrets(caller).size() == 1 ? secrets(caller).getFirst() : caller.resource().id();
     return new Suspect(CauseKind.CREDENTIALS, caller.namespace(), object, rejected)

@@ -64,7 +64,10 @@ public record ErrorEvidence(
   /** The workload itself fails since a change, and not a call of it. */
   boolean failsItselfSince(Instant change) {
     return outgoing.isEmpty()
-        && (callersFailSince(change) || beganJustAfter(change) || failsRequestsSince(change));
+        && (callersFailSince(change)
+            || beganJustAfter(change)
+            || failsRequestsSince(change)
+            || doesNothingButFailSince(change));
   }
 
   private boolean callersFailSince(Instant change) {
@@ -193,14 +196,13 @@ public record ErrorEvidence(
    * A worker has no access log, but one that has logged little else than errors since it started
    * does no work.
    */
-  boolean doesNothingButFail(WorkloadRelease release) {
-    return outgoing.isEmpty()
-        && situation.services().of(workload).isEmpty()
+  private boolean doesNothingButFailSince(Instant change) {
+    return situation.services().of(workload).isEmpty()
         && situation.traffic().served(workload) == 0
         && own.stream()
             .anyMatch(
                 error ->
-                    follows(release.at(), error.since())
+                    follows(change, error.since())
                         && error.since().isBefore(error.pod().readySince().plus(STARTING))
                         && Persistence.of(error, situation.now())
                         && isAllThatItLogs(error));

@@ -7,6 +7,7 @@ import dev.tasuki.diagnosis.errors.KnownError;
 import dev.tasuki.diagnosis.log.LogEvent;
 import dev.tasuki.diagnosis.log.LogTemplate;
 import dev.tasuki.diagnosis.log.Slowness;
+import dev.tasuki.diagnosis.rule.Onset;
 import dev.tasuki.diagnosis.rule.Phrases;
 import dev.tasuki.diagnosis.rule.Suspect;
 import dev.tasuki.diagnosis.snapshot.Workload;
@@ -155,6 +156,12 @@ final class SlowRequests {
         && parts(source, request).noneMatch(LogEvent::surged)) {
       return suspect.blame(
           source.situation(), source.workload(), release.get(), TemplateFields.SPEC);
+    }
+    Onset onset =
+        new Onset(front.situation(), front.workload(), request.since(), told(front, request));
+    Optional<Suspect> changed = onset.blameAmong(onset.way()).filter(_ -> request.surged());
+    if (changed.isPresent()) {
+      return changed.get().because(inner.isPresent() ? summary : Text.EMPTY);
     }
     suspect
         .because(source.changeJustBefore(request.since()))
