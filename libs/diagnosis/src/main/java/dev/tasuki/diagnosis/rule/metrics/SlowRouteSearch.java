@@ -42,8 +42,8 @@ record SlowRouteSearch(SnapshotMetrics measured, Workload workload) {
         Stream.of(Signal.TIMED, Signal.TIME_SPENT)
             .flatMap(signal -> measured.all(workload, signal).stream())
             .toList();
-    return Timings.byOperation(all).stream()
-        .map(Timings::withoutFailures)
+    return HistogramSlice.byOperation(all).stream()
+        .map(HistogramSlice::withoutFailures)
         .flatMap(this::of)
         .min(
             Comparator.comparing(SlowRoute::baseline)
@@ -57,12 +57,12 @@ record SlowRouteSearch(SnapshotMetrics measured, Workload workload) {
   }
 
   /** A label is only named if the requests without it are faster. */
-  private Stream<SlowRoute> of(Timings operation) {
+  private Stream<SlowRoute> of(HistogramSlice operation) {
     List<SlowRoute> found = new ArrayList<>();
     Optional<SlowRoute> whole = changed(operation);
     whole.ifPresent(found::add);
-    for (Map.Entry<String, String> label : operation.values(Timings::isOfTheRequest)) {
-      Timings some = operation.with(label);
+    for (Map.Entry<String, String> label : operation.values(HistogramSlice::isOfTheRequest)) {
+      HistogramSlice some = operation.with(label);
       Optional<Rise> apart = slower(some, operation.without(label).since(now().minus(LATELY)));
       if (apart.isEmpty()) {
         continue;
@@ -92,7 +92,7 @@ record SlowRouteSearch(SnapshotMetrics measured, Workload workload) {
         && !measured.situation().cluster().snapshot().asked().of().isEmpty();
   }
 
-  private Optional<SlowRoute> changed(Timings timings) {
+  private Optional<SlowRoute> changed(HistogramSlice timings) {
     Optional<Rise> released = sinceRelease(timings);
     if (released.isPresent()) {
       return Optional.of(new SlowRoute(workload, released.get(), Baseline.EARLIER_RELEASE));
@@ -108,7 +108,7 @@ record SlowRouteSearch(SnapshotMetrics measured, Workload workload) {
   }
 
   /** Releases are told apart by a label, or else by the time of the rollout. */
-  private Optional<Rise> sinceRelease(Timings timings) {
+  private Optional<Rise> sinceRelease(HistogramSlice timings) {
     List<Map.Entry<String, String>> versions =
         timings.values(HistogramLabels::namesARelease).stream()
             .sorted(
@@ -136,7 +136,7 @@ record SlowRouteSearch(SnapshotMetrics measured, Workload workload) {
   }
 
   /** A release is innocent if it was fast at first, or if its predecessor had become slow too. */
-  private Optional<Rise> slowerFromItsStart(Timings present, Timings earlier) {
+  private Optional<Rise> slowerFromItsStart(HistogramSlice present, HistogramSlice earlier) {
     return slower(present, earlier)
         .filter(
             rise -> {
@@ -148,7 +148,7 @@ record SlowRouteSearch(SnapshotMetrics measured, Workload workload) {
             });
   }
 
-  private Optional<Rise> slower(Timings these, Timings others) {
+  private Optional<Rise> slower(HistogramSlice these, HistogramSlice others) {
     Optional<Series> lately =
         these.since(ApiFields.latest(Stream.of(now().minus(LATELY), firstStart()))).latency();
     Optional<Series> compared = others.latency();

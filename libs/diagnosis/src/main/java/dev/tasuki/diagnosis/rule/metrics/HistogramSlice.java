@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  *
  * @param labels those that name this selection to users
  */
-record Timings(Map<String, String> labels, List<Series> series) {
+record HistogramSlice(Map<String, String> labels, List<Series> series) {
   private static final Pattern NOT_OF_USERS =
       Pattern.compile(
           "(?i)(.*/)(healthz?|healthy|readyz?|livez?|ping|metrics|actuator|ws|websocket|watch|stream|poll)(/.*)?|watch|connect");
@@ -28,7 +28,7 @@ record Timings(Map<String, String> labels, List<Series> series) {
    * One for each kind of work. A mean over several kinds would rise whenever a slow one is used
    * more.
    */
-  static List<Timings> byOperation(List<Series> all) {
+  static List<HistogramSlice> byOperation(List<Series> all) {
     Map<List<Object>, List<Series>> operations = new LinkedHashMap<>();
     for (Series one : all) {
       if (one.labels().values().stream().noneMatch(NOT_OF_USERS.asMatchPredicate())) {
@@ -38,7 +38,7 @@ record Timings(Map<String, String> labels, List<Series> series) {
       }
     }
     return operations.values().stream()
-        .map(some -> new Timings(operationOf(some.getFirst()), some))
+        .map(some -> new HistogramSlice(operationOf(some.getFirst()), some))
         .toList();
   }
 
@@ -66,23 +66,23 @@ record Timings(Map<String, String> labels, List<Series> series) {
         .toList();
   }
 
-  Timings with(Map.Entry<String, String> label) {
+  HistogramSlice with(Map.Entry<String, String> label) {
     Map<String, String> more = new TreeMap<>(labels);
     if (!label.getKey().equals(HistogramLabels.REPLICA_SET)) {
       more.put(label.getKey(), label.getValue());
     }
-    return new Timings(
+    return new HistogramSlice(
         more, series.stream().filter(one -> one.labels().entrySet().contains(label)).toList());
   }
 
-  Timings without(Map.Entry<String, String> label) {
-    return new Timings(
+  HistogramSlice without(Map.Entry<String, String> label) {
+    return new HistogramSlice(
         labels, series.stream().filter(one -> !one.labels().entrySet().contains(label)).toList());
   }
 
   /** Without refusals and errors, which are fast, so that the end of an outage is no slowdown. */
-  Timings withoutFailures() {
-    return new Timings(
+  HistogramSlice withoutFailures() {
+    return new HistogramSlice(
         labels,
         series.stream()
             .filter(
@@ -98,12 +98,14 @@ record Timings(Map<String, String> labels, List<Series> series) {
             .toList());
   }
 
-  Timings since(Instant time) {
-    return new Timings(labels, series.stream().flatMap(one -> one.since(time).stream()).toList());
+  HistogramSlice since(Instant time) {
+    return new HistogramSlice(
+        labels, series.stream().flatMap(one -> one.since(time).stream()).toList());
   }
 
-  Timings until(Instant time) {
-    return new Timings(labels, series.stream().flatMap(one -> one.until(time).stream()).toList());
+  HistogramSlice until(Instant time) {
+    return new HistogramSlice(
+        labels, series.stream().flatMap(one -> one.until(time).stream()).toList());
   }
 
   /** The mean over time; absent if there were too few requests for it to be more than chance. */
