@@ -13,6 +13,7 @@ import java.lang.classfile.instruction.ConstantInstruction;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -24,12 +25,35 @@ final class ReachedCode {
 
   private final Set<String> methods = new HashSet<>();
   private final Set<String> strings = new HashSet<>();
+  private final Set<String> constructed = new HashSet<>();
 
   ReachedCode(Class<?> start) {
     model(start.getName().replace('.', '/'))
         .methods()
         .forEach(
             method -> follow(start.getName().replace('.', '/'), method.methodName().stringValue()));
+    int known;
+    do {
+      known = methods.size();
+      List.copyOf(constructed).forEach(this::followCallsThroughInterfaces);
+    } while (known < methods.size());
+  }
+
+  /** Other modules may call any method, and the calls of this module are known by their names. */
+  private void followCallsThroughInterfaces(String owner) {
+    boolean foreign = hasForeignInterface(owner);
+    for (MethodModel method : model(owner).methods()) {
+      String name = method.methodName().stringValue();
+      if (foreign || methods.stream().anyMatch(one -> one.endsWith("." + name))) {
+        follow(owner, name);
+      }
+    }
+  }
+
+  private static boolean hasForeignInterface(String owner) {
+    return model(owner).interfaces().stream()
+        .map(one -> one.asInternalName())
+        .anyMatch(name -> !name.startsWith("dev/tasuki/activities/") || hasForeignInterface(name));
   }
 
   /** The method is named as {@code Class.method}. */
@@ -49,10 +73,11 @@ final class ReachedCode {
     if (!owner.startsWith("dev/tasuki/activities/") || !methods.add(owner + "." + name)) {
       return;
     }
-    // Any method of an object that implements an interface may be called through it.
-    boolean all = name.equals("<init>") && !model(owner).interfaces().isEmpty();
+    if (name.equals("<init>") && !model(owner).interfaces().isEmpty()) {
+      constructed.add(owner);
+    }
     for (MethodModel method : model(owner).methods()) {
-      if (all || method.methodName().equalsString(name)) {
+      if (method.methodName().equalsString(name)) {
         method.code().ifPresent(code -> code.forEach(this::read));
       }
     }

@@ -438,8 +438,12 @@ final class DiagnoseApplicationTest {
         List.of(
             """
    {"metadata":{"namespace":"shop","name":"api"},"spec":{"containers":[{"name":"main"}]},
-    "status":{"phase":"Running","conditions":[{"type":"Ready","status":"True"}],
-     "containerStatuses":[{"name":"main","ready":true,"state":{"running":{}}}]}}""");
+    "status":%s}"""
+                .formatted(
+                    Files.readString(
+                        Path.of(
+                            System.getProperty("tasuki.home", ".."),
+                            "sandbox/src/main/resources/dev/tasuki/sandbox/recorded/pod/ready.json"))));
     // The errors still go on when the answer is given, however busy the machine is.
     Instant start = Instant.now();
     log =
