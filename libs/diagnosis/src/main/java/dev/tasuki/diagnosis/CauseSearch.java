@@ -72,6 +72,9 @@ final class CauseSearch {
       new NewErrors(situation).find().ifPresent(this::addAsCauseOfTheFailures);
     }
     logged.addIfNothingWasFound();
+    if (found.values().stream().noneMatch(FoundCause::mayExplainAnOutage)) {
+      new NewErrors(situation).stoppedWork().ifPresent(this::addAsCauseOfTheFailures);
+    }
   }
 
   private static boolean saysWhereToLook(FoundCause cause) {

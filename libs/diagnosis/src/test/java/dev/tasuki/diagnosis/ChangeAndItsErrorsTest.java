@@ -190,6 +190,84 @@ class ChangeAndItsErrorsTest {
         .isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "10.9.0.1:41022 authentication failed",
+    "auth failed for guest (10.9.0.1)",
+    "read: connection reset by peer"
+  })
+  void whatAServerLogsAboutStrangersDoesNotBlameItsHarmlessEdit(String line) {
+    story
+        .withoutTheRelease()
+        .reconfiguresDb(0)
+        .logs("db", 10, line)
+        .logs("db", 150, line)
+        .logs("db", 290, line);
+
+    assertThat(story.causes()).isEmpty();
+  }
+
+  @Test
+  void aNewWorkloadBehindTheSameServiceIsBlamedOnlyForFailuresThatBeganWithIt() {
+    story
+        .withoutTheRelease()
+        .copy("db", "trial", 200)
+        .set("Pod/trial", "/metadata/labels/app", "'db'");
+
+    assertThat(story.causes()).isEmpty();
+    assertThat(story.repeats("web", 204, NOW, UNKNOWN).causes())
+        .containsExactly("service-selector Service/db manual");
+    assertThat(story.finding()).contains("the new Deployment/trial");
+  }
+
+  @Test
+  void anErrorThatAProxyPassesOnBelongsToTheServerBehindIt() {
+    String error = "ERROR:  cannot execute INSERT in a read-only transaction";
+    story
+        .withoutTheRelease()
+        .withAProxy()
+        .repeats("web", 204, NOW, error)
+        .repeats("db", 204, NOW, error);
+
+    assertThat(story.causes()).containsExactly("server Deployment/db manual");
+  }
+
+  @Test
+  void errorsThatTakeThePlaceOfRegularWorkAreQuotedWithTheirReason() {
+    story
+        .withoutTheRelease()
+        .repeats("web", 6, 204, "INFO copied 17 cards")
+        .repeats("web", 204, NOW, "More than 500 cards\nERROR the copy is incomplete");
+
+    assertThat(story.causes()).containsExactly("errors Deployment/web manual");
+    assertThat(story.finding()).contains("More than 500 cards", "copied 17 cards");
+    assertThat(story.repeats("web", 204, NOW, "INFO copied 17 cards").causes()).isEmpty();
+  }
+
+  @Test
+  void aReleaseThatTakesARouteAwayFromItsBackendIsRolledBack() {
+    story
+        .repeats("db", -90, 3, ANSWERS.formatted(200))
+        .repeats("web", 6, NOW, ANSWERS.formatted(404));
+
+    assertThat(story.causes()).singleElement().asString().endsWith("Deployment/web roll-back");
+    assertThat(story.finding()).contains("no longer routed to Deployment/db");
+  }
+
+  @Test
+  void aClientWithoutAVisibleAddressIsTiedOnlyToAServerThatFailsWithIt() {
+    story
+        .withoutTheRelease()
+        .without("Service/web")
+        .web("env", "[]")
+        .releasesDb(200)
+        .repeats("web", 204, NOW, UNKNOWN);
+
+    assertThat(story.causes()).isEmpty();
+    assertThat(story.repeats("db", 204, NOW, "ERROR no grid").causes())
+        .containsExactly("release Deployment/db roll-back");
+  }
+
   @Test
   void withoutAChangeTheServerWhoseNewErrorBeganWithTheFailuresIsTheCause() {
     story

@@ -125,19 +125,42 @@ final class TwoPrograms {
 
   /** Adds a silent client of db, whose pod started with a new release or beside an older pod. */
   TwoPrograms withAnotherClient(int second, boolean released) {
-    for (ApiObject object : snapshot.objects()) {
-      if (object.id().matches("(Deployment|ReplicaSet|Pod)/web.*")) {
-        snapshot = Recordings.with(snapshot, object.json().toString().replace("\"web", "\"writer"));
-      }
-    }
-    set("Pod/writer", "/metadata/creationTimestamp", time(second));
-    set(
-        "Pod/writer",
-        "/status/conditions",
-        "[{'type':'Ready','status':'True','lastTransitionTime':%s}]".formatted(time(second + 3)));
+    copy("web", "writer", second);
     return released
         ? set("ReplicaSet/writer-5bf", "/metadata/creationTimestamp", time(second))
         : without("ReplicaSet/writer-6db");
+  }
+
+  /** Adds a silent workload like another, whose pod is Ready three seconds later. */
+  TwoPrograms copy(String program, String name, int second) {
+    for (ApiObject object : snapshot.objects()) {
+      if (object.id().matches("(Deployment|ReplicaSet|Pod)/" + program + ".*")) {
+        snapshot =
+            Recordings.with(
+                snapshot, object.json().toString().replace("\"" + program, "\"" + name));
+      }
+    }
+    set("Deployment/" + name, "/metadata/creationTimestamp", time(second));
+    set("Pod/" + name, "/metadata/creationTimestamp", time(second));
+    return set(
+        "Pod/" + name,
+        "/status/conditions",
+        "[{'type':'Ready','status':'True','lastTransitionTime':%s}]".formatted(time(second + 3)));
+  }
+
+  /** Lets web call db through a silent proxy. */
+  TwoPrograms withAProxy() {
+    copy("db", "proxy", 0).web("env", "[{'name':'DB_HOST','value':'proxy'}]");
+    snapshot =
+        Recordings.editing(
+            snapshot,
+            "Service/db",
+            service -> service.withObject("/metadata").put("name", "proxy"));
+    return set("Service/proxy", "/spec/selector", "{'app':'proxy'}")
+        .set(
+            "Deployment/proxy",
+            "/spec/template/spec/containers/0/env",
+            "[{'name':'SERVER','value':'db'}]");
   }
 
   /** Edits the ConfigMap of db, and restarts it. */

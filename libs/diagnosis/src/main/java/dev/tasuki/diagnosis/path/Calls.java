@@ -220,11 +220,15 @@ record Calls(Cluster cluster, Services services, Workload caller, Map<String, In
                     .call(address, Optional.empty(), Optional.empty()));
   }
 
-  /** A server names its clients, whose ports the kernel has chosen. */
-  private static boolean isOfAClient(Call call, ErrorLine error) {
+  /** A server names its clients without a port, or with one that the kernel has chosen. */
+  private boolean isOfAClient(Call call, ErrorLine error) {
     Address address = call.address();
     boolean unknown = call.setting().isEmpty() && call.service().isEmpty() && address.isIp();
-    return unknown && address.port() >= FIRST_CLIENT_PORT && !CONNECTS.matcher(error.text()).find();
+    boolean turnedAway =
+        address.port() == 0 && !error.kind().unanswered() && !services.of(caller).isEmpty();
+    return unknown
+        && (address.port() >= FIRST_CLIENT_PORT || turnedAway)
+        && !CONNECTS.matcher(error.text()).find();
   }
 
   /** A program names its own address in its errors too. */

@@ -98,6 +98,13 @@ public record ErrorLine(
                 .thenComparingLong(one -> one.event().count()));
   }
 
+  /** The lines of the same log that are neither errors nor requests. */
+  public Stream<LogEvent> remarksBeside(Cluster cluster) {
+    return pod.containers().stream()
+        .filter(one -> one.name().equals(container))
+        .flatMap(one -> cluster.log(pod, one, false, LogEvent.Role.REMARK).stream());
+  }
+
   public Instant at() {
     return event.at();
   }

@@ -34,6 +34,13 @@ public record Onset(Situation situation, Workload workload, Instant at, Text tex
   /** The workload and all that it calls, the farthest first. */
   public List<Workload> way() {
     List<Workload> way = new ArrayList<>(List.of(workload));
+    if (situation.calls(workload).isEmpty() && situation.services().of(workload).isEmpty()) {
+      // Its addresses may be in its image or a Secret. A server that fails at the same moment shows
+      // them.
+      situation.path().stream()
+          .filter(one -> !situation.services().of(one).isEmpty() && errorOf(one).isPresent())
+          .forEach(way::add);
+    }
     for (int i = 0; i < way.size(); i++) {
       way.addAll(callees(way.get(i)).filter(next -> !way.contains(next)).toList());
     }
@@ -144,7 +151,8 @@ public record Onset(Situation situation, Workload workload, Instant at, Text tex
         : podStarted || at.isBefore(change.at().plus(SHOWS));
   }
 
-  private boolean startedThen(Pod pod) {
+  /** Whether the failure began while this pod was starting. */
+  public boolean startedThen(Pod pod) {
     return !at.isBefore(pod.resource().created().minus(TOGETHER))
         && at.isBefore(pod.readySince().plus(TOGETHER));
   }

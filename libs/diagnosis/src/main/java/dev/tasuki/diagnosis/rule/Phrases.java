@@ -8,6 +8,7 @@ import dev.tasuki.diagnosis.change.WorkloadRelease;
 import dev.tasuki.diagnosis.change.Writes;
 import dev.tasuki.diagnosis.errors.KnownError;
 import dev.tasuki.diagnosis.log.LogEvent;
+import dev.tasuki.diagnosis.log.LogLevel;
 import dev.tasuki.diagnosis.log.TellingPart;
 import dev.tasuki.diagnosis.path.Address;
 import dev.tasuki.diagnosis.path.Call;
@@ -20,6 +21,7 @@ import dev.tasuki.diagnosis.snapshot.Pod;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.message.Text;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
@@ -110,6 +112,30 @@ public final class Phrases {
     return event.count() > 1
         ? Text.of("diagnosis.logs-often", workload, said, event.count(), moment(event.since()))
         : Text.of("diagnosis.logs", workload, said);
+  }
+
+  /** Also quotes a line that always comes with the error, since it often gives the reason. */
+  public static Text logsWithReason(Situation situation, Workload workload, ErrorLine error) {
+    LogEvent event = error.event();
+    Text reason =
+        error
+            .remarksBeside(situation.cluster())
+            .filter(
+                line ->
+                    line.level() != LogLevel.INFO
+                        && line.count() >= ErrorLine.TELLING
+                        && line.count() == event.count())
+            .filter(
+                line ->
+                    areTogether(line.since(), event.since()) && areTogether(line.at(), event.at()))
+            .findFirst()
+            .map(line -> Text.of("diagnosis.logs-with", quoted(line.text())))
+            .orElse(Text.EMPTY);
+    return sentences(logs(workload, error), reason);
+  }
+
+  private static boolean areTogether(Instant one, Instant other) {
+    return Duration.between(one, other).abs().toSeconds() < 1;
   }
 
   public static Instant moment(Instant at) {

@@ -4,7 +4,6 @@ import dev.tasuki.diagnosis.change.ChangedWords;
 import dev.tasuki.diagnosis.change.Difference;
 import dev.tasuki.diagnosis.change.WorkloadRelease;
 import dev.tasuki.diagnosis.log.ErrorKind;
-import dev.tasuki.diagnosis.log.LogEvent;
 import dev.tasuki.diagnosis.log.LogLevel;
 import dev.tasuki.diagnosis.log.LogTemplate;
 import dev.tasuki.diagnosis.path.Call;
@@ -21,6 +20,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -47,6 +47,8 @@ public record ErrorEvidence(
   /** An error that has not been logged for this long has ceased. */
   private static final Duration CEASED = Duration.ofSeconds(20);
 
+  private static final Pattern OF_A_CLIENT = Pattern.compile("(?i)reset|\\bclient\\b");
+
   List<ErrorLine> errors() {
     return Stream.concat(own.stream(), outgoing.stream().flatMap(call -> call.errors().stream()))
         .toList();
@@ -56,7 +58,7 @@ public record ErrorEvidence(
   Text quoted() {
     Optional<ErrorLine> error = ErrorLine.mostTelling(errors());
     if (error.isPresent()) {
-      return Phrases.logs(workload, error.get());
+      return Phrases.logsWithReason(situation, workload, error.get());
     }
     return incoming.isEmpty() ? Text.EMPTY : Phrases.logs(incoming.getFirst());
   }
@@ -143,6 +145,7 @@ public record ErrorEvidence(
                 error ->
                     error.kind() != ErrorKind.OTHER
                         && error.kind() != ErrorKind.ANSWER
+                        && !mayBeAboutAClient(error)
                         && !isUsual(error, change))
             .toList();
     if (ErrorLine.count(unnamed) >= ErrorLine.TELLING
@@ -153,6 +156,17 @@ public record ErrorEvidence(
         .flatMap(
             call -> call.errors().stream().filter(error -> isInside(call) || !error.pod().ready()))
         .anyMatch(error -> !isUsual(error, change) && !beganLongAfter(error, change));
+  }
+
+  /** Every server logs clients that have a wrong password, are slow or hang up. */
+  private boolean mayBeAboutAClient(ErrorLine error) {
+    boolean harmIsSeen =
+        situation.traffic().fails()
+            || !incoming.isEmpty()
+            || !situation.failing(workload).isEmpty();
+    return !harmIsSeen
+        && !situation.services().of(workload).isEmpty()
+        && (!error.kind().unanswered() || OF_A_CLIENT.matcher(error.text()).find());
   }
 
   /** Whether the changed pods were healthy for a while before the error began. */
@@ -210,10 +224,8 @@ public record ErrorEvidence(
 
   private boolean isAllThatItLogs(ErrorLine error) {
     return error.event().level() != LogLevel.WARNING
-        && error.pod().containers().stream()
-            .flatMap(
-                one ->
-                    situation.cluster().log(error.pod(), one, false, LogEvent.Role.REMARK).stream())
+        && error
+            .remarksBeside(situation.cluster())
             .noneMatch(line -> line.count() > 2 * error.event().count());
   }
 

@@ -66,7 +66,12 @@ public final class ErrorsRemain {
             .anyMatch(error -> error.event().surged() && error.event().level() == LogLevel.ERROR);
     // A server logs the logins that it rejects in the same words.
     boolean isAClient = situation.services().of(evidence.workload()).isEmpty();
-    boolean lasts = rejections.stream().anyMatch(error -> Persistence.of(error, situation.now()));
+    boolean lasts =
+        rejections.stream()
+            .anyMatch(
+                error ->
+                    error.event().level() != LogLevel.WARNING
+                        && Persistence.of(error, situation.now()));
     if (!(edited || ((began || lasts) && isAClient))
         || !evidence.incoming().isEmpty()
         || situation.depth(evidence.workload()) != 0

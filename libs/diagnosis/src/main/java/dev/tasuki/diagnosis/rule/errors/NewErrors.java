@@ -32,10 +32,64 @@ public record NewErrors(Situation situation) {
             .toList();
     return Stream.<Function<Onset, Optional<Suspect>>>of(
             onset -> onset.blameAmong(onset.way()),
+            NewBackend::find,
             this::complaintWith,
             NewErrors::changeOfAnotherClient)
         .flatMap(rule -> onsets.stream().flatMap(onset -> rule.apply(onset).stream()))
         .findFirst();
+  }
+
+  /** The last resort: a worker's regular lines have stopped, and errors have taken their place. */
+  public Optional<Suspect> stoppedWork() {
+    for (Workload worker : situation.path()) {
+      Optional<Onset> onset = ofErrors(worker).filter(_ -> situation.depth(worker) == 0);
+      for (ErrorLine error : onset.isEmpty() ? List.<ErrorLine>of() : situation.errors(worker)) {
+        Optional<LogEvent> work =
+            error
+                .remarksBeside(situation.cluster())
+                .filter(
+                    line ->
+                        error.since().equals(onset.orElseThrow().at()) && gaveWayTo(line, error))
+                .findFirst();
+        if (work.isPresent()) {
+          return Optional.of(
+              new Suspect(
+                      CauseKind.ERRORS,
+                      worker.resource(),
+                      Text.of("diagnosis.many-failures", worker))
+                  .vague()
+                  .in(worker)
+                  .because(onset.orElseThrow().text())
+                  .because(Text.of("diagnosis.work-stopped", Phrases.quoted(work.get().text())))
+                  .advise(
+                      Text.of(
+                          "diagnosis.read-log",
+                          error.pod(),
+                          error.container(),
+                          worker.namespace())));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static boolean gaveWayTo(LogEvent line, ErrorLine error) {
+    return line.count() > ErrorLine.TELLING
+        && line.since().plus(Onset.TOGETHER).isBefore(line.at())
+        && line.at().isBefore(error.since())
+        && line.at().plus(Onset.TOGETHER).isAfter(error.since())
+        && error.since().plus(Onset.TOGETHER).isBefore(error.at());
+  }
+
+  /** Whether lasting errors of its callers began when this release of a workload started. */
+  boolean beganWithTheReleaseOf(Workload released) {
+    return situation.path().stream()
+        .filter(one -> !one.equals(released))
+        .flatMap(one -> ofErrors(one).stream())
+        .map(onset -> onset.changesOf(onset.way()))
+        .anyMatch(
+            changes ->
+                changes.size() == 1 && changes.getFirst().object().equals(released.resource()));
   }
 
   /** The earliest in its access log, and the earliest among its errors. */
@@ -59,7 +113,13 @@ public record NewErrors(Situation situation) {
                     && Persistence.of(error, situation.now())
                     && !beganWithItsWork(workload, error))
         .min(Comparator.comparing(ErrorLine::since))
-        .map(error -> new Onset(situation, workload, error.since(), Phrases.logs(workload, error)));
+        .map(
+            error ->
+                new Onset(
+                    situation,
+                    workload,
+                    error.since(),
+                    Phrases.logsWithReason(situation, workload, error)));
   }
 
   /** A new server is quiet until its first client comes, so its everyday errors look new too. */

@@ -28,6 +28,7 @@ import dev.tasuki.values.type.DurationText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -134,7 +135,21 @@ public record TableErrors(
     if (error.isOfOwnServer(workload)) {
       return Optional.of(workload);
     }
-    return call.flatMap(one -> situation.backends(one).stream().findFirst());
+    return call.flatMap(one -> situation.backends(one).stream().findFirst())
+        .map(this::behindItsProxy);
+  }
+
+  /** A proxy passes on the errors of its server, which logs them too. */
+  private Workload behindItsProxy(Workload called) {
+    return situation.calls(called).stream()
+        .flatMap(onward -> situation.backends(onward).stream())
+        .filter(
+            server ->
+                situation.errors(server).stream()
+                    .anyMatch(
+                        own -> own.known().equals(error.known()) && own.isOfOwnServer(server)))
+        .findFirst()
+        .orElse(called);
   }
 
   private Suspect ofServer(CauseKind kind, KnownError row) {
@@ -334,7 +349,9 @@ public record TableErrors(
         suspect.kind() != CauseKind.SERVER
             && (suspect.kind() != CauseKind.VOLUME || fromItsStart)
             && error.namesACause()
-            && (fromItsStart || situation.traffic().onset().isPresent());
+            && (fromItsStart
+                || situation.traffic().onset().isPresent()
+                || new NewErrors(situation).beganWithTheReleaseOf(changed));
     return undoable
         ? suspect.blame(situation, changed, release.get(), fields)
         : suspect.because(Phrases.released(situation, changed, release.get(), fields));
@@ -346,7 +363,8 @@ public record TableErrors(
    */
   private Suspect withNewcomers(Suspect suspect) {
     Instant onset = onset();
-    for (Workload other : situation.workloads()) {
+    for (Workload other :
+        situation.workloads().stream().sorted(Comparator.comparing(one -> !one.isJob())).toList()) {
       Instant started =
           ApiFields.latest(other.pods().stream().map(pod -> pod.resource().created()));
       boolean justBefore = started.isAfter(onset.minus(NEWCOMER)) && !started.isAfter(onset);
