@@ -113,7 +113,9 @@ final class Leads {
     Map<Workload, ErrorLine> open = new LinkedHashMap<>();
     for (Workload workload : situation.path()) {
       if (!search.explains(workload)) {
-        unexplained(workload).ifPresent(error -> open.put(workload, error));
+        unexplained(workload)
+            .filter(error -> !isEvidence(workload, error))
+            .ifPresent(error -> open.put(workload, error));
       }
     }
     Comparator<Map.Entry<Workload, ErrorLine>> order =
@@ -138,6 +140,12 @@ final class Leads {
     return ErrorLine.count(errors) < ErrorLine.TELLING
         ? Optional.empty()
         : ErrorLine.mostTelling(errors);
+  }
+
+  /** The cause may be in another workload than the one that logs its effect. */
+  private boolean isEvidence(Workload workload, ErrorLine error) {
+    Text quoted = Phrases.logsWithReason(situation, workload, error);
+    return search.all().stream().anyMatch(one -> one.suspect.evidence().contains(quoted));
   }
 
   /** A server logs the error that its caller reports, so that one error is seen twice. */

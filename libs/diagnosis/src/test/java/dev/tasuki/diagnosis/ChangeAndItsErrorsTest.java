@@ -166,6 +166,7 @@ class ChangeAndItsErrorsTest {
         .repeats("web", 204, NOW, "cannot add a text to a number");
 
     assertThat(story.causes()).isEqualTo(cause.lines().toList());
+    assertThat(Diagnoser.of(story.snapshot()).leads()).hasSize(cause.isEmpty() ? 1 : 0);
   }
 
   @Test

@@ -131,7 +131,7 @@ public final class Phrases {
             .findFirst()
             .map(line -> Text.of("diagnosis.logs-with", quoted(line.text())))
             .orElse(Text.EMPTY);
-    return sentences(logs(workload, error), reason);
+    return reason.isEmpty() ? logs(workload, error) : sentences(logs(workload, error), reason);
   }
 
   private static boolean areTogether(Instant one, Instant other) {
