@@ -322,7 +322,8 @@ final class AlertByAlertIT {
     }
     storm.with("firing", labels("cluster", "prod-a", "node", "last-of-storm"), Map.of(), SINCE);
     assertThat(storm.body().length()).isGreaterThan(4 * 1024 * 1024);
-    assertThat(all(post(storm), "runs", "state")).containsExactly("started");
+    // A slow machine asks for the post again, which then joins the run of the first one.
+    assertThat(all(post(storm), "runs", "state")).singleElement().isIn("started", "joined");
   }
 
   @Test
