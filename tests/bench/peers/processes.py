@@ -1,0 +1,72 @@
+"""Starts, awaits and kills the programs of a benchmark."""
+
+import os
+import signal
+import socket
+import subprocess
+import time
+from collections.abc import Callable, Mapping, Sequence
+from contextlib import suppress
+from pathlib import Path
+from typing import TypeVar
+
+T = TypeVar("T")
+PATIENCE = 600
+
+
+def free_port() -> int:
+    with socket.create_server(("127.0.0.1", 0)) as server:
+        return int(server.getsockname()[1])
+
+
+def await_value(what: str, look: Callable[[], T | None]) -> T:
+    """Looks every 50 ms, and less often as time passes, so that looking takes little from what is timed."""
+    began = time.monotonic()
+    while not (value := look()):
+        waited = time.monotonic() - began
+        if waited > PATIENCE:
+            raise TimeoutError(f"gave up waiting for {what} after {PATIENCE} s")
+        time.sleep(min(0.5, max(0.05, waited / 30)))
+    return value
+
+
+def family(pid: int) -> list[int]:
+    """A process and its descendants, also those in other sessions."""
+    listed = subprocess.check_output(["ps", "-e", "-o", "pid=,ppid="], text=True)
+    parents = {int(child): int(parent) for child, parent in map(str.split, listed.splitlines())}
+    members = [pid]
+    for member in members:
+        members += [child for child, parent in parents.items() if parent == member]
+    return members
+
+
+def kill_family(pid: int) -> None:
+    for member in family(pid):
+        with suppress(ProcessLookupError):
+            os.kill(member, signal.SIGKILL)
+
+
+class Service:
+    """A program that runs in the background, and can be killed and started again."""
+
+    def __init__(self, command: Sequence[str | Path], log: Path, environment: Mapping[str, str] | None = None) -> None:
+        self.command, self.log, self.environment = command, log, environment
+        self.start()
+
+    def start(self) -> None:
+        with self.log.open("a") as log:
+            self.process = subprocess.Popen(
+                self.command, env=self.environment, stdin=subprocess.DEVNULL, stdout=log, stderr=log
+            )
+
+    def await_ready(self, is_ready: Callable[[], bool]) -> None:
+        await_value(f"the program of {self.log}", lambda: self.process.poll() is not None or is_ready())
+        if self.process.returncode is not None:
+            raise RuntimeError(
+                f"{self.command[0]} ended with code {self.process.returncode}:\n{self.log.read_text()[-3000:]}"
+            )
+
+    def kill(self) -> None:
+        if self.process.poll() is None:
+            kill_family(self.process.pid)
+            self.process.wait()
