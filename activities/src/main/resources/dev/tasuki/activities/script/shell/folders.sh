@@ -22,9 +22,18 @@ is_private() {
   esac
 }
 
+# Sets _uid. Like much else here, it avoids starting a process, since processes
+# are most of what a short script costs.
+read_uid() {
+  while read -r _field _ _uid _; do
+    [ "$_field" != Uid: ] || return 0
+  done 2>/dev/null </proc/self/status
+  _uid=$(id -u)
+}
+
 # Calls a function with each possible base directory, until it succeeds.
 try_bases() {
-  _uid=$(id -u) || exit 1
+  read_uid || exit 1
   if [ -n "$_configured" ]; then
     "$1" "$_configured/tasuki-$_uid"
   else
@@ -54,22 +63,30 @@ list_in() {
   for _found in "$1/$_prefix"*; do
     if [ -e "$_found/reserved" ] && is_private "$1"; then
       printf 'folder %s\n' "${_found##*/}"
+      _listed=yes
     fi
   done
   return 1
 }
 
 list() {
+  _listed=''
   try_bases list_in || :
 }
 
+create_files() {
+  for _name in "$@"; do
+    true >"$_dir/$_name" || return 1
+  done
+}
+
 create_in() {
-  mkdir -p "$1" && is_private "$1" && _dir=$(mktemp -d "$1/${_prefix}XXXXXX") || return 1
+  [ -d "$1" ] || mkdir -p "$1" || return 1
+  is_private "$1" && _dir=$(mktemp -d "$1/${_prefix}XXXXXX") || return 1
   # The zeros show that there is room for the script and its first output.
   if head -c 524288 /dev/zero >"$_dir/script" && true >"$_dir/script" &&
     mkfifo "$_dir/stdout-pipe" "$_dir/stderr-pipe" &&
-    (cd "$_dir" && touch outputs stdout.0 stderr.0 stdout-whole stderr-whole pending unused) &&
-    true >"$_dir/reserved"; then
+    create_files outputs stdout.0 stderr.0 stdout-whole stderr-whole pending unused reserved; then
     printf 'folder %s\n' "${_dir##*/}"
   else
     rm -rf "$_dir"
@@ -78,12 +95,13 @@ create_in() {
 }
 
 reserve() {
-  for _tool in base64 cat dd grep head id mkdir mkfifo mktemp mv rm setsid sleep stat sync tail touch tr; do
+  for _tool in base64 cat dd grep head id mkdir mkfifo mktemp mv rm setsid sleep stat sync tail tr; do
     command -v "$_tool" >/dev/null || refuse tool "$_tool"
   done
   [ -r "/proc/$$/stat" ] || refuse tool /proc
   umask 077
-  list | grep . || try_bases create_in || refuse directory
+  list
+  [ -n "$_listed" ] || try_bases create_in || refuse directory
 }
 
 start() {
@@ -97,7 +115,7 @@ start() {
   # "&" would make the script ignore SIGINT and SIGQUIT. Instead, the second setsid
   # forks, since the first has made it a group leader.
   set -- setsid setsid sh -s -- "$_dir" "tasuki-supervisor:$_folder"
-  if env --default-signal true 2>/dev/null; then set -- env --default-signal "$@"; fi
+  if env --default-signal >/dev/null 2>&1; then set -- env --default-signal "$@"; fi
   # The supervisor closes its output once the claim is decided.
   _failure=$(printf %s "$_supervision" | "$@" 2>/dev/null)
   if [ -n "$_failure" ] && revoke; then refuse directory; fi

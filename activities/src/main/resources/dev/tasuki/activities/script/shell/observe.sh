@@ -40,7 +40,11 @@ print_range() {
   _first=$(($2 > _offset ? $2 : _offset))
   [ "$_first" -lt "$3" ] || return 0
   echo "$1 $_first"
-  tail -c "+$((_first - _offset + 1))" "$_file" 2>/dev/null | head -c "$(($3 - _first))" | base64 || exit 1
+  if [ "$_first" = "$_offset" ]; then
+    head -c "$(($3 - _first))" "$_file" 2>/dev/null | base64
+  else
+    tail -c "+$((_first - _offset + 1))" "$_file" 2>/dev/null | head -c "$(($3 - _first))" | base64
+  fi || exit 1
 }
 
 # print_stream STREAM FROM prints what is new of its beginning and its end.
@@ -73,7 +77,9 @@ observe() {
     echo 'state running'
   elif read_marker exit; then
     printf 'state ended\ncode %s\noutputs 0\n' "$_value"
-    [ ! -f "$_dir/outputs" ] || head -c "$_outputs" "$_dir/outputs" | base64 || exit 1
+    if [ -f "$_dir/outputs" ] && [ -s "$_dir/outputs" ]; then
+      head -c "$_outputs" "$_dir/outputs" | base64 || exit 1
+    fi
   elif [ -e "$_dir/stopped" ]; then
     echo 'state stopped'
   elif [ -e "$_dir/revoked" ]; then

@@ -37,8 +37,10 @@ read_boot() {
   { read -r _boot </proc/sys/kernel/random/boot_id; } 2>/dev/null || _boot=unknown
 }
 
+# The first naps are shorter, because what is awaited is often about to end.
 nap() {
-  sleep 0.1 2>/dev/null || sleep 1
+  sleep "$_nap" 2>/dev/null || sleep 1
+  case $_nap in 0.02) _nap=0.05 ;; *) _nap=0.1 ;; esac
 }
 
 # wait_while HUNDREDTHS COMMAND: fails if the command still succeeds after that time.
@@ -117,4 +119,4 @@ terminate() {
   fi
 }
 
-_supervisor='' _leader='' _ours=''
+_supervisor='' _leader='' _ours='' _nap=0.02

@@ -3,13 +3,30 @@
 # is detached before it claims, so a cut connection cannot interrupt it.
 # shellcheck disable=SC2154
 
+# Whether dd reports far fewer reads than it was allowed, so that its input has ended.
+# After "pkill -USR1 dd", the first of several reports is not the final one.
+reports_end() {
+  case $1 in
+    *'records in'*'records in'*) return 1 ;;
+    [0-9]+[0-9]' records in'*) return 0 ;;
+    *) return 1 ;;
+  esac
+}
+
 # Copies a stream into files that are named after their offsets, and keeps the
 # first and the last two. dd writes what it reads at once, and at most 1 MiB.
 record() {
+  export LC_ALL=C
   _offset=0 _previous=0 _size=0
   while is_alive "$_supervisor" || [ -e "$_dir/pending" ] || [ -e "$_dir/stopped" ]; do
     _before=$_size
-    if ! dd bs=16384 count=64 >>"$_dir/$1.$_offset" || ! _size=$(stat -c %s "$_dir/$1.$_offset"); then
+    if _report=$(exec dd bs=16384 count=64 2>&1 >>"$_dir/$1.$_offset"); then
+      if reports_end "$_report"; then return 0; fi
+      _size=$(stat -c %s "$_dir/$1.$_offset")
+    else
+      _size=''
+    fi
+    if [ -z "$_size" ]; then
       rm -f "$_dir/$1-whole"
       break
     fi
@@ -26,7 +43,7 @@ record() {
 # Waits for the rest of the output, but not for a daemon that holds a stream open.
 # Counting rounds instead of seconds gives a busy host more time.
 drain() {
-  _rounds=20
+  _rounds=22
   while [ "$_rounds" -gt 0 ] && { inspect "$_out" || inspect "$_err"; }; do
     nap
     _rounds=$((_rounds - 1))

@@ -184,6 +184,23 @@ abstract class ShellCases {
   }
 
   @Test
+  void anInterimReportOfDdDoesNotEndTheRecording() {
+    sh(
+        """
+        dd=$(read -r PATH <path; command -v dd) && mkdir noisy &&
+        printf '%s\\n' '#!/bin/sh' 'echo 0+1 records in >&2' "exec $dd \\"\\$@\\"" >noisy/dd &&
+        chmod +x noisy/dd
+        """);
+    place = place(shell("PATH=$PWD/noisy:$PATH;"));
+
+    start("head -c 3000000 /dev/zero && echo last");
+
+    ScriptObservation seen = end();
+    assertThat(seen.state()).isEqualTo(ended(0));
+    assertThat(text(seen.stdout())).endsWith("last\n");
+  }
+
+  @Test
   void aDaemonThatHoldsTheOutputNeitherDelaysTheEndNorIsHarmed() {
     start("(read x <gate; seq 300000 && touch survived) & echo started");
 
