@@ -30,11 +30,11 @@ import java.util.TreeMap;
 public final class ScriptHandler<I extends Record & ScriptInput>
     implements DetachedHandler<I, ScriptResult> {
   private static final Duration WATCH = Duration.ofMinutes(1);
-  private static final Duration POLL_PAUSE = Duration.ofSeconds(10);
 
   private final ActionContract<I, ScriptResult> contract;
   private final ScriptServices services;
   private final ScriptSlots slots;
+  private final PollPauses pauses = new PollPauses();
 
   ScriptHandler(
       ActionContract<I, ScriptResult> contract, ScriptServices services, ScriptSlots slots) {
@@ -119,7 +119,7 @@ public final class ScriptHandler<I extends Record & ScriptInput>
       Duration time = execution.timeLeft().compareTo(WATCH) < 0 ? execution.timeLeft() : WATCH;
       return slots.watchOrPoll(
           () -> watch.report(watch.awaitWhileConnected(time), Duration.ZERO),
-          () -> watch.report(watch.await(Duration.ZERO), POLL_PAUSE));
+          () -> watch.report(watch.await(Duration.ZERO), pauses.next(handle.reservation().name())));
     }
   }
 
