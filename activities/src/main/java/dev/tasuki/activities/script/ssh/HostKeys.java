@@ -21,11 +21,7 @@ import org.apache.sshd.common.config.keys.PublicKeyEntry;
 record HostKeys(
     SshEndpoint host, Path file, Set<String> listed, Set<String> authorities, Set<String> revoked) {
 
-  /** Reads the file, and throws if it gives no way to recognise the host. */
-  static HostKeys read(Path file, SshEndpoint host) {
-    return find(lines(file), file, host);
-  }
-
+  /** Throws if the lines give no way to recognise the host. */
   static HostKeys find(List<KnownHostLine> lines, Path file, SshEndpoint host) {
     List<String> names = host.lookupNames();
     Set<String> listed = new TreeSet<>();
@@ -49,8 +45,8 @@ record HostKeys(
   }
 
   /** A malformed line is an error, since it may be meant to revoke a key. */
-  static List<KnownHostLine> lines(Path file) {
-    List<String> texts = SshFiles.read(file).lines().map(String::strip).toList();
+  static List<KnownHostLine> lines(Path file, String content) {
+    List<String> texts = content.lines().map(String::strip).toList();
     List<KnownHostLine> lines = new ArrayList<>();
     for (int index = 0; index < texts.size(); index++) {
       String text = texts.get(index);

@@ -33,8 +33,7 @@ record LoginKey(
   }
 
   /** The key to log in with. Its public part is the certificate, if there is one. */
-  KeyPair decode() {
-    KeyPair pair = decodeKey();
+  KeyPair certified(KeyPair pair) {
     if (certificate.isEmpty()) {
       return pair;
     }
@@ -51,7 +50,7 @@ record LoginKey(
     return new KeyPair(signed, pair.getPrivate());
   }
 
-  private KeyPair decodeKey() {
+  KeyPair decode() {
     AtomicBoolean encrypted = new AtomicBoolean();
     FilePasswordProvider password =
         (_, _, _) -> {

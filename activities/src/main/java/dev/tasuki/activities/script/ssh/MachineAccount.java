@@ -24,8 +24,16 @@ record MachineAccount(String id) {
       "if [ -r %1$s ]; then id -u; cat %1$s; readlink /proc/self/ns/pid; else id -un; uname -n; fi"
           .formatted(BOOT_ID);
 
+  /** Prints the machine's boot id, if it has one, and starts no program. */
+  static final String BOOT_COMMAND = "read -r boot <%s && echo $boot".formatted(BOOT_ID);
+
   MachineAccount {
     id = id.strip().replaceAll("\\s+", " ");
+  }
+
+  /** Whether this account may be on a machine that has answered {@link #BOOT_COMMAND} so. */
+  boolean mayBeOn(String bootId) {
+    return bootId.isBlank() || id.contains(bootId.strip());
   }
 
   /** The worker's image has no shell, so this does not run the command. */

@@ -25,8 +25,6 @@ import org.apache.sshd.client.channel.ChannelExec;
  * connection or a refusal by sudo is found while it is still certain that nothing was sent.
  */
 final class ShellChannel {
-  private static final String GREETING =
-      "echo tasuki-account: $({ %s; } 2>/dev/null)\n".formatted(MachineAccount.COMMAND);
   private static final Pattern ANSWER = Pattern.compile("tasuki-account:(.*)\n");
   private static final Duration OPENING = Duration.ofSeconds(10);
   private static final Duration ANSWERING = Duration.ofSeconds(30);
@@ -54,13 +52,16 @@ final class ShellChannel {
     }
   }
 
-  /** The account that the shell runs in; empty if the command ended without answering. */
-  Optional<MachineAccount> greet() throws IOException, InterruptedException {
-    send(GREETING.getBytes(UTF_8), ANSWERING);
+  /**
+   * What a command prints in the shell, as one line; empty if the shell ended without answering.
+   */
+  Optional<String> ask(String command) throws IOException, InterruptedException {
+    send(("echo tasuki-account: $({ " + command + "; } 2>/dev/null)\n").getBytes(UTF_8), ANSWERING);
     await(ANSWERING, () -> ANSWER.matcher(stdout.text()).find());
     Matcher answer = ANSWER.matcher(stdout.text());
     if (answer.find()) {
-      return Optional.of(new MachineAccount(answer.group(1)));
+      stdout.clear();
+      return Optional.of(answer.group(1));
     }
     requireExit();
     return Optional.empty();

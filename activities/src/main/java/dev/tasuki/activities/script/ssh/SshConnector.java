@@ -35,6 +35,7 @@ final class SshConnector implements AutoCloseable {
 
   private final Striped<Semaphore> logins = Striped.lazyWeakSemaphore(1 << 20, LOGINS_AT_ONCE);
   private final SshClient client = StrictClient.start();
+  private final DecodedKeys keys = new DecodedKeys();
   private final AddressGuard guard;
 
   SshConnector(AddressGuard guard) {
@@ -42,7 +43,7 @@ final class SshConnector implements AutoCloseable {
   }
 
   StrictSession open(SshRoute route) throws InterruptedException {
-    KeyPair key = route.key().decode();
+    KeyPair key = keys.of(route.key());
     Semaphore turn = logins.get(route.host());
     if (!turn.tryAcquire(LOGGING_IN.toMillis(), TimeUnit.MILLISECONDS)) {
       throw route.unreachable(new SocketTimeoutException());

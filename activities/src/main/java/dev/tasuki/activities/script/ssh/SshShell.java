@@ -78,8 +78,7 @@ final class SshShell implements RemoteShell {
     String command = sudo.map(user -> "sudo -n -H -u " + user + " -- sh").orElse("sh");
     try {
       ShellChannel shell = ShellChannel.open(session, command);
-      MachineAccount account = shell.greet().orElseThrow(() -> noShell(shell.complaint()));
-      if (account.equals(worker)) {
+      if (isWorkersAccount(shell)) {
         throw new RunbookException(
             RunbookError.TARGET_DENIED,
             Text.of("ssh.own-account", route.host().name(), sudo.orElse(route.user())));
@@ -89,6 +88,16 @@ final class SshShell implements RemoteShell {
       session.close(true);
       throw e;
     }
+  }
+
+  /** The boot id is cheap to ask for, and rules out every other machine. */
+  private boolean isWorkersAccount(ShellChannel shell) throws IOException, InterruptedException {
+    return worker.mayBeOn(ask(shell, MachineAccount.BOOT_COMMAND))
+        && worker.equals(new MachineAccount(ask(shell, MachineAccount.COMMAND)));
+  }
+
+  private String ask(ShellChannel shell, String command) throws IOException, InterruptedException {
+    return shell.ask(command).orElseThrow(() -> noShell(shell.complaint()));
   }
 
   private RunbookException noShell(String complaint) {

@@ -20,6 +20,7 @@ public final class SshShells implements AutoCloseable {
   private final AddressGuard guard;
   private final Function<SecretReference, String> secrets;
   private final Supplier<MachineAccount> worker;
+  private final KnownHosts knownHosts = new KnownHosts();
   private final IdleSessions idle = new IdleSessions();
   private Optional<SshConnector> connector = Optional.empty();
 
@@ -51,8 +52,10 @@ public final class SshShells implements AutoCloseable {
    */
   public void checkFiles(SshRunner runner, RunnerIdentity identity) {
     Stream.concat(identity.login().stream(), runner.jump().flatMap(SshRunner.Jump::login).stream())
-        .forEach(login -> LoginKey.read(login, secrets).decode());
-    List<KnownHostLine> lines = HostKeys.lines(runner.knownHosts());
+        .map(login -> LoginKey.read(login, secrets))
+        .forEach(key -> key.certified(key.decode()));
+    List<KnownHostLine> lines =
+        HostKeys.lines(runner.knownHosts(), SshFiles.read(runner.knownHosts()));
     Stream.concat(runner.jump().map(SshRunner.Jump::host).stream(), runner.hosts().stream())
         .forEach(host -> HostKeys.find(lines, runner.knownHosts(), SshEndpoint.of(host)));
   }
@@ -74,7 +77,7 @@ public final class SshShells implements AutoCloseable {
   private SshRoute hop(
       SshRunner runner, SshRunner.Login login, SshEndpoint host, Optional<SshRoute> jump) {
     return new SshRoute(
-        HostKeys.read(runner.knownHosts(), host), LoginKey.read(login, secrets), jump);
+        knownHosts.find(runner.knownHosts(), host), LoginKey.read(login, secrets), jump);
   }
 
   private synchronized SshConnector connector() {

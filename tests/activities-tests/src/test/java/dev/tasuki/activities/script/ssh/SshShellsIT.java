@@ -26,6 +26,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
@@ -155,6 +156,34 @@ final class SshShellsIT {
 
     login = login("look", "look", "", key);
     assertUnsent(RunbookError.CONFIGURATION_INVALID, "not a user certificate for the key");
+  }
+
+  @Test
+  void aKeyIsDecodedOnceAndItsReplacementAppliesAtOnce() throws IOException {
+    Files.copy(hosts.key("deploy"), hosts.key("rotated"));
+    login = login("deploy", "rotated", "", "");
+    DecodedKeys keys = new DecodedKeys();
+    assertThat(keys.of(LoginKey.read(login, SECRETS::find)))
+        .isSameAs(keys.of(LoginKey.read(login, SECRETS::find)));
+    assertRunsAs("deploy@web");
+
+    hosts.newKey(hosts.key("rotated"), "-t", "ed25519");
+
+    assertUnsent(RunbookError.TARGET_DENIED, "refused the login");
+  }
+
+  @Test
+  void knownHostsAreSearchedOnceUntilAnEditEvenIfItKeepsTheirSizeAndTime() throws IOException {
+    know("web <own>");
+    KnownHosts known = new KnownHosts();
+    assertThat(known.find(knownHosts, host)).isSameAs(known.find(knownHosts, host));
+    assertRunsAs("deploy@web");
+    FileTime written = Files.getLastModifiedTime(knownHosts);
+
+    know("web <stranger>");
+    Files.setLastModifiedTime(knownHosts, written);
+
+    assertUnsent(RunbookError.TARGET_DENIED, "has changed");
   }
 
   @Test
