@@ -44,7 +44,11 @@ def compare(title: str, sides: Mapping[str, Side], options: Options) -> None:
             print(f"{'warm-up' if number < 0 else f'round {number + 1}'}, {name}: {taken:.2f} s", file=sys.stderr)
             if number >= 0:
                 seconds[name].append(taken)
-    ours, *others = names
+    print_times(title, seconds)
+
+
+def print_times(title: str, seconds: Mapping[str, Sequence[float]]) -> None:
+    ours, *others = seconds
     rows = [(ours, spread(seconds[ours]), "")]
     for name in others:
         ratios = [own / other for own, other in zip(seconds[ours], seconds[name])]

@@ -8,9 +8,12 @@ import tempfile
 from collections.abc import Callable
 from pathlib import Path
 
+import hosts
 from comparison import Options
 
-WORKS: dict[str, Callable[[Options], None]] = {}
+WORKS: dict[str, Callable[[Options], None]] = {
+    "hosts": hosts.run,
+}
 
 
 def positive(text: str) -> int:

@@ -30,11 +30,11 @@ def await_value(what: str, look: Callable[[], T | None]) -> T:
     return value
 
 
-def family(pid: int) -> list[int]:
-    """A process and its descendants, also those in other sessions."""
+def family(*pids: int) -> list[int]:
+    """Processes and their descendants, also those in other sessions."""
     listed = subprocess.check_output(["ps", "-e", "-o", "pid=,ppid="], text=True)
     parents = {int(child): int(parent) for child, parent in map(str.split, listed.splitlines())}
-    members = [pid]
+    members = list(pids)
     for member in members:
         members += [child for child, parent in parents.items() if parent == member]
     return members
