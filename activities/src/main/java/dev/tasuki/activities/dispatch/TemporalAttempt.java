@@ -263,14 +263,15 @@ final class TemporalAttempt implements Attempt, AutoCloseable {
     }
   }
 
+  /** Each heartbeat costs Temporal a write, and most attempts are over before the first is due. */
   private void beatEvery(Duration heartbeat) {
     long pause = Math.max(1, heartbeat.dividedBy(3).toMillis());
     try {
-      do {
+      for (long next = pause / 3; !over.await(next, TimeUnit.MILLISECONDS); next = pause) {
         if (beat().standing() == Standing.CURRENT) {
           reports.see(progress);
         }
-      } while (!over.await(pause, TimeUnit.MILLISECONDS));
+      }
     } catch (InterruptedException e) {
       // Nobody interrupts this thread; if somebody does, the attempt ends by its silence.
       Thread.currentThread().interrupt();

@@ -147,6 +147,16 @@ class TemporalAttemptTest {
   }
 
   @Test
+  void aShortAttemptSendsNoHeartbeatBesidesItsFence() {
+    for (int i = 0; i < 200; i++) {
+      try (TemporalAttempt attempt = attempt(Duration.ofDays(1))) {
+        attempt.fence();
+      }
+    }
+    assertThat(temporal.beats).hasSize(200);
+  }
+
+  @Test
   void aCancellationEndsAPauseAtOnce() {
     try (TemporalAttempt attempt = attempt(Duration.ofMillis(30))) {
       temporal.standing = Standing.CANCELLED;
