@@ -7,6 +7,7 @@ import dev.tasuki.configuration.Loaded;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.secret.Secrets;
+import dev.tasuki.configuration.temporal.TemporalSettings;
 import dev.tasuki.protocol.doctor.ExpiryCheckup;
 import dev.tasuki.protocol.doctor.OperatorLines;
 import dev.tasuki.workflows.namespace.Namespace;
@@ -14,6 +15,7 @@ import dev.tasuki.workflows.namespace.TemporalCheckup;
 import dev.tasuki.workflows.namespace.connection.TemporalConnection;
 import dev.tasuki.workflows.namespace.connection.TemporalCredentials;
 import io.grpc.StatusRuntimeException;
+import io.temporal.serviceclient.GrpcCompression;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -113,6 +115,23 @@ final class TemporalConnectionTest {
     frontend =
         listening(TlsFrontend.mutual(CA.issue(Issued.SERVER, "EC", Duration.ofDays(-1)), CA));
     assertThat(client(MTLS).ask()).contains("has expired or is not valid yet");
+  }
+
+  @Test
+  void callsAreCompressedOnlyForAnotherMachine() {
+    assertThat(compression("127.0.0.1:7233")).isEqualTo(GrpcCompression.NONE);
+    assertThat(compression("[::1]:7233")).isEqualTo(GrpcCompression.NONE);
+    assertThat(compression("localhost.example.com:7233")).isEqualTo(GrpcCompression.GZIP);
+  }
+
+  private GrpcCompression compression(String address) {
+    return TemporalConnection.options(
+            new TemporalSettings(address, "default"),
+            Secrets.of(Map.of()),
+            Outbound.UNSET,
+            () -> now)
+        .validateAndBuildWithDefaults()
+        .getGrpcCompression();
   }
 
   @Test

@@ -1,6 +1,7 @@
 package dev.tasuki.workflows.namespace.connection;
 
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.outbound.Hosts;
 import dev.tasuki.configuration.outbound.HttpProxy;
 import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.secret.Secrets;
@@ -9,6 +10,7 @@ import dev.tasuki.configuration.temporal.TemporalSettings;
 import dev.tasuki.problem.RunbookException;
 import io.grpc.HttpConnectProxiedSocketAddress;
 import io.grpc.ProxiedSocketAddress;
+import io.temporal.serviceclient.GrpcCompression;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import java.io.IOException;
@@ -64,6 +66,10 @@ public final class TemporalConnection {
                   }
                 });
     tls.ifPresent(options::setSslContext);
+    if (Hosts.isLoopback(place.address().replaceFirst(":\\d+$", ""))) {
+      // Without a network in between, compressing each call only costs both sides time.
+      options.setGrpcCompression(GrpcCompression.NONE);
+    }
     return options;
   }
 
