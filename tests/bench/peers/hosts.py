@@ -129,7 +129,8 @@ def run(options: Options) -> None:
 
         def twice(name: str) -> float:
             first, logins = checked(works[name], fleet)
-            expect(f"the logins of {name}", logins, HOSTS)
+            if logins < HOSTS:
+                raise RuntimeError(f"{name} logged in only {logins} times, so it still had open connections")
             second, logins = checked(works[name], fleet)
             print(f"{name}, repeated with {logins} logins: {second:.2f} s", file=sys.stderr)
             repeated[name].append(second)
