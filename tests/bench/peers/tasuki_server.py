@@ -5,7 +5,9 @@ import json
 import os
 import secrets
 import subprocess
+import sys
 import uuid
+from http import HTTPStatus
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from pathlib import Path
@@ -76,7 +78,13 @@ class TasukiServer:
         """Waits until the run has ended or needs a user, and returns its view."""
 
         def at_rest() -> Json | None:
-            view = self.view(run)
+            try:
+                view = self.view(run)
+            except HTTPError as error:
+                if error.code != HTTPStatus.SERVICE_UNAVAILABLE:
+                    raise
+                print(f"no worker answers for {run} yet", file=sys.stderr)
+                return None
             return view if view.get("ended") or view["questions"] or view["held"] else None
 
         return await_value(f"the run {run}", at_rest)
@@ -104,6 +112,13 @@ class TasukiServer:
         run = self.start(runbook, parameters)
         self.approve(run)
         return self.await_done(run)
+
+
+def runbook(name: str, **keys: object) -> dict[str, str]:
+    """The file of a runbook with these keys, for `tasuki_server`."""
+    return {
+        f"{name}.yaml": json.dumps({"runbook": name, "title": name, "category": "release", "owner": OWNER, **keys}, indent=2)
+    }
 
 
 def is_ready(port: int) -> bool:
