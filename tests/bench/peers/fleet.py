@@ -1,7 +1,5 @@
 """Starts hosts with Debian's OpenSSH server on loopback ports. Each has its own files, users and processes."""
 
-import fcntl
-import hashlib
 import os
 import signal
 import subprocess
@@ -11,6 +9,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from processes import Service, family, free_port
+from tools_cache import made_by_script
 
 OPENSSH = Path(__file__).resolve().parents[3] / "tools" / "openssh"
 USER = "deploy"
@@ -46,19 +45,6 @@ class Fleet:
                 os.kill(process, signal.SIGKILL)
 
 
-def fetch_openssh() -> Path:
-    """Shares its folder in the tools cache with the tests."""
-    tools = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "tasuki" / "tools"
-    tools.mkdir(parents=True, exist_ok=True)
-    folder = tools / f"openssh-{hashlib.sha256((OPENSSH / 'fetch').read_bytes()).hexdigest()[:12]}"
-    with folder.with_suffix(".lock").open("w") as lock:
-        fcntl.lockf(lock, fcntl.LOCK_EX)
-        if not (folder / "complete").exists():
-            subprocess.run([OPENSSH / "fetch", folder], check=True)
-            (folder / "complete").touch()
-    return folder
-
-
 def new_key(programs: Path, file: Path) -> str:
     """Returns the public key."""
     subprocess.run([programs / "usr/bin/ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-C", "", "-f", file], check=True)
@@ -77,7 +63,7 @@ def boot(programs: Path, root: Path, stack: ExitStack) -> Host:
 @contextmanager
 def ssh_fleet(folder: Path, count: int) -> Iterator[Fleet]:
     """Needs root."""
-    programs = fetch_openssh()
+    programs = made_by_script("openssh", "fetch")
     (folder / "sockets").mkdir(parents=True)
     fleet = Fleet([], programs / "usr/bin/ssh", folder / "key", folder / "known_hosts")
     login_key = new_key(programs, fleet.key)

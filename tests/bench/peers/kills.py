@@ -15,7 +15,6 @@ from killed_ansible import ansible_engine
 from killed_argo import argo_engine
 from killed_engine import Engine, Report
 from killed_tasuki import tasuki_engine
-from processes import await_value
 from witness import Trap, Witness, serving_witness
 
 SECONDS_TO_SEND = 180
@@ -62,7 +61,9 @@ def series(name: str, engine: Engine, witness: Witness, kills: int, stopping: Ev
     rows: list[list[object]] = []
     for way, title in engine.ways.items():
         results = [(witness.changes.count(changes[way]), reports[changes[way]]) for changes in rounds]
-        rows.append([title, in_flight.count(way), *(sum(applies(*result) for result in results) for applies in COLUMNS.values())])
+        rows.append(
+            [title, in_flight.count(way), *(sum(applies(*result) for result in results) for applies in COLUMNS.values())]
+        )
     return rows
 
 
@@ -74,6 +75,8 @@ def measure(options: Options, names: Sequence[str] = tuple(ENGINES)) -> None:
         engines = {name: stack.enter_context(ENGINES[name](options, witness)) for name in names}
         tables = pool.map(lambda name: series(name, engines[name], witness, options.kills, stopping), names)
         try:
-            print_table((f"{options.kills} kills", "in flight at the kill", *COLUMNS), [row for table in tables for row in table])
+            print_table(
+                (f"{options.kills} kills", "in flight at the kill", *COLUMNS), [row for table in tables for row in table]
+            )
         finally:
             stopping.set()

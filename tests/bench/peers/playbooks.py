@@ -1,12 +1,12 @@
 """Installs a pinned Ansible into the tools cache, and runs playbooks with the fastest settings that its manual advises."""
 
-import fcntl
-import hashlib
 import os
 import subprocess
 import sys
 from collections.abc import Mapping
 from pathlib import Path
+
+from tools_cache import cached
 
 PINS = Path(__file__).with_name("requirements.txt")
 
@@ -21,24 +21,15 @@ pipelining = true
 """
 
 
-def install() -> Path:
-    """Returns a virtual environment with Ansible, kubernetes.core and its client."""
-    tools = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "tasuki" / "tools"
-    tools.mkdir(parents=True, exist_ok=True)
-    folder = tools / f"ansible-{hashlib.sha256(PINS.read_bytes()).hexdigest()[:12]}"
-    with folder.with_suffix(".lock").open("w") as lock:
-        fcntl.flock(lock, fcntl.LOCK_EX)
-        if not (folder / "complete").exists():
-            print(f"Installing Ansible into {folder}", file=sys.stderr)
-            python = folder / "bin" / "python"
-            subprocess.run([sys.executable, "-m", "venv", "--clear", folder], check=True)
-            options = ["--quiet", "--disable-pip-version-check", "--require-hashes", "--no-compile"]
-            subprocess.run([python, "-m", "pip", "install", *options, "-r", PINS], check=True)
-            # Compiling the other collections would take minutes.
-            unused = "/ansible_test/|/ansible_collections/(?!kubernetes/core/plugins/)"
-            subprocess.run([python, "-m", "compileall", "-q", "-x", unused, folder / "lib"], check=True)
-            (folder / "complete").touch()
-    return folder
+def install(folder: Path) -> None:
+    """Makes a virtual environment with Ansible, kubernetes.core and its client."""
+    python = folder / "bin" / "python"
+    subprocess.run([sys.executable, "-m", "venv", "--clear", folder], check=True)
+    options = ["--quiet", "--disable-pip-version-check", "--require-hashes", "--no-compile"]
+    subprocess.run([python, "-m", "pip", "install", *options, "-r", PINS], check=True)
+    # Compiling the other collections would take minutes.
+    unused = "/ansible_test/|/ansible_collections/(?!kubernetes/core/plugins/)"
+    subprocess.run([python, "-m", "compileall", "-q", "-x", unused, folder / "lib"], check=True)
 
 
 class Ansible:
@@ -46,7 +37,7 @@ class Ansible:
 
     def __init__(self, folder: Path, forks: int = 5, variables: Mapping[str, str] | None = None) -> None:
         """`variables` are added to the environment, such as KUBECONFIG or further settings of Ansible."""
-        self.programs = install() / "bin"
+        self.programs = cached("ansible", [PINS], install) / "bin"
         folder.mkdir(parents=True, exist_ok=True)
         configuration = folder / "ansible.cfg"
         configuration.write_text(CONFIGURATION.format(forks=forks, python=self.programs / "python"))

@@ -20,13 +20,13 @@ def free_port() -> int:
 
 
 def await_value(what: str, look: Callable[[], T | None]) -> T:
-    """Looks every 50 ms, and less often as time passes, so that looking takes little from what is timed."""
+    """Looks every 100 ms, and less often as time passes, so that looking takes little from what is timed."""
     began = time.monotonic()
     while not (value := look()):
         waited = time.monotonic() - began
         if waited > PATIENCE:
             raise TimeoutError(f"gave up waiting for {what} after {PATIENCE} s")
-        time.sleep(min(0.5, max(0.05, waited / 30)))
+        time.sleep(min(0.5, max(0.1, waited / 30)))
     return value
 
 

@@ -7,9 +7,9 @@ import secrets
 import subprocess
 import sys
 import uuid
-from http import HTTPStatus
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
+from http import HTTPStatus
 from pathlib import Path
 from typing import Any
 from urllib.error import HTTPError
