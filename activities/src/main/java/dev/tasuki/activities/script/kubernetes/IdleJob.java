@@ -31,6 +31,11 @@ record IdleJob(ScriptNamespace namespace, String name) {
   private static final Logger LOG = LoggerFactory.getLogger(IdleJob.class);
   private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
 
+  /** A pod whose image is on its node starts in this time, which no event has to explain. */
+  private static final Duration USUAL_START = Duration.ofSeconds(3);
+
+  private static final Duration BETWEEN_EARLY_LOOKS = Duration.ofMillis(200);
+
   /** Enough for a new node and a large image, and less than a reservation may take. */
   private static final Duration TO_START = Duration.ofMinutes(8);
 
@@ -79,7 +84,13 @@ record IdleJob(ScriptNamespace namespace, String name) {
       if (pod.isPresent() && isReady(pod.get(), main)) {
         return ContainerInstance.of(pod.get(), main);
       }
+      Instant now = clock.instant();
+      boolean ended = pod.map(PodFields::finished).orElseGet(this::hasLostItsPod);
       String reported = pod.map(IdleJob::obstacle).orElse("");
+      if (!ended && reported.isEmpty() && now.isBefore(began.plus(USUAL_START))) {
+        namespace.attempt().pause(BETWEEN_EARLY_LOOKS);
+        continue;
+      }
       String obstacle = reported.isEmpty() ? warning(pod.isPresent() ? pod.get() : job) : reported;
       if (mayChooseUser
           && Containers.refusedAsRoot(obstacle)
@@ -89,7 +100,6 @@ record IdleJob(ScriptNamespace namespace, String name) {
         job = replaceWith(asNobody);
         continue;
       }
-      Instant now = clock.instant();
       // A pod's warning stays after its cause has gone, so it explains a wait but does not end it.
       if (obstacle.isEmpty() || mayTakeLong(obstacle) || (pod.isPresent() && reported.isEmpty())) {
         faultless = now;
@@ -98,9 +108,7 @@ record IdleJob(ScriptNamespace namespace, String name) {
           obstacle.isEmpty()
               ? pod.map(Containers::state).orElseGet(() -> Text.of("job.without-pod"))
               : Text.literal(obstacle);
-      if (pod.map(PodFields::finished).orElseGet(this::hasLostItsPod)
-          || now.isAfter(faultless.plus(TO_RECOVER))
-          || now.isAfter(began.plus(TO_START))) {
+      if (ended || now.isAfter(faultless.plus(TO_RECOVER)) || now.isAfter(began.plus(TO_START))) {
         throw new RunbookException(
             RunbookError.TARGET_INVALID,
             Text.of("script-job.not-started", namespace.name(), state));
