@@ -20,6 +20,7 @@ import dev.tasuki.values.message.Text;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -97,12 +98,13 @@ public final class OpenFailures {
    * @param meanwhile gets what is known without a worker, if a worker has to be asked
    */
   public Found of(Person person, Locale language, Consumer<Found> meanwhile) {
+    // Readers within the same minute make the same query, and so can share a listing.
     RunFilter lately =
         new RunFilter(
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
-            Optional.of(clock.instant().minus(LATELY)),
+            Optional.of(clock.instant().minus(LATELY).truncatedTo(ChronoUnit.MINUTES)),
             Optional.empty(),
             1);
     RunIndex.Found listed = index.all(lately, run -> run.visibleTo(person, allowances));

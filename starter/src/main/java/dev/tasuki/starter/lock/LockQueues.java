@@ -2,8 +2,6 @@ package dev.tasuki.starter.lock;
 
 import dev.tasuki.starter.run.TemporalRuns;
 import dev.tasuki.workflows.lock.LockClaim;
-import dev.tasuki.workflows.lock.LockWorkflow;
-import io.temporal.client.WorkflowExecutionMetadata;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -22,10 +20,10 @@ public final class LockQueues {
   public static SortedMap<String, String> of(TemporalRuns temporal) {
     SortedMap<String, String> queues = new TreeMap<>();
     temporal.visibility().list(RunLocks.OPEN, RunLocks.COUNTED).stream()
-        .filter(lock -> RunLocks.memo(lock).waiting() > 0)
+        .map(ListedLock::new)
+        .filter(lock -> lock.status().waiting() > 0)
         .limit(MOST)
-        .map(WorkflowExecutionMetadata::getExecution)
-        .map(lock -> temporal.lock(LockWorkflow.keyOf(lock.getWorkflowId())))
+        .map(lock -> temporal.lock(lock.key()))
         .forEach(
             lock -> {
               for (LockClaim claim : lock.queue()) {

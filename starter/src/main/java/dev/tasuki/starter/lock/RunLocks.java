@@ -10,12 +10,13 @@ import dev.tasuki.runs.signature.Signer;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.TakeRecord;
-import dev.tasuki.runs.view.NowText;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.parts.RunLock;
 import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.decision.Decisions;
 import dev.tasuki.starter.run.TemporalRuns;
+import dev.tasuki.starter.run.listing.ListRows;
+import dev.tasuki.starter.run.listing.ListedRun;
 import dev.tasuki.starter.run.listing.Overview;
 import dev.tasuki.starter.run.listing.RunFilter;
 import dev.tasuki.starter.text.Bounded;
@@ -26,27 +27,24 @@ import dev.tasuki.workflows.lock.LockState;
 import dev.tasuki.workflows.lock.LockWorkflow;
 import dev.tasuki.workflows.run.RunOperations;
 import io.temporal.client.WorkflowExecutionMetadata;
-import io.temporal.common.converter.DataConverterException;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Gatherers;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * Lists the holders and waiters of locks, and takes a lock from a run that is waiting for
  * responders.
  */
 public final class RunLocks {
-  private static final Logger LOG = LoggerFactory.getLogger(RunLocks.class);
   private static final int LISTED = 100;
   static final int COUNTED = 2_000;
-  private static final int NOW = 300;
-  private static final int AT_ONCE = 10;
   static final String OPEN =
       "WorkflowType = '" + LockWorkflow.TYPE + "' AND ExecutionStatus = 'Running'";
 
@@ -89,20 +87,32 @@ public final class RunLocks {
   /** The same with pages of another size. Workers are asked only about the locks of the page. */
   public Page list(int page, int size) {
     long before = (RunFilter.page(page) - 1L) * size;
-    List<String> keys =
-        temporal.visibility().ids(OPEN).stream()
-            .map(LockWorkflow::keyOf)
-            .distinct()
-            .sorted()
-            .toList();
+    SortedMap<String, ListedLock> all = new TreeMap<>();
+    temporal
+        .visibility()
+        .all(OPEN, _ -> true, found -> new ListedLock(found.run()))
+        .forEach(lock -> all.putIfAbsent(lock.key(), lock));
+    List<ListedLock> shown = all.values().stream().skip(before).limit(size).toList();
     List<LockSummary> locks =
-        keys.stream()
-            .skip(before)
-            .limit(size)
-            .gather(Gatherers.mapConcurrent(AT_ONCE, this::unlessFree))
+        ListRows.of(shown, this::fromMemos, lock -> unlessFree(lock.key())).stream()
             .flatMap(Optional::stream)
             .toList();
-    return new Page(locks, (int) Math.max(0, keys.size() - before - size));
+    return new Page(locks, (int) Math.max(0, all.size() - before - size));
+  }
+
+  private Map<ListedLock, Optional<LockSummary>> fromMemos(List<ListedLock> locks) {
+    Map<String, ListedRun> holders =
+        temporal
+            .visibility()
+            .open(locks.stream().flatMap(lock -> lock.likelyHolder().stream()).toList());
+    Map<ListedLock, Optional<LockSummary>> rows = new HashMap<>();
+    for (ListedLock lock : locks) {
+      lock.likelyHolder()
+          .map(holders::get)
+          .flatMap(lock::heldBy)
+          .ifPresent(row -> rows.put(lock, Optional.of(row)));
+    }
+    return rows;
   }
 
   private Optional<LockSummary> unlessFree(String key) {
@@ -116,7 +126,7 @@ public final class RunLocks {
     long waiting = 0;
     Optional<Instant> oldest = Optional.empty();
     for (WorkflowExecutionMetadata lock : temporal.visibility().list(OPEN, COUNTED)) {
-      LockMemo stands = memo(lock);
+      LockMemo stands = new ListedLock(lock).status();
       waiting += stands.waiting();
       if (stands.since().isPresent()) {
         held++;
@@ -126,23 +136,12 @@ public final class RunLocks {
     return new Overview.Locks(held, waiting, oldest);
   }
 
-  static LockMemo memo(WorkflowExecutionMetadata lock) {
-    LockMemo never = new LockMemo(Optional.of(lock.getStartTime()), 0);
-    try {
-      return Optional.ofNullable(
-              lock.<LockMemo>getMemo(LockMemo.KEY, LockMemo.class, LockMemo.class))
-          .orElse(never);
-    } catch (DataConverterException | RunbookException e) {
-      // Whoever writes to the namespace may have written it.
-      LOG.warn("how {} stands cannot be read", lock.getExecution().getWorkflowId());
-      return never;
-    }
-  }
-
   private LockSummary summary(LockState state) {
     return new LockSummary(
         state.key(),
-        state.holder().map(holder -> standing(holder, now(holder.run().workflowId()))),
+        state
+            .holder()
+            .map(holder -> standing(holder, ListRows.askNow(temporal, holder.run().workflowId()))),
         state.sharers().stream().map(claim -> standing(claim, Text.EMPTY)).toList(),
         state.queue().stream().map(claim -> standing(claim, Text.EMPTY)).toList(),
         state.settled());
@@ -151,14 +150,6 @@ public final class RunLocks {
   private static Standing standing(LockClaim claim, Text now) {
     return new Standing(
         claim.run().workflowId(), claim.run().runbook(), claim.since(), now.english(), now);
-  }
-
-  private Text now(String run) {
-    try {
-      return NowText.forLists(temporal.view(run)).oneLine().cut(NOW);
-    } catch (RunbookException e) {
-      return Text.join(": ", e.error().id(), e.text().oneLine().cut(NOW));
-    }
   }
 
   /**

@@ -1,6 +1,5 @@
 package dev.tasuki.starter.run;
 
-import com.google.common.collect.Lists;
 import dev.tasuki.incidents.model.RestrictedIds;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -44,8 +43,6 @@ public final class RunViewers {
 
   /** Up to so many runs are described one by one; more are looked up in visibility together. */
   private static final int FEW = 10;
-
-  private static final int TOGETHER = 1_000;
 
   /** Runbook, target and hash, and the steps that lead to a child run. */
   private static final Pattern RUN_ID =
@@ -173,17 +170,13 @@ public final class RunViewers {
 
   /** Whether the person may view a run, without a call for each open one that the text names. */
   private Predicate<String> viewing(Person person, String text) {
-    // The pattern lets no quotation mark into the query.
     List<String> named = RUN_ID.matcher(text).results().map(MatchResult::group).distinct().toList();
     Map<String, Boolean> known = new HashMap<>();
     if (named.size() > FEW) {
-      for (List<String> some : Lists.partition(named, TOGETHER)) {
-        String query =
-            "ExecutionStatus = 'Running' AND WorkflowId IN ('" + String.join("', '", some) + "')";
-        temporal.visibility().list(query, TOGETHER).stream()
-            .map(ListedRun::new)
-            .forEach(run -> known.put(run.id(), run.visibleTo(person, allowances)));
-      }
+      temporal
+          .visibility()
+          .open(named)
+          .forEach((id, run) -> known.put(id, run.visibleTo(person, allowances)));
     }
     return run -> known.computeIfAbsent(run, _ -> mayView(person, run));
   }

@@ -290,8 +290,7 @@ public final class Runs {
 
   /** The open runs that the person may view and that have a temporary measure to end. */
   public List<ListedRun> withTemporaryMeasure(Person person) {
-    Predicate<ListedRun> temporary = run -> run.temporary().isPresent();
-    return index.allOpen(temporary.and(visibleTo(person)), run -> run);
+    return index.withTemporaryMeasure(visibleTo(person));
   }
 
   private Predicate<ListedRun> visibleTo(Person person) {

@@ -58,6 +58,7 @@ public final class TemporalRuns {
   private final Duration patience;
   private final ClosedRuns closed;
   private final FailedTasks failedTasks;
+  private final TemporalVisibility visibility;
 
   /**
    * @param patience how long a decision waits for a worker
@@ -72,6 +73,7 @@ public final class TemporalRuns {
     this.patience = patience;
     this.closed = closed;
     this.failedTasks = new FailedTasks(client);
+    this.visibility = new TemporalVisibility(client);
   }
 
   /** Starts a run, unless Temporal has a run of this id already, open or closed. */
@@ -182,7 +184,7 @@ public final class TemporalRuns {
   }
 
   public TemporalVisibility visibility() {
-    return new TemporalVisibility(client);
+    return visibility;
   }
 
   /** Decodes the payloads of this run. */

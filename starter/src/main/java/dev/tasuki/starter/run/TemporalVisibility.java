@@ -1,11 +1,15 @@
 package dev.tasuki.starter.run;
 
+import com.google.common.collect.Lists;
 import dev.tasuki.starter.run.listing.ListedRun;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowExecutionMetadata;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Lists and counts workflows in Temporal's visibility store, which may lag behind them. */
@@ -13,10 +17,17 @@ public final class TemporalVisibility {
   /** The most runs that a list skips because its reader may not view them. */
   private static final long HIDDEN = 20_000;
 
+  private static final int IDS_IN_A_QUERY = 1_000;
+  private static final Pattern QUOTABLE = Pattern.compile("[\\w:.\\[\\]-]+");
+
   private final WorkflowClient client;
+  private final SharedListings<WorkflowExecutionMetadata> listings;
 
   TemporalVisibility(WorkflowClient client) {
     this.client = client;
+    this.listings =
+        new SharedListings<>(
+            query -> client.listExecutions(query).iterator(), Thread::startVirtualThread);
   }
 
   /** At most {@code limit} workflows, in the order of the store. */
@@ -54,6 +65,22 @@ public final class TemporalVisibility {
                 .toList());
   }
 
+  /**
+   * Those of these runs that are listed as open, by id. An id that no query can hold is left out.
+   */
+  public Map<String, ListedRun> open(List<String> ids) {
+    Map<String, ListedRun> open = new HashMap<>();
+    List<String> quotable = ids.stream().filter(QUOTABLE.asMatchPredicate()).distinct().toList();
+    for (List<String> some : Lists.partition(quotable, IDS_IN_A_QUERY)) {
+      String query =
+          "ExecutionStatus = 'Running' AND WorkflowId IN ('" + String.join("', '", some) + "')";
+      list(query, IDS_IN_A_QUERY).stream()
+          .map(ListedRun::new)
+          .forEach(run -> open.putIfAbsent(run.id(), run));
+    }
+    return open;
+  }
+
   /** The ids of all workflows that match, in the order of the store. */
   public List<String> ids(String query) {
     return all(query, _ -> true, ListedRun::id);
@@ -68,7 +95,7 @@ public final class TemporalVisibility {
   }
 
   private <T> T found(String query, Function<Stream<WorkflowExecutionMetadata>, T> read) {
-    try (Stream<WorkflowExecutionMetadata> found = client.listExecutions(query)) {
+    try (Stream<WorkflowExecutionMetadata> found = listings.of(query)) {
       return read.apply(found);
     } catch (RuntimeException e) {
       throw TemporalFailures.ofServer(e, "");

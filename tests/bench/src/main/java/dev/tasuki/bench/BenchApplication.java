@@ -32,7 +32,7 @@ public final class BenchApplication {
   private static final List<Integer> CHANGES = List.of(50, 250);
 
   private static final int PARKED = 2_000;
-  private static final int OPEN = 1_000;
+  private static final int OPEN = 100;
   private static final int TEN_TIMES = 10_000;
   private static final Instant YEAR = Instant.parse("2026-01-01T00:00:00Z");
   private static final Path HOME = Path.of(System.getProperty("tasuki.home", "."));
@@ -117,7 +117,7 @@ public final class BenchApplication {
 
   private static void lists(int rounds, int runs) throws IOException, InterruptedException {
     try (Sandbox sandbox = Sandbox.prepare(sandboxOptions())) {
-      OpenRunLists.print(sandbox, rounds, List.of(Math.ceilDiv(runs, 10), runs), System.out);
+      OpenRunLists.print(sandbox, rounds, runs, System.out);
     }
   }
 

@@ -3,6 +3,7 @@ package dev.tasuki.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.protocol.api.LockSummary;
+import dev.tasuki.protocol.api.TemporaryMeasure;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
@@ -32,6 +33,7 @@ final class ManyLocksIT {
       owner: "@sre-oncall"
       target: cluster
       lock: item/${params.item}
+      temporary: ${params.item} is set aside
       parameters: { item: { type: name } }
       steps: [{ id: do, action: people.task, with: { text: Do it., who: ["@sre-oncall"] } }]
       """;
@@ -70,7 +72,34 @@ final class ManyLocksIT {
       assertThat(hanako.awaitWindow("Locks: " + LOCKS).json().toString())
           .contains(runs.getLast())
           .doesNotContain(runs.getFirst());
+
+      assertBothListsNeedNoWorker(sandbox, runs);
     }
+  }
+
+  private static void assertBothListsNeedNoWorker(Sandbox sandbox, List<String> runs) {
+    assertThat(Await.until(Duration.ofMinutes(3), () -> allAskAResponder(sandbox)))
+        .as("all wait for a responder")
+        .isTrue();
+    // Jiro's page is so short that workers fill it.
+    List<TemporaryMeasure> asked = measures(sandbox, DemoPerson.JIRO);
+    assertThat(asked).hasSize(LOCKS / 2).allMatch(it -> it.run().startsWith("shown:"));
+
+    sandbox.killWorker();
+    assertThat(holders(sandbox, DemoPerson.HANAKO)).isEqualTo(runs);
+    assertThat(measures(sandbox, DemoPerson.HANAKO)).hasSize(LOCKS).containsAll(asked);
+  }
+
+  private static boolean allAskAResponder(Sandbox sandbox) {
+    return measures(sandbox, DemoPerson.HANAKO).stream()
+            .filter(it -> it.state().equals("waiting") && it.now().contains("Do it."))
+            .count()
+        == LOCKS;
+  }
+
+  private static List<TemporaryMeasure> measures(Sandbox sandbox, String person) {
+    String listed = sandbox.api().get("/api/v1/temporary", sandbox.person(person)).body();
+    return List.of(Json.read(listed, TemporaryMeasure[].class));
   }
 
   private static String start(Sandbox sandbox, int number) {

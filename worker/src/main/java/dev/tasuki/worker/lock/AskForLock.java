@@ -6,6 +6,7 @@ import dev.tasuki.protocol.lock.LockAnswer;
 import dev.tasuki.protocol.lock.LockRequest;
 import dev.tasuki.runs.signed.WorkflowIds;
 import dev.tasuki.values.message.ShortText;
+import dev.tasuki.workflows.lock.LockMemo;
 import dev.tasuki.workflows.lock.LockState;
 import dev.tasuki.workflows.lock.LockWorkflow;
 import dev.tasuki.workflows.run.TaskQueues;
@@ -14,6 +15,7 @@ import io.temporal.api.enums.v1.WorkflowExecutionStatus;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowOptions;
 import io.temporal.client.WorkflowStub;
+import java.util.Map;
 
 /** Carries a run's request to the lock, and starts that if nobody has it. */
 public final class AskForLock implements EngineActivity<LockRequest, LockAnswer> {
@@ -45,6 +47,10 @@ public final class AskForLock implements EngineActivity<LockRequest, LockAnswer>
             WorkflowOptions.newBuilder()
                 .setWorkflowId(idOf(request.key()))
                 .setTaskQueue(TaskQueues.DEFAULT)
+                .setMemo(
+                    request.restricted()
+                        ? Map.of()
+                        : Map.of(LockMemo.LIKELY_HOLDER, request.run().workflowId()))
                 .setStaticSummary(ShortText.of("Lock " + request.key(), SUMMARY))
                 .build());
     lock.signalWithStart(

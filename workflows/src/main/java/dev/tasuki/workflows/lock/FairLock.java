@@ -15,11 +15,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * A first-come, first-served lock that never expires. It is freed only when its holder releases it,
@@ -304,7 +305,10 @@ public final class FairLock implements LockWorkflow {
       return;
     }
     if (Workflow.getVersion(MEMO, Workflow.DEFAULT_VERSION, 1) != Workflow.DEFAULT_VERSION) {
-      Workflow.upsertMemo(Collections.singletonMap(LockMemo.KEY, now));
+      SortedMap<String, Object> fields = new TreeMap<>();
+      fields.put(LockMemo.KEY, now);
+      holder.ifPresent(h -> fields.put(LockMemo.LIKELY_HOLDER, h.shownId()));
+      Workflow.upsertMemo(fields);
       memo = Optional.of(now);
     }
   }

@@ -27,6 +27,12 @@ public record RunTags(boolean searchable, boolean again, List<String> fixed) {
   public static final SearchAttributeKey<List<String>> KEY =
       SearchAttributeKey.forKeywordList(RunAttribute.TAGS.word());
 
+  /**
+   * Marks the runs that the list of temporary measures can skip. It is a denial because a run
+   * without the tag, such as one of an earlier release, may have a measure.
+   */
+  public static final String NOT_TEMPORARY = "temporary:no";
+
   private static final String STATE = "state";
 
   /** Characters of one tag: what every database takes. */
@@ -73,6 +79,9 @@ public record RunTags(boolean searchable, boolean again, List<String> fixed) {
               add(tags, "incident", occasion.incident());
               add(tags, "drill", occasion.drill() ? "yes" : "");
             });
+    if (runbook.temporary().isEmpty()) {
+      tags.add(NOT_TEMPORARY);
+    }
     return new RunTags(searchable, again, tags);
   }
 

@@ -263,7 +263,11 @@ public final class RunbookWorkflow implements DynamicWorkflow {
     RunExcerpt excerpt = fine.interpreter().excerpt();
     journal.shown(excerpt.view());
     state.show(excerpt.view(), fine.interpreter().memory());
-    waiting.changed(excerpt.view());
+    // A run that has continued as new may have inherited a line, which it has to keep true.
+    boolean listed =
+        fine.input().runbook().definition().temporary().isPresent()
+            || fine.input().carried().isPresent();
+    waiting.changed(excerpt.view(), fine.interpreter().memory(), listed);
     RunExcerpt page = excerpt.of(lines.over(excerpt.view()));
     if (!shown.equals(Optional.of(page))) {
       shown = Optional.of(page);

@@ -39,6 +39,7 @@ final class FoundRunsTest extends OnTestServer {
             "requester:ichiro",
             "category:node",
             "account:prod",
+            "temporary:no",
             "rules:" + RuleChange.LATEST);
     assertThat(found(run).get(RunAttributes.RUN_STATE)).isNull();
     assertThat(upserts()).isEqualTo(1);

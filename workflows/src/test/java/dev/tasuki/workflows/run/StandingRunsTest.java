@@ -16,12 +16,15 @@ import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.DecisionRecord;
 import dev.tasuki.runs.signed.SwitchRecord;
 import dev.tasuki.runs.signed.SwitchScope;
+import dev.tasuki.runs.view.NowText;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.SampleRunbooks;
 import dev.tasuki.workflows.lock.LockWorkflow;
 import dev.tasuki.workflows.pause.SwitchesWorkflow;
+import dev.tasuki.workflows.run.memo.RunLine;
+import dev.tasuki.workflows.run.memo.RunMemo;
 import io.temporal.client.WorkflowStub;
 import java.time.Duration;
 import java.time.Instant;
@@ -107,6 +110,41 @@ final class StandingRunsTest extends OnTestServer {
     assertDone(ID);
     assertThat(handlers.acted).containsExactly("drain", "drain");
     replays(ID);
+  }
+
+  @Test
+  void onlyTheHolderOfALockSaysInItsMemoThatItHoldsIt() {
+    start(LOCKED, ID, false);
+    RunView asks = await(stub(ID), view -> !view.open().approvals().isEmpty());
+    start(LOCKED, NEXT, false);
+    await(stub(NEXT), view -> view.open().locks().stream().anyMatch(lock -> lock.place() == 1));
+    assertThat(line(ID)).hasValue(RunLine.of(NowText.forLists(asks), List.of("prod-a/nodes")));
+    assertThat(line(NEXT)).isEmpty();
+  }
+
+  @Test
+  void aRunThatHasReleasedItsLockNoLongerNamesItInItsMemo() throws Exception {
+    start(
+        SampleRunbooks.of(
+            group("act", locked("nodes"), gated(action("cordon", "cordon"))),
+            gated(action("drain", "drain"))),
+        ID,
+        false);
+    approve(ID);
+    RunView asks =
+        await(
+            stub(ID),
+            view -> view.open().approvals().stream().anyMatch(it -> it.gate().equals("drain")));
+    RunLine released = RunLine.of(NowText.forLists(asks), List.of());
+    while (!line(ID).equals(Optional.of(released))) {
+      Looks.pause();
+    }
+    replays(ID);
+  }
+
+  private Optional<RunLine> line(String id) {
+    return Optional.ofNullable(
+        stub(id).describe().<RunLine>getMemo(RunMemo.LINE, RunLine.class, RunLine.class));
   }
 
   @Test

@@ -2,7 +2,6 @@ package dev.tasuki.starter.run.listing;
 
 import dev.tasuki.configuration.binding.CrossReferences;
 import dev.tasuki.incidents.model.RestrictedIds;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.RunSummary;
 import dev.tasuki.protocol.policy.Allowances;
 import dev.tasuki.record.Target;
@@ -13,11 +12,11 @@ import dev.tasuki.values.json.Json;
 import dev.tasuki.workflows.namespace.IncidentClient;
 import dev.tasuki.workflows.run.RunAttributes;
 import dev.tasuki.workflows.run.RunTags;
+import dev.tasuki.workflows.run.memo.RunLine;
 import dev.tasuki.workflows.run.memo.RunMemo;
 import dev.tasuki.workflows.run.memo.Waiting;
 import io.temporal.client.WorkflowExecutionMetadata;
 import io.temporal.common.SearchAttributeKey;
-import io.temporal.common.converter.DataConverterException;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Arrays;
@@ -214,14 +213,15 @@ public record ListedRun(WorkflowExecutionMetadata run) {
   }
 
   private Optional<List<Waiting>> waiting() {
-    try {
-      return Optional.ofNullable(
-              run.<Waiting[]>getMemo(RunMemo.WAITING, Waiting[].class, Waiting[].class))
-          .map(List::of);
-    } catch (DataConverterException | RunbookException e) {
-      LOG.warn("what {} waits for cannot be read", id());
+    return memo(RunMemo.WAITING, Waiting[].class).map(List::of);
+  }
+
+  /** Its line for lists; absent if only a worker knows it. */
+  public Optional<RunLine> line() {
+    if (!List.of(RunState.WAITING.word(), RunState.HELD.word()).contains(state())) {
       return Optional.empty();
     }
+    return memo(RunMemo.LINE, RunLine.class);
   }
 
   /** A run that Temporal ended is over, whatever it last said of itself. */
@@ -286,12 +286,11 @@ public record ListedRun(WorkflowExecutionMetadata run) {
   }
 
   private Optional<String> memo(String name) {
-    try {
-      return Optional.ofNullable(run.<String>getMemo(name, String.class, String.class));
-    } catch (DataConverterException | RunbookException e) {
-      LOG.warn("{} has a \"{}\" in its memo that is no text", id(), name);
-      return Optional.empty();
-    }
+    return memo(name, String.class);
+  }
+
+  private <T> Optional<T> memo(String name, Class<T> type) {
+    return Memos.read(run, name, type);
   }
 
   private Optional<String> tag(String beginning) {

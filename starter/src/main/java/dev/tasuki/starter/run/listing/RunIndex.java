@@ -137,6 +137,18 @@ public final class RunIndex {
         .toList();
   }
 
+  /** The open runs that have a temporary measure to end, in no order. */
+  public List<ListedRun> withTemporaryMeasure(Predicate<ListedRun> visible) {
+    return namespace.ask(
+        found ->
+            temporal
+                .visibility()
+                .all(
+                    RunQuery.of(found).open().perhapsTemporary().text(),
+                    run -> run.temporary().isPresent() && visible.test(run),
+                    run -> run));
+  }
+
   /** Which run waits for which lock, as far as workers say it in time. */
   private SortedMap<String, String> queues() {
     try {

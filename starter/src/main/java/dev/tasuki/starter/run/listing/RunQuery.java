@@ -74,6 +74,15 @@ public record RunQuery(NamespaceAttributes found, String text) {
     return and("ExecutionStatus = 'Running'");
   }
 
+  /** Those that may have a temporary measure. */
+  RunQuery perhapsTemporary() {
+    return found.has(RunTags.KEY)
+        ? and(
+            "(%1$s IS NULL OR %1$s NOT IN ('%2$s'))"
+                .formatted(RunTags.KEY.getName(), RunTags.NOT_TEMPORARY))
+        : this;
+  }
+
   public RunQuery in(RunState state) {
     if (state.ended() && !state.outcome()) {
       // No attribute says these: the run had no time to write one.

@@ -1,21 +1,19 @@
 package dev.tasuki.starter.run.listing;
 
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.TemporaryMeasure;
-import dev.tasuki.runs.view.NowText;
 import dev.tasuki.starter.run.TemporalRuns;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.run.memo.RunLine;
 import jakarta.inject.Singleton;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
-import java.util.stream.Gatherers;
+import java.util.Map;
 
 /** Lists what is still temporary: the open runs of runbooks that have the key {@code temporary}. */
 @Singleton
 public final class TemporaryMeasures {
   private static final int LISTED = 100;
-  private static final int AT_ONCE = 10;
-  private static final int NOW_CHARACTERS = 300;
 
   private final TemporalRuns temporal;
 
@@ -45,16 +43,24 @@ public final class TemporaryMeasures {
     long before = (RunFilter.page(page) - 1L) * LISTED;
     List<ListedRun> all = open.stream().sorted(Comparator.comparing(ListedRun::started)).toList();
     List<TemporaryMeasure> measures =
-        all.stream()
-            .skip(before)
-            .limit(LISTED)
-            .gather(Gatherers.mapConcurrent(AT_ONCE, this::measure))
-            .toList();
+        ListRows.of(
+            all.stream().skip(before).limit(LISTED).toList(),
+            TemporaryMeasures::fromMemos,
+            run -> measure(run, ListRows.askNow(temporal, run.id())));
     return new Page(measures, (int) Math.max(0, all.size() - before - LISTED));
   }
 
-  private TemporaryMeasure measure(ListedRun run) {
-    Text now = now(run).oneLine().cut(NOW_CHARACTERS);
+  private static Map<ListedRun, TemporaryMeasure> fromMemos(List<ListedRun> runs) {
+    Map<ListedRun, TemporaryMeasure> measures = new HashMap<>();
+    runs.forEach(
+        run ->
+            run.line()
+                .ifPresent(
+                    line -> measures.put(run, measure(run, RunLine.shortened(line.nowText())))));
+    return measures;
+  }
+
+  private static TemporaryMeasure measure(ListedRun run, Text now) {
     return new TemporaryMeasure(
         run.temporary().orElseThrow(),
         run.target(),
@@ -66,14 +72,5 @@ public final class TemporaryMeasures {
         run.state(),
         now.english(),
         now);
-  }
-
-  /** A measure is listed also while no worker says what its run waits for. */
-  private Text now(ListedRun run) {
-    try {
-      return NowText.forLists(temporal.view(run.id()));
-    } catch (RunbookException e) {
-      return Text.join(": ", e.error().id(), e.text());
-    }
   }
 }

@@ -14,16 +14,18 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Gatherers;
 
 /**
- * What the console's pages, the list of locks and Slack's home cost while many runs are open. Each
- * run holds a lock of its own and waits for the reader's approval.
+ * What the console's pages, the lists of locks and of temporary measures, and Slack's home cost
+ * while many runs are open. Each run holds a lock of its own and waits for the reader's approval.
  */
 public final class OpenRunLists {
   /** After this, the inbox has only the listing that the starter renews by itself. */
   private static final Duration FORGOTTEN = Duration.ofSeconds(31);
 
   private static final int WARM = 3;
+  private static final int READERS = 8;
 
   /** Makes one request, and gives its answer. */
   private interface Visit {
@@ -42,8 +44,8 @@ public final class OpenRunLists {
     this.runs = runs;
   }
 
-  /** Starts the applications of the sandbox, and measures at each size, the smallest first. */
-  public static void print(Sandbox sandbox, int rounds, List<Integer> sizes, PrintStream out)
+  /** Starts the applications of the sandbox, and measures with so many open runs. */
+  public static void print(Sandbox sandbox, int rounds, int size, PrintStream out)
       throws IOException, InterruptedException {
     sandbox.slack().fake().waitLonger();
     out.println("| open runs | request | ms | calls to Temporal | which |");
@@ -53,32 +55,38 @@ public final class OpenRunLists {
       String whole = Files.readString(sandbox.configuration());
       sandbox.configure(OpenRuns::withoutSlack);
       sandbox.startWorker();
-      for (int size : sizes) {
-        sandbox.configure(_ -> OpenRuns.withoutSlack(whole));
-        sandbox.startStarter();
-        open.fill(size, _ -> sandbox.clusterName());
-        open.ids().forEach(open::request);
-        sandbox.killStarter();
-        sandbox.configure(_ -> whole.replace(sandbox.temporalAddress(), proxy.address()));
-        sandbox.startStarter();
-        new OpenRunLists(sandbox, proxy, out, open.ids()).measure(rounds);
-        sandbox.killStarter();
-      }
+      sandbox.startStarter();
+      open.fill(size, _ -> sandbox.clusterName());
+      open.ids().forEach(open::request);
+      sandbox.killStarter();
+      sandbox.configure(_ -> whole.replace(sandbox.temporalAddress(), proxy.address()));
+      sandbox.startStarter();
+      new OpenRunLists(sandbox, proxy, out, open.ids()).measure(rounds);
     }
   }
 
   private void measure(int rounds) throws IOException, InterruptedException {
     Gestures slack = sandbox.slack().fake().as(sandbox.person(DemoPerson.HANAKO).slackUser());
     String waiting = "Waiting for you: " + runs.size();
+    Visit locks = _ -> get("/api/v1/locks");
+    Visit measures = _ -> get("/api/v1/temporary");
+    coldRow("`locks`, a new starter's first request", 1, Duration.ZERO, locks, OpenRuns.ASKED);
+    row("`locks`", rounds * 3, Duration.ZERO, locks, OpenRuns.ASKED);
+    row("`temporary`", rounds * 3, Duration.ZERO, measures, OpenRuns.ASKED);
+    row(
+        "`temporary`, %d readers at once".formatted(READERS),
+        rounds * 3,
+        Duration.ZERO,
+        _ -> getAtOnce("/api/v1/temporary"),
+        OpenRuns.ASKED);
     try (ConsoleVisitor console = new ConsoleVisitor(sandbox, DemoPerson.HANAKO)) {
       Visit inbox = _ -> console.page("/console");
       // Old and new runs in turn: a worker has to replay those that have left its cache.
       Visit run = round -> console.page("/console/runs/" + runs.get(round * 397 % runs.size()));
-      row("run page", rounds * 7, Duration.ZERO, run, OpenRuns.ASKED);
-      row("inbox, reloaded", rounds * 7, Duration.ZERO, inbox, "/console/runs/parked");
-      row("inbox, first reader", rounds, FORGOTTEN, inbox, "/console/runs/parked");
+      row("run page", rounds * 3, Duration.ZERO, run, OpenRuns.ASKED);
+      row("inbox, reloaded", rounds * 3, Duration.ZERO, inbox, "/console/runs/parked");
+      row("inbox, first reader", 1, FORGOTTEN, inbox, "/console/runs/parked");
     }
-    row("`locks`", rounds, Duration.ZERO, _ -> get("/api/v1/locks"), OpenRuns.ASKED);
     Visit home =
         _ -> {
           var _ = slack.command("");
@@ -87,12 +95,17 @@ public final class OpenRunLists {
     row("Slack's home", rounds, Duration.ZERO, home, OpenRuns.ASKED);
   }
 
-  /** The calls are those of the round with the fewest: a starter's periodic calls only add. */
   private void row(String name, int rounds, Duration pause, Visit visit, String expected)
       throws IOException, InterruptedException {
     for (int round = 0; round < WARM; round++) {
       var _ = visit.make(rounds + round);
     }
+    coldRow(name, rounds, pause, visit, expected);
+  }
+
+  /** The calls are those of the round with the fewest: a starter's periodic calls only add. */
+  private void coldRow(String name, int rounds, Duration pause, Visit visit, String expected)
+      throws IOException, InterruptedException {
     List<Double> millis = new ArrayList<>();
     List<List<String>> calls = new ArrayList<>();
     for (int round = 0; round < rounds; round++) {
@@ -108,6 +121,19 @@ public final class OpenRunLists {
     out.printf(
         "| %,d | %s | %s | %d | %s |%n",
         runs.size(), name, Measurements.of(millis).whole(), fewest.size(), which);
+  }
+
+  /** Ends when the last reader has its answer. */
+  private String getAtOnce(String path) {
+    List<String> answers =
+        Collections.nCopies(READERS, path).stream()
+            .gather(Gatherers.mapConcurrent(READERS, this::get))
+            .distinct()
+            .toList();
+    if (answers.size() > 1) {
+      throw new IllegalStateException("the readers got different answers: " + answers);
+    }
+    return answers.getFirst();
   }
 
   private String get(String path) {

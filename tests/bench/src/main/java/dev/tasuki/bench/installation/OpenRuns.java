@@ -46,6 +46,8 @@ final class OpenRuns implements AutoCloseable {
           with: { node: "${params.node}" }
       """;
   private static final String LOCK = "lock: item/${params.item}\n";
+  private static final String TEMPORARY = "temporary: ${params.item} is set aside\n";
+  private static final int RUNS_FOR_A_MEASURE = 5;
   private static final String WAITING =
       "ExecutionStatus = 'Running' AND %s = '%s'"
           .formatted(RunTags.KEY.getName(), RunTags.tag(RunState.WAITING));
@@ -58,19 +60,27 @@ final class OpenRuns implements AutoCloseable {
   private final Sandbox sandbox;
   private final WorkflowServiceStubs temporal;
   private final String node;
+  private final boolean locking;
   private final List<String> ids = new ArrayList<>();
   private int started;
 
   /**
    * Adds their runbook to the sandbox, for the applications that start after this.
    *
-   * @param locking whether each run holds a lock of its own
+   * @param locking whether each run holds a lock of its own, and every fifth has a temporary
+   *     measure
    */
   OpenRuns(Sandbox sandbox, boolean locking) throws IOException {
     this.sandbox = sandbox;
+    this.locking = locking;
     this.node = sandbox.makeNodeUnhealthy();
     Path folder = Files.createDirectory(sandbox.folder().resolve("bench-runbooks"));
     Files.writeString(folder.resolve("parked.yaml"), RUNBOOK + (locking ? LOCK : ""));
+    if (locking) {
+      Files.writeString(
+          folder.resolve("parked-measure.yaml"),
+          RUNBOOK.replace("parked", "parked-measure") + LOCK + TEMPORARY);
+    }
     sandbox.configure(
         yaml ->
             yaml.replace("runbooks: []", "runbooks: [" + Json.write(folder.toString()) + "]")
@@ -149,7 +159,7 @@ final class OpenRuns implements AutoCloseable {
   private String start(int item, String cluster) {
     StartRequest request =
         new StartRequest(
-            "parked",
+            locking && item % RUNS_FOR_A_MEASURE == 0 ? "parked-measure" : "parked",
             Optional.of(cluster),
             new TreeMap<>(Map.of("item", "item-" + item, "node", node)),
             Optional.of("execute"),

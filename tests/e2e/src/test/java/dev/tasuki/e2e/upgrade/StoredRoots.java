@@ -58,6 +58,7 @@ import dev.tasuki.workflows.lock.LockMemo;
 import dev.tasuki.workflows.run.RunInput;
 import dev.tasuki.workflows.run.RunOperations;
 import dev.tasuki.workflows.run.RunOutcome;
+import dev.tasuki.workflows.run.memo.RunLine;
 import dev.tasuki.workflows.run.memo.RunMemo;
 import dev.tasuki.workflows.run.memo.Waiting;
 import io.temporal.activity.ActivityInterface;
@@ -208,6 +209,7 @@ final class StoredRoots {
     call("workflow run", RunOutcome.class, RunInput.class);
     add("failure details", FailureDetails.class);
     add("memo " + RunMemo.WAITING, Waiting.class);
+    add("memo " + RunMemo.LINE, RunLine.class);
     add("memo " + LockMemo.KEY, LockMemo.class);
     add("payload label", named("ProofLabel"));
     add("payload reference", named("StoredPayload"));

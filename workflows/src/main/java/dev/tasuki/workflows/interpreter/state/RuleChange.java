@@ -61,7 +61,9 @@ public enum RuleChange {
   /** Before, an optional notification whose outcome was unknown held the run like any change. */
   UNKNOWN_NOTIFICATION_HOLDS_NOTHING(9),
   /** The diagnosis of an alert repeats a read that has timed out, and gives it more time. */
-  SLOW_READS_ARE_REPEATED_WHILE_THE_ALERT_FIRES(9);
+  SLOW_READS_ARE_REPEATED_WHILE_THE_ALERT_FIRES(9),
+  /** A waiting run with a lock or a temporary measure keeps its line for lists in its memo. */
+  MEMO_HAS_THE_LINE_FOR_LISTS(9);
 
   /** The rules of the first release, which have none of these changes. */
   public static final int FIRST = 1;

@@ -59,6 +59,12 @@ public final class RunMemo {
    */
   public static final String WAITING = "waiting";
 
+  /**
+   * A {@link RunLine}, which holds while the run waits or is held. Only a run with a lock or a
+   * temporary measure needs it, and one that release 0.4.0 or earlier began has none.
+   */
+  public static final String LINE = "line";
+
   /** Digest of the identity of the run's alert, by which the alert's end finds the run. */
   public static final String ALERT = "alert";
 
