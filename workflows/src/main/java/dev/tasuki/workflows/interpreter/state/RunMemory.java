@@ -190,6 +190,10 @@ public final class RunMemory {
     return semantics >= change.since();
   }
 
+  public boolean awaitsChild() {
+    return pending.values().stream().anyMatch(it -> it.purpose() == Purpose.CHILD);
+  }
+
   public boolean knowsCause() {
     return finding.filter(it -> !it.causes().isEmpty()).isPresent();
   }

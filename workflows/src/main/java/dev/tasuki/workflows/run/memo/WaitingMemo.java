@@ -5,7 +5,6 @@ import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.parts.RunLock;
-import dev.tasuki.workflows.interpreter.state.Purpose;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.RunMemory;
 import io.temporal.workflow.Workflow;
@@ -70,10 +69,9 @@ public final class WaitingMemo {
       return;
     }
     // Only the lock knows whether a child run shares it.
-    boolean mayShare =
-        memory.pending.values().stream().anyMatch(it -> it.purpose() == Purpose.CHILD);
+    List<String> unshared = memory.awaitsChild() ? List.of() : held;
     // Lines are compared before they are shortened, so that a replay depends on no wording.
-    RunLine now = RunLine.of(view.progress().nowText(), mayShare ? List.of() : held);
+    RunLine now = RunLine.of(view.progress().nowText(), unshared);
     if (!line.equals(Optional.of(now))) {
       line = Optional.of(now);
       unwrittenLine =
