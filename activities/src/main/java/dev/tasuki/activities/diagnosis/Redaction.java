@@ -47,6 +47,10 @@ final class Redaction {
       Pattern.compile(
           "(?im)^.*(?:passw|secret|token)(?<!://[-a-z0-9.]{1,100})(?![-\\w.]{0,100}(?::[0-9]{2,5}\\b|(?:host|addr|url)\\b)).*$");
 
+  /** Controllers make these kinds, so it does not matter who wrote their fields. */
+  private static final Set<String> GENERATED =
+      Set.of("Pod", "ReplicaSet", "ControllerRevision", "EndpointSlice", "Event");
+
   private static final int FILE = 8 * 1024;
   private static final int ROWS = 128 * 1024;
   private static final int MESSAGE = 1_000;
@@ -56,9 +60,8 @@ final class Redaction {
 
   ApiObject of(String kind, ObjectNode object) {
     ObjectNode metadata = object.withObjectProperty("metadata");
-    GenericKubernetesResource head = new GenericKubernetesResource();
-    head.setMetadata(Json.convert(metadata, ObjectMeta.class));
-    ManagedBy manager = ManagingTools.of(head);
+    boolean generated = GENERATED.contains(kind);
+    Optional<ManagedBy> manager = generated ? Optional.empty() : manager(metadata);
     Optional<ChangeMark.Revert> revert = ChangeMark.revertOf(object);
     String applied = metadata.path("annotations").path(APPLIED).asText();
     if (kind.equals("Secret")) {
@@ -82,12 +85,11 @@ final class Redaction {
                       clean(kind, copy.retain("spec", "data", "rules", "metadata", "webhooks"))));
     }
     clean(kind, object).put("kind", kind).remove(List.of("apiVersion", "binaryData"));
-    if (Set.of("Pod", "ReplicaSet", "ControllerRevision", "EndpointSlice", "Event")
-        .contains(kind)) {
+    if (generated) {
       ApiFields.list(metadata.path("managedFields"))
           .forEach(entry -> ((ObjectNode) entry).retain("time"));
-    } else if (!manager.tool().isEmpty()) {
-      object.set(ApiObject.MANAGED_BY, Json.mapper().valueToTree(manager));
+    } else if (manager.isPresent()) {
+      object.set(ApiObject.MANAGED_BY, Json.mapper().valueToTree(manager.get()));
     }
     ApiFields.list(metadata.path("managedFields"))
         .forEach(entry -> prune(entry.path("fieldsV1"), 3));
@@ -102,6 +104,12 @@ final class Redaction {
                 .put(one.at().isPresent() ? "at" : "after", one.at().orElse(one.after()).toString())
                 .put("field", one.field()));
     return new ApiObject(object);
+  }
+
+  private static Optional<ManagedBy> manager(ObjectNode metadata) {
+    GenericKubernetesResource head = new GenericKubernetesResource();
+    head.setMetadata(Json.convert(metadata, ObjectMeta.class));
+    return Optional.of(ManagingTools.of(head)).filter(manager -> !manager.tool().isEmpty());
   }
 
   private static Optional<ObjectNode> applied(String json) {
@@ -170,9 +178,12 @@ final class Redaction {
         }
       }
     }
-    node.properties().stream()
-        .filter(field -> !Set.of("managedFields", ApiObject.LAST_APPLIED).contains(field.getKey()))
-        .forEach(field -> walk(field.getValue()));
+    for (Map.Entry<String, JsonNode> field : node.properties()) {
+      if (!field.getKey().equals("managedFields")
+          && !field.getKey().equals(ApiObject.LAST_APPLIED)) {
+        walk(field.getValue());
+      }
+    }
     ApiFields.list(node).forEach(this::walk);
   }
 

@@ -115,9 +115,10 @@ public final class SystemAnswer {
   }
 
   private JsonNode part(String pointer, Predicate<JsonNode> fits) {
-    if (!has(pointer) || !fits.test(node.at(pointer))) {
+    JsonNode part = node.at(pointer);
+    if (part.isMissingNode() || part.isNull() || !fits.test(part)) {
       throw unexpected(pointer);
     }
-    return node.at(pointer);
+    return part;
   }
 }

@@ -45,17 +45,16 @@ public final class LogReads {
     long lines = 0;
     for (int read = body.read(chunk); read >= 0; read = body.read(chunk)) {
       int start = 0;
-      for (int at = 0; at <= read; at++) {
-        if (at == read || chunk[at] == '\n') {
+      for (int at = 0; at < read; at++) {
+        if (chunk[at] == '\n') {
           line.write(chunk, start, Math.min(at - start, LONGEST_LINE - line.size()));
           start = at + 1;
-        }
-        if (at < read && chunk[at] == '\n') {
           reader.accept(line.toString(StandardCharsets.UTF_8).stripTrailing());
           line.reset();
           lines++;
         }
       }
+      line.write(chunk, start, Math.min(read - start, LONGEST_LINE - line.size()));
     }
     if (line.size() == 0) {
       return lines;

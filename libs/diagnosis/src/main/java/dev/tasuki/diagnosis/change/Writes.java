@@ -77,14 +77,15 @@ public final class Writes {
    * resourceVersion than others that were written later; the edit came after the last of those.
    */
   private static Optional<Change> removal(Cluster cluster, ApiObject object) {
-    Instant known = written(object).plusSeconds(2);
+    Instant known = object.written().plusSeconds(2);
     long version = object.number("/metadata/resourceVersion");
     return Optional.of(
             ApiFields.latest(
                 Stream.of("Pod", "ReplicaSet", "EndpointSlice")
                     .flatMap(kind -> cluster.all(kind, object.namespace()))
+                    .filter(other -> other.written().isAfter(known))
                     .filter(other -> other.number("/metadata/resourceVersion") < version)
-                    .map(Writes::written)))
+                    .map(ApiObject::written)))
         .filter(at -> at.isAfter(known) && !object.list("/metadata/managedFields").isEmpty())
         .map(at -> change(object, at, "", ""));
   }
@@ -113,15 +114,6 @@ public final class Writes {
                                             event.at(),
                                             entry.path("manager").asText(),
                                             "spec.replicas"))));
-  }
-
-  /** When it was created or last written. */
-  public static Instant written(ApiObject object) {
-    return ApiFields.latest(
-        Stream.concat(
-            Stream.of(object.created()),
-            object.list("/metadata/managedFields").stream()
-                .map(entry -> ApiFields.time(entry.path("time")))));
   }
 
   public static Change creation(ApiObject object) {

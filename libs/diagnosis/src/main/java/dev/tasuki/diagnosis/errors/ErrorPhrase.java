@@ -1,9 +1,7 @@
 package dev.tasuki.diagnosis.errors;
 
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -12,7 +10,6 @@ import java.util.stream.Stream;
  * @param parts in lower case, none of them empty
  */
 record ErrorPhrase(List<String> parts, KnownError row) {
-  private static final Pattern BETWEEN_WORDS = Pattern.compile("[^a-z0-9*]+");
 
   ErrorPhrase {
     parts = List.copyOf(parts);
@@ -37,11 +34,22 @@ record ErrorPhrase(List<String> parts, KnownError row) {
   String keyword() {
     // A letter beside each star marks the words that may go on there.
     String marked = String.join("0*0", parts);
-    return BETWEEN_WORDS
-        .splitAsStream(marked)
-        .filter(word -> !word.contains("*"))
-        .max(Comparator.comparing(ErrorPhrase::isCode).thenComparingInt(String::length))
-        .orElse("");
+    String best = "";
+    int start = 0;
+    for (int at = 0; at <= marked.length(); at++) {
+      if (at == marked.length() || (!isOfAWord(marked.charAt(at)) && marked.charAt(at) != '*')) {
+        String word = marked.substring(start, at);
+        if (!word.contains("*") && isRarer(word, best)) {
+          best = word;
+        }
+        start = at + 1;
+      }
+    }
+    return best;
+  }
+
+  private static boolean isRarer(String word, String other) {
+    return isCode(word) == isCode(other) ? word.length() > other.length() : isCode(word);
   }
 
   private static boolean isCode(String word) {

@@ -3,6 +3,7 @@ package dev.tasuki.diagnosis.log;
 import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -15,15 +16,15 @@ import java.util.stream.Stream;
  * @param client its sender's address; empty if the line has none
  */
 record AccessLine(String route, int status, boolean probe, String client) {
-  private static final Pattern CLIENT =
-      Pattern.compile(
+  private static final LineSearch CLIENT =
+      new LineSearch(
           "(?<![\\w.])[0-9]{1,3}(?:\\.[0-9]{1,3}){3}|^[0-9a-f]{0,4}(?::[0-9a-f]{0,4}){3,7}(?= |$)");
 
   private static final String REQUEST =
       "(?<method>GET|POST|PUT|PATCH|DELETE|HEAD|OPTIONS) {1,9}\"?(?:https?://[^/ ]{1,300})?(?<path>/[^ \"]{0,2000})";
   private static final String STATUS = "(?<status>[1-5][0-9]{2}|0)(?![\\w.])";
-  private static final Pattern METHOD =
-      Pattern.compile("(?:GET|POST|PUT|PATCH|DELETE|HEAD|OPTIONS) {1,9}\"?(?:/|http)");
+  private static final LineSearch METHOD =
+      new LineSearch("(?:GET|POST|PUT|PATCH|DELETE|HEAD|OPTIONS) {1,9}\"?(?:/|http)");
 
   /** Formats in which the status follows the request. Matching starts at the HTTP method. */
   private static final List<Pattern> STATUS_BEHIND =
@@ -54,8 +55,8 @@ record AccessLine(String route, int status, boolean probe, String client) {
 
   /** Absent if the line is of no access log. */
   static Optional<AccessLine> in(String line) {
-    int start = methodIn(line);
-    if (start < 0) {
+    int start = METHOD.first(line).map(MatchResult::start).orElse(-1);
+    if (start < 0 || !(line.contains(" /") || line.contains("\"/") || line.contains(" http"))) {
       return Optional.empty();
     }
     for (Pattern form : STATUS_BEHIND) {
@@ -84,15 +85,6 @@ record AccessLine(String route, int status, boolean probe, String client) {
     return Optional.empty();
   }
 
-  /** Where the request begins; -1 if the line has none. */
-  private static int methodIn(String line) {
-    if (!line.contains(" /") && !line.contains("\"/") && !line.contains(" http")) {
-      return -1;
-    }
-    Matcher method = METHOD.matcher(line);
-    return method.find() ? method.start() : -1;
-  }
-
   /**
    * Of a request.
    *
@@ -106,12 +98,12 @@ record AccessLine(String route, int status, boolean probe, String client) {
         agent.contains("kube-probe/")
             || agent.contains("ELB-HealthChecker")
             || HEALTH.matcher(path).matches();
-    Matcher client = CLIENT.matcher(sender);
+
     return new AccessLine(
         (method + " " + withoutIds(path)).strip(),
         status,
         probe,
-        client.find() ? client.group() : "");
+        CLIENT.first(sender).map(MatchResult::group).orElse(""));
   }
 
   private static String withoutIds(String path) {
@@ -125,11 +117,15 @@ record AccessLine(String route, int status, boolean probe, String client) {
 
   /** A version such as v2 is not an id. */
   private static boolean isId(String segment) {
-    boolean version = segment.length() == 2 && segment.charAt(0) == 'v';
-    return !version
-        && (segment.length() > LONGEST_WORD
-            || segment
-                .chars()
-                .anyMatch(letter -> Character.isDigit(letter) || letter == '@' || letter == '%'));
+    if (segment.length() == 2 && segment.charAt(0) == 'v') {
+      return false;
+    }
+    for (int at = 0; at < segment.length(); at++) {
+      char letter = segment.charAt(at);
+      if (Character.isDigit(letter) || letter == '@' || letter == '%') {
+        return true;
+      }
+    }
+    return segment.length() > LONGEST_WORD;
   }
 }

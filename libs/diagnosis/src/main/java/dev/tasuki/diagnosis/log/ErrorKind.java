@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -55,8 +54,8 @@ public enum ErrorKind {
       return Optional.of(fault == AtFault.CREDENTIALS ? CREDENTIALS : TLS);
     }
     String lowerCase = line.toLowerCase(Locale.ROOT);
-    for (Map.Entry<ErrorKind, Pattern> kind : Compiled.ALL.entrySet()) {
-      if (kind.getValue().matcher(lowerCase).find()) {
+    for (Map.Entry<ErrorKind, LineSearch> kind : Compiled.ALL.entrySet()) {
+      if (kind.getValue().isIn(lowerCase)) {
         return Optional.of(kind.getKey());
       }
     }
@@ -67,7 +66,7 @@ public enum ErrorKind {
 
   /** Whether a line says that a pool of connections, threads or workers had none to give. */
   public static boolean isOfAnExhaustedPool(String line) {
-    return Compiled.POOL.matcher(line).find();
+    return Compiled.POOL.isIn(line);
   }
 
   /** The request did not reach a program that could answer it. */
@@ -76,13 +75,13 @@ public enum ErrorKind {
   }
 
   private static final class Compiled {
-    static final Pattern POOL =
-        Pattern.compile(
+    static final LineSearch POOL =
+        new LineSearch(
             "(?i)pool.{0,40}(?<!nearly |almost |not )(?:exhaust|starv|depleted)|exhausted.{0,30}pool|pool (?:is empty|limit.{0,40}reached)|pooltimeout|no (?:free|available|idle) (?:connection|worker|thread)s?\\b.{0,40}pool|(?:timeout|timed out|could not|cannot|unable to|failed to).{0,40}(?:acquir|obtain|get|wait|fetch|borrow).{0,40}(?:from|in) (?:the )?(?:\\w{1,20} )?pool|プール.{0,20}枯渇");
 
-    static final SortedMap<ErrorKind, Pattern> ALL =
+    static final SortedMap<ErrorKind, LineSearch> ALL =
         new TreeMap<>(
             Stream.of(values())
-                .collect(Collectors.toMap(kind -> kind, kind -> Pattern.compile(kind.words))));
+                .collect(Collectors.toMap(kind -> kind, kind -> new LineSearch(kind.words))));
   }
 }

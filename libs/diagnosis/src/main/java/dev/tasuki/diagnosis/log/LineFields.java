@@ -27,6 +27,9 @@ final class LineFields {
     if (line.startsWith("{")) {
       return ofJson(line);
     }
+    if (line.indexOf('=') < 0) {
+      return Map.of();
+    }
     Matcher first = FIRST_PAIR.matcher(line);
     return first.lookingAt() ? ofPairs(line, first.end()) : Map.of();
   }
@@ -55,7 +58,8 @@ final class LineFields {
   private static void readObject(
       JsonParser parser, String prefix, int depth, Map<String, String> fields) throws IOException {
     while (parser.nextToken() == JsonToken.FIELD_NAME) {
-      String key = prefix + parser.currentName().toLowerCase(Locale.ROOT);
+      String name = parser.currentName().toLowerCase(Locale.ROOT);
+      String key = prefix.isEmpty() ? name : prefix + name;
       JsonToken value = parser.nextToken();
       if (value == JsonToken.START_OBJECT && depth < DEEPEST) {
         readObject(parser, key + ".", depth + 1, fields);

@@ -30,6 +30,9 @@ public final class LogDigest {
   private static final int ERRORS = 20;
   private static final int REMARKS = 20;
   private static final int LAST_ENTRIES = 3;
+  private static final Pattern LINE_OF_A_KEY =
+      Pattern.compile("(?:.*\\s)?[A-Za-z0-9+/=]+|(?:Proc-Type|DEK-Info):.*");
+  private static final Pattern LINE_BREAK = Pattern.compile("\\s*\\R\\s*");
   private static final Pattern COLOUR = Pattern.compile("\\e\\[[0-9;]*m");
 
   private static final class Group {
@@ -142,7 +145,7 @@ public final class LogDigest {
       inPrivateKey = text.contains("-----BEGIN") && !text.contains("-----END");
       return false;
     }
-    inPrivateKey &= text.strip().matches("(?:.*\\s)?[A-Za-z0-9+/=]+|(?:Proc-Type|DEK-Info):.*");
+    inPrivateKey = inPrivateKey && LINE_OF_A_KEY.matcher(text.strip()).matches();
     return inPrivateKey;
   }
 
@@ -274,7 +277,8 @@ public final class LogDigest {
   /** Masked, on one line and bounded. */
   static String shown(String text) {
     int read = Math.max(0, TellingPart.failureIn(text)) + LONGEST_PART;
-    String masked = Masks.overLog(ShortText.of(text, read)).replaceAll("\\s*\\R\\s*", " ").strip();
+    String masked =
+        LINE_BREAK.matcher(Masks.overLog(ShortText.of(text, read))).replaceAll(" ").strip();
     if (text.length() > read) {
       // The cut may have left the beginning of a secret unmasked.
       masked = ShortText.of(masked, Math.max(SHOWN, masked.length() - LONGEST_PART + SHOWN));

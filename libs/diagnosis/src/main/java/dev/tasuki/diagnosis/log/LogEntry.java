@@ -20,6 +20,7 @@ final class LogEntry {
   private static final Pattern EXCEPTION =
       Pattern.compile(
           "\\s*(?:Exception in thread \"[^\"]*\" |Uncaught |Unhandled exception\\. )?[\\w$.]{0,200}(?:Exception|Error)(?:\\$\\w+)?(?: [\\[(]\\w+[])])?(?::|$)");
+  private static final Pattern PYTHON_EXCEPTION = Pattern.compile("[\\w.]+: .*");
   private static final Pattern GO_CRASH =
       Pattern.compile("panic: |fatal error: |goroutine [0-9]+ .*\\[");
 
@@ -111,13 +112,18 @@ final class LogEntry {
     if (continuesAStatement(parsed.message())) {
       return true;
     }
-    // The message of an exception may itself name a level.
-    boolean exception =
-        CAUSE.matcher(line).lookingAt()
-            || EXCEPTION.matcher(line).lookingAt()
-            || (reading == Reading.PYTHON_FRAMES && line.matches("[\\w.]+: .*"));
-    return (exception || !parsed.headed() || (reading != Reading.HEADLINE && isIndented(line)))
-        && read(line, true);
+    boolean mayContinue =
+        !parsed.headed()
+            || (reading != Reading.HEADLINE && isIndented(line))
+            || isOfAnException(line);
+    return mayContinue && read(line, true);
+  }
+
+  /** The message of an exception may itself name a level. */
+  private boolean isOfAnException(String line) {
+    return CAUSE.matcher(line).lookingAt()
+        || EXCEPTION.matcher(line).lookingAt()
+        || (reading == Reading.PYTHON_FRAMES && PYTHON_EXCEPTION.matcher(line).matches());
   }
 
   /**

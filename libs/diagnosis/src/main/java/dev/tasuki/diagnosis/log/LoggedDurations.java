@@ -1,9 +1,10 @@
 package dev.tasuki.diagnosis.log;
 
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -13,24 +14,25 @@ final class LoggedDurations {
   private static final String AMOUNT =
       NUMBER + " ?(ns|[uµμ]s|ms|msecs?|milliseconds?|s|secs?|seconds?|ミリ秒|秒)(?![A-Za-z0-9/])";
   private static final Pattern ONLY_NUMBER = Pattern.compile(NUMBER);
-  private static final Pattern WITH_UNIT = Pattern.compile("(?<![^ =(:|])" + AMOUNT);
-  private static final Pattern TOOK =
-      Pattern.compile(
+  private static final LineSearch WITH_UNIT = new LineSearch("(?<![^ =(:|])" + AMOUNT);
+  private static final LineSearch DIGIT_AND_UNIT = new LineSearch("[0-9] ?[nuµμmsミ秒]");
+  private static final LineSearch TOOK =
+      new LineSearch(
           "(?i)(?:(?:\\bin|took|taken|duration|elapsed|latency|[ _]time)[:= ]{1,3}|\\(|時間[:：= ]{0,3})"
               + AMOUNT);
-  private static final Pattern PLANNED =
-      Pattern.compile("(?i)retry|again|\\bnext\\b|\\bwill\\b|sleep|expir|schedul|ing in ");
-  private static final Pattern QUOTED = Pattern.compile("\"[^\"]*\"");
-  private static final Pattern NGINX =
-      Pattern.compile("(?: |\\brt=|request_time=)([0-9]{1,5}\\.[0-9]{3,6})(?= |$)");
-  private static final Pattern HAPROXY_OR_ENVOY =
-      Pattern.compile(
+  private static final LineSearch PLANNED =
+      new LineSearch("(?i)retry|again|\\bnext\\b|\\bwill\\b|sleep|expir|schedul|ing in ");
+
+  private static final LineSearch NGINX =
+      new LineSearch("(?: |\\brt=|request_time=)([0-9]{1,5}\\.[0-9]{3,6})(?= |$)");
+  private static final LineSearch HAPROXY_OR_ENVOY =
+      new LineSearch(
           "/\\+?([0-9]{1,9}) [0-9]{3} \\+?[0-9]|\"\" [0-9]{3} [-A-Z,]{1,20} (?:\\S{1,80} \\S{1,80} \"\" )?[0-9]{1,12} [0-9]{1,12} ([0-9]{1,9}) ");
   private static final Pattern FIELD =
       Pattern.compile(
           "(?:[\\w.]{0,40}[._])?(?:duration|latency|elapsed|took|(?:response|request|query|processing|execution|elapsed|total)_?time)_?(ns|us|ms|millis|milliseconds|s|secs?|seconds)?");
-  private static final List<String> FIELD_WORDS =
-      List.of("duration", "latency", "elapsed", "took", "_time", "etime");
+  private static final LineSearch FIELD_WORDS =
+      new LineSearch("duration|latency|elapsed|took|[_e]time");
 
   private LoggedDurations() {}
 
@@ -38,21 +40,12 @@ final class LoggedDurations {
   static OptionalDouble inFields(Map<String, String> fields) {
     OptionalDouble longest = OptionalDouble.empty();
     for (Map.Entry<String, String> field : fields.entrySet()) {
-      if (mayBeADuration(field.getKey())) {
+      if (FIELD_WORDS.isIn(field.getKey())) {
         OptionalDouble one = ofField(field.getKey(), field.getValue(), fields);
         longest = one.orElse(-1) > longest.orElse(-1) ? one : longest;
       }
     }
     return longest;
-  }
-
-  private static boolean mayBeADuration(String key) {
-    for (String word : FIELD_WORDS) {
-      if (key.contains(word)) {
-        return true;
-      }
-    }
-    return false;
   }
 
   private static OptionalDouble ofField(String key, String value, Map<String, String> fields) {
@@ -88,46 +81,49 @@ final class LoggedDurations {
 
   /** Quoted parts are skipped, because the client chooses them. */
   static OptionalDouble inAccessLine(String line) {
-    String own = QUOTED.matcher(line).replaceAll("\"\"");
+    String own = withEmptyQuotes(line);
     OptionalDouble withUnit = first(WITH_UNIT, own);
     if (withUnit.isPresent()) {
       return withUnit;
     }
-    Matcher timers = HAPROXY_OR_ENVOY.matcher(own);
-    if (timers.find()) {
-      return seconds(timers.group(timers.start(1) < 0 ? 2 : 1), "ms");
+    Optional<MatchResult> timers = HAPROXY_OR_ENVOY.first(own);
+    if (timers.isPresent()) {
+      return seconds(timers.get().group(timers.get().start(1) < 0 ? 2 : 1), "ms");
     }
-    Matcher bare = NGINX.matcher(own);
+    Optional<MatchResult> bare = NGINX.first(own);
     // PHP-FPM writes milliseconds in the same form, but no protocol.
-    return line.contains(" HTTP/") && bare.find()
-        ? seconds(bare.group(1), "s")
+    return bare.isPresent() && line.contains(" HTTP/")
+        ? seconds(bare.get().group(1), "s")
         : OptionalDouble.empty();
   }
 
-  static OptionalDouble inMessage(String message) {
-    OptionalDouble took = first(TOOK, message);
-    return took.isPresent() && PLANNED.matcher(message).find() ? OptionalDouble.empty() : took;
-  }
-
-  /** Spares most lines a search that would take longer than all else that is done with them. */
-  private static boolean mayHaveAnAmount(String text) {
-    for (int at = 1; at < text.length(); at++) {
-      if (Character.isDigit(text.charAt(at - 1))) {
-        int unit = text.charAt(at) == ' ' && at + 1 < text.length() ? at + 1 : at;
-        if ("nuµμmsミ秒".indexOf(text.charAt(unit)) >= 0) {
-          return true;
-        }
+  private static String withEmptyQuotes(String line) {
+    StringBuilder kept = new StringBuilder(line.length());
+    int from = 0;
+    while (true) {
+      int opening = line.indexOf('"', from);
+      int closing = opening < 0 ? -1 : line.indexOf('"', opening + 1);
+      if (closing < 0) {
+        return kept.append(line, from, line.length()).toString();
       }
+      kept.append(line, from, opening + 1).append('"');
+      from = closing + 1;
     }
-    return false;
   }
 
-  private static OptionalDouble first(Pattern form, String text) {
-    if (!mayHaveAnAmount(text)) {
+  static OptionalDouble inMessage(String message) {
+    if (!DIGIT_AND_UNIT.isIn(message)) {
       return OptionalDouble.empty();
     }
-    Matcher found = form.matcher(text);
-    return found.find() ? seconds(found.group(1), found.group(2)) : OptionalDouble.empty();
+    OptionalDouble took = first(TOOK, message);
+    return took.isPresent() && PLANNED.isIn(message) ? OptionalDouble.empty() : took;
+  }
+
+  private static OptionalDouble first(LineSearch form, String text) {
+    Optional<MatchResult> found = form.first(text);
+    return found.isPresent()
+        ? seconds(found.get().group(1), found.get().group(2))
+        : OptionalDouble.empty();
   }
 
   private static OptionalDouble seconds(String number, String unit) {

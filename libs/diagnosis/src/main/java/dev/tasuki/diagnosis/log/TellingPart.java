@@ -1,6 +1,7 @@
 package dev.tasuki.diagnosis.log;
 
 import dev.tasuki.values.message.ShortText;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -14,8 +15,8 @@ public final class TellingPart {
   /** Times, process ids and clients. */
   private static final Pattern HEADER = Pattern.compile("(?:\\[[^]]{1,80}] ){2,8}");
 
-  private static final Pattern FAILURE =
-      Pattern.compile(
+  private static final LineSearch FAILURE =
+      new LineSearch(
           "(?i)(?:error|exception|fatal|panic)\"?[:=]|\\b(?:failed|cannot|could not|unable to)\\b|エラー|失敗");
 
   /** So much before the word for a failure is kept, since it says what has failed. */
@@ -30,7 +31,10 @@ public final class TellingPart {
    * @param line already masked, because a secret that is cut cannot be recognized
    */
   public static String of(String line, int most) {
-    String text = line.length() > most ? withoutFrames(line) : line;
+    if (line.length() <= most) {
+      return line;
+    }
+    String text = withoutFrames(line);
     Matcher header = HEADER.matcher(text);
     if (text.length() > most && header.lookingAt()) {
       text = text.substring(header.end());
@@ -48,8 +52,7 @@ public final class TellingPart {
 
   /** Where the line first speaks of a failure; -1 if it does not. */
   static int failureIn(String line) {
-    Matcher failure = FAILURE.matcher(line);
-    return failure.find() ? failure.start() : -1;
+    return FAILURE.first(line).map(MatchResult::start).orElse(-1);
   }
 
   private static String withoutFrames(String line) {

@@ -1,10 +1,9 @@
 package dev.tasuki.diagnosis.log;
 
-import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
 /**
  * Reads the lines that are not structured: those of klog, Redis, PostgreSQL and common logging
@@ -22,8 +21,8 @@ final class TextLines {
       Pattern.compile("[0-9]+:[MSCX] [0-9]{1,2} \\w{3} [0-9]{4} [0-9:.]+ ([-.*#]) ");
 
   /** In capitals anywhere, or in any case within brackets or as the first word. */
-  private static final Pattern LEVEL =
-      Pattern.compile(
+  private static final LineSearch LEVEL =
+      new LineSearch(
           "(?<![\\w/=-])(TRACE|DEBUG|DBG|INFO|INF|NOTICE|WARN(?:ING)?|WRN|ERROR|ERR|SEVERE|CRIT(?:ICAL)?|ALERT|EMERG|FATAL|FTL|PANIC|LOG(?=:  ))(?![\\w=])"
               + "|[\\[<【]([A-Za-z]{4,11}|情報|警告|エラー|重大|致命的) {0,2}[]>】]|^([a-z]{4,7})[:\\t]|(情報|警告|エラー|重大|致命的)[:：]");
 
@@ -58,19 +57,24 @@ final class TextLines {
   }
 
   private static LogLevel levelOf(String message) {
-    Matcher found = LEVEL.matcher(message).region(0, Math.min(HEAD, message.length()));
-    while (found.find()) {
-      String word =
-          IntStream.rangeClosed(1, found.groupCount())
-              .mapToObj(found::group)
-              .filter(Objects::nonNull)
-              .findFirst()
-              .orElseThrow();
+    String head = message.substring(0, Math.min(HEAD, message.length()));
+    for (Optional<MatchResult> found = LEVEL.first(head);
+        found.isPresent();
+        found = LEVEL.next(head, found.get().end())) {
+      String word = onlyGroup(found.get());
       // PostgreSQL logs at this level both what is routine and why a query waits.
       if (word.equals("LOG") || LogLevel.of(word) != LogLevel.NONE) {
         return LogLevel.of(word);
       }
     }
     return LogLevel.NONE;
+  }
+
+  private static String onlyGroup(MatchResult match) {
+    int group = 1;
+    while (match.start(group) < 0) {
+      group++;
+    }
+    return match.group(group);
   }
 }

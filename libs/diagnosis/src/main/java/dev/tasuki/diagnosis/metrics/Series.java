@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 
 /**
  * The values of one signal of one object. A time without a value is left out: it is unknown, and
@@ -120,11 +119,13 @@ public record Series(
 
   /** The values of this time, both ends included. */
   public List<Double> between(Instant from, Instant until) {
-    return IntStream.range(0, times.size())
-        .filter(
-            i -> times.get(i) >= from.getEpochSecond() && times.get(i) <= until.getEpochSecond())
-        .mapToObj(values::get)
-        .toList();
+    int first = countBefore(from.getEpochSecond());
+    return values.subList(first, Math.max(first, countBefore(until.getEpochSecond() + 1)));
+  }
+
+  private int countBefore(long time) {
+    int found = Collections.binarySearch(times, time);
+    return found < 0 ? -found - 1 : found;
   }
 
   public double median() {

@@ -1,5 +1,6 @@
 package dev.tasuki.diagnosis.path;
 
+import dev.tasuki.diagnosis.log.LineSearch;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -19,10 +20,11 @@ public record Address(String host, int port) {
   private static final String IS = "[\"']?(?: {0,20}(?:=>|[=:]) {0,20}| {1,20})[\"']?";
 
   private static final Pattern IP = Pattern.compile("[0-9]{1,3}(\\.[0-9]{1,3}){3}");
+  private static final Pattern CLUSTER_DOMAIN = Pattern.compile("\\.svc(\\..*)?$");
   private static final Pattern NO_HOST =
       Pattern.compile(
           "[-0-9.t]*|.*\\.(go|java|py|js|ts|rb|rs|cs|cc|c|php|kt|scala|lua|conf|ya?ml)");
-  private static final List<Pattern> FORMS =
+  private static final List<LineSearch> FORMS =
       Stream.of(
               "://(?:[^/@\\s]{0,200}@|/)?" + HOST + MAYBE_PORT,
               "(?:host(?:name)?|server|addr(?:ess)?|(?<!\\S)-h)"
@@ -39,14 +41,14 @@ public record Address(String host, int port) {
               "(?<![-\\w.$])" + HOST + "(?:/[0-9.]{7,15}|/<unresolved>)?:" + PORT,
               "\\((?<host>[0-9.]{7,15})" + MAYBE_PORT + "\\)",
               "(?<![-\\w.])(?<host>[-a-z0-9]{1,63}\\.[-a-z0-9]{1,63}\\.svc)\\b" + MAYBE_PORT)
-          .map(Pattern::compile)
+          .map(LineSearch::new)
           .toList();
 
   /** Those that a text names in a form that leaves no doubt, the most explicit first. */
   public static List<Address> in(String text) {
     String lower = text.toLowerCase(Locale.ROOT);
     return FORMS.stream()
-        .flatMap(form -> form.matcher(lower).results())
+        .flatMap(form -> form.all(lower).stream())
         .map(
             match ->
                 new Address(
@@ -58,7 +60,7 @@ public record Address(String host, int port) {
   }
 
   public boolean isIp() {
-    return IP.matcher(host).matches();
+    return host.contains(".") && IP.matcher(host).matches();
   }
 
   public boolean isLocal() {
@@ -92,7 +94,7 @@ public record Address(String host, int port) {
     if (!host.contains(".")) {
       return List.of(host);
     }
-    return List.of(host.replaceFirst("\\.svc(\\..*)?$", "").split("\\.", -1));
+    return List.of(CLUSTER_DOMAIN.matcher(host).replaceFirst("").split("\\.", -1));
   }
 
   @Override

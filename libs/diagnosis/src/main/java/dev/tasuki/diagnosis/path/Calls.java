@@ -1,6 +1,5 @@
 package dev.tasuki.diagnosis.path;
 
-import dev.tasuki.diagnosis.change.Writes;
 import dev.tasuki.diagnosis.errors.KnownError;
 import dev.tasuki.diagnosis.log.ErrorKind;
 import dev.tasuki.diagnosis.snapshot.ApiFields;
@@ -285,8 +284,7 @@ record Calls(Cluster cluster, Services services, Workload caller, Map<String, In
             .map(next -> recovered(next, kind, hops - 1));
     return ApiFields.latest(
         Stream.concat(
-            Stream.of(
-                Writes.written(service), kind.unanswered() ? serving.plus(SETTLING) : serving),
+            Stream.of(service.written(), kind.unanswered() ? serving.plus(SETTLING) : serving),
             behind));
   }
 }

@@ -5,22 +5,50 @@ import dev.tasuki.diagnosis.snapshot.ApiFields;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.ApiSelectors;
 import dev.tasuki.diagnosis.snapshot.Cluster;
+import dev.tasuki.diagnosis.snapshot.Pod;
 import dev.tasuki.diagnosis.snapshot.Workload;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Ties Services to their addresses, workloads and ports. */
 public final class Services {
   private final Cluster cluster;
-  private final List<Workload> workloads;
+
   private final Map<ApiObject, List<Workload>> backends = new HashMap<>();
+  private final Map<Workload, List<ApiObject>> selecting = new HashMap<>();
+  private final Map<String, ApiObject> byClusterIp = new HashMap<>();
+  private final Map<String, List<Workload>> byPodIp = new HashMap<>();
+
+  /** The labels of a workload's live pods and of its template. A Job without live pods has none. */
+  private final Map<Workload, Set<Map<String, String>>> labels = new LinkedHashMap<>();
 
   Services(Cluster cluster, List<Workload> workloads) {
     this.cluster = cluster;
-    this.workloads = workloads;
+    cluster
+        .all("Service")
+        .forEach(service -> byClusterIp.putIfAbsent(service.text("/spec/clusterIP"), service));
+    workloads.forEach(this::index);
+  }
+
+  private void index(Workload workload) {
+    Set<Map<String, String>> own = new HashSet<>();
+    for (Pod pod : workload.live()) {
+      own.add(pod.resource().labels());
+      byPodIp
+          .computeIfAbsent(pod.resource().text("/status/podIP"), _ -> new ArrayList<>())
+          .add(workload);
+    }
+    if (!workload.isJob() || !own.isEmpty()) {
+      own.add(workload.podLabels());
+    }
+    labels.put(workload, own);
   }
 
   /** The Service behind a name, a cluster IP or the IP of one of its pods. */
@@ -28,12 +56,7 @@ public final class Services {
     if (!address.isIp()) {
       return cluster.find("Service", address.namespace(caller.namespace()), address.service());
     }
-    Optional<ApiObject> byClusterIp =
-        cluster
-            .all("Service")
-            .filter(service -> service.text("/spec/clusterIP").equals(address.host()))
-            .findFirst();
-    return byClusterIp.or(() -> ofPodAt(address, caller));
+    return Optional.ofNullable(byClusterIp.get(address.host())).or(() -> ofPodAt(address, caller));
   }
 
   /**
@@ -41,13 +64,8 @@ public final class Services {
    * that pod.
    */
   private Optional<ApiObject> ofPodAt(Address address, Workload caller) {
-    return workloads.stream()
-        .filter(
-            one ->
-                !one.equals(caller)
-                    && one.live().stream()
-                        .anyMatch(
-                            pod -> pod.resource().text("/status/podIP").equals(address.host())))
+    return byPodIp.getOrDefault(address.host(), List.of()).stream()
+        .filter(one -> !one.equals(caller))
         .flatMap(one -> of(one).stream())
         .filter(service -> offers(service, List.of(address.port())))
         .findFirst();
@@ -55,10 +73,13 @@ public final class Services {
 
   /** The Services that select its pods. */
   public List<ApiObject> of(Workload workload) {
-    return cluster
-        .all("Service", workload.namespace())
-        .filter(service -> backends(service).contains(workload))
-        .toList();
+    return selecting.computeIfAbsent(
+        workload,
+        _ ->
+            cluster
+                .all("Service", workload.namespace())
+                .filter(service -> backends(service).contains(workload))
+                .toList());
   }
 
   /** The Service of the only server of a namespace that has one of these ports. */
@@ -87,23 +108,19 @@ public final class Services {
 
   /** The workloads whose pods it selects, or would if they had some. */
   public List<Workload> backends(ApiObject service) {
+    return backends.computeIfAbsent(service, this::selectedBy);
+  }
+
+  private List<Workload> selectedBy(ApiObject service) {
     JsonNode selector = service.at("/spec/selector");
-    return backends.computeIfAbsent(
-        service,
-        _ ->
-            workloads.stream()
-                .filter(
-                    one ->
-                        !selector.isEmpty()
-                            && one.namespace().equals(service.namespace())
-                            && (!one.isJob() || !one.live().isEmpty()))
-                .filter(
-                    one ->
-                        ApiSelectors.has(selector, one.podLabels())
-                            || one.live().stream()
-                                .anyMatch(
-                                    pod -> ApiSelectors.has(selector, pod.resource().labels())))
-                .toList());
+    if (selector.isEmpty()) {
+      return List.of();
+    }
+    return labels.entrySet().stream()
+        .filter(one -> one.getKey().namespace().equals(service.namespace()))
+        .filter(one -> one.getValue().stream().anyMatch(own -> ApiSelectors.has(selector, own)))
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
   /** The ready endpoints of its EndpointSlices. */

@@ -15,6 +15,7 @@ import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,10 @@ public final class Situation {
   private final Traffic traffic;
   private final Background background;
   private final Map<Workload, Calls.Found> calls = new HashMap<>();
+
+  /** By identity, because equal workloads may have been given different pods. */
+  private final IdentityHashMap<Workload, List<Pod>> failingPods = new IdentityHashMap<>();
+
   private final Map<Workload, Integer> depths = new LinkedHashMap<>();
 
   public Situation(Snapshot snapshot) {
@@ -199,6 +204,10 @@ public final class Situation {
 
   /** Its pods that are not Ready or keep restarting, the worst first. */
   public List<Pod> failing(Workload workload) {
+    return failingPods.computeIfAbsent(workload, this::findFailing);
+  }
+
+  private List<Pod> findFailing(Workload workload) {
     boolean asked = asksAbout(workload);
     boolean over =
         workload

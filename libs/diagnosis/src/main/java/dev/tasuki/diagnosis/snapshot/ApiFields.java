@@ -1,14 +1,18 @@
 package dev.tasuki.diagnosis.snapshot;
 
+import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.diagnosis.log.Timestamps;
+import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -20,7 +24,25 @@ public final class ApiFields {
       Pattern.compile(
           "([0-9]{1,20}(?:\\.[0-9]{1,20})?(?:[eE][-+]?[0-9]{1,2})?)(?:([mun])|([kKMGTPE])(i?))?");
 
+  /** Some pointers hold names from a cluster, so their number needs a bound. */
+  private static final int MOST_POINTERS = 1_000;
+
+  private static final Map<String, JsonPointer> POINTERS = new ConcurrentHashMap<>();
+
   private ApiFields() {}
+
+  /** As {@link JsonNode#at(String)}, which parses the pointer again on each call. */
+  static JsonNode at(JsonNode node, String pointer) {
+    JsonPointer parsed = POINTERS.get(pointer);
+    if (parsed == null) {
+      if (POINTERS.size() >= MOST_POINTERS) {
+        POINTERS.clear();
+      }
+      parsed = JsonPointer.compile(pointer);
+      POINTERS.put(pointer, parsed);
+    }
+    return node.at(parsed);
+  }
 
   public static List<JsonNode> list(JsonNode node) {
     return node.isArray() ? node.valueStream().toList() : List.of();
@@ -44,8 +66,8 @@ public final class ApiFields {
   /** The epoch if it is no time. */
   public static Instant time(JsonNode node) {
     try {
-      return node.isTextual() ? Instant.parse(node.asText()) : Instant.EPOCH;
-    } catch (DateTimeParseException e) {
+      return node.isTextual() ? Timestamps.parse(node.asText()) : Instant.EPOCH;
+    } catch (DateTimeException e) {
       return Instant.EPOCH;
     }
   }

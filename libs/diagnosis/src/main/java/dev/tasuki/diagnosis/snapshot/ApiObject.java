@@ -10,7 +10,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** One object of the Kubernetes API. Two are equal if namespace, kind and name are. */
+/**
+ * One object of the Kubernetes API. Its JSON must not change afterwards. Two are equal if
+ * namespace, kind and name are.
+ */
 public final class ApiObject {
   /** The field in which a snapshot says which tool manages the object. */
   public static final String MANAGED_BY = "managedBy";
@@ -28,16 +31,19 @@ public final class ApiObject {
   static final String INFERRED = "inferred";
 
   private final JsonNode json;
+  private final String kind;
+  private final String namespace;
+  private final String name;
   private final String key;
+  private @Nullable Instant written;
 
   @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
   public ApiObject(JsonNode json) {
     this.json = json;
-    this.key =
-        key(
-            json.path("kind").asText(),
-            json.at("/metadata/namespace").asText(),
-            json.at("/metadata/name").asText());
+    kind = json.path("kind").asText();
+    namespace = json.path("metadata").path("namespace").asText();
+    name = json.path("metadata").path("name").asText();
+    key = key(kind, namespace, name);
   }
 
   /** Without the parts that are empty. */
@@ -56,7 +62,7 @@ public final class ApiObject {
   }
 
   public String kind() {
-    return json.path("kind").asText();
+    return kind;
   }
 
   public boolean is(String kind) {
@@ -69,11 +75,11 @@ public final class ApiObject {
   }
 
   public String name() {
-    return json.path("metadata").path("name").asText();
+    return name;
   }
 
   public String namespace() {
-    return json.path("metadata").path("namespace").asText();
+    return namespace;
   }
 
   /** Such as {@code Service/api}. */
@@ -82,7 +88,7 @@ public final class ApiObject {
   }
 
   public JsonNode at(String pointer) {
-    return json.at(pointer);
+    return ApiFields.at(json, pointer);
   }
 
   public String text(String pointer) {
@@ -114,6 +120,21 @@ public final class ApiObject {
 
   public Instant created() {
     return ApiFields.time(at("/metadata/creationTimestamp"));
+  }
+
+  /** When it was created or last written. */
+  public Instant written() {
+    Instant known = written;
+    if (known == null) {
+      known =
+          ApiFields.latest(
+              Stream.concat(
+                  Stream.of(created()),
+                  list("/metadata/managedFields").stream()
+                      .map(entry -> ApiFields.time(entry.path("time")))));
+      written = known;
+    }
+    return known;
   }
 
   /** When it should have been gone; absent if nobody has deleted it. */

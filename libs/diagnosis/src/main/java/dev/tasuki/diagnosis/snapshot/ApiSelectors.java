@@ -12,7 +12,12 @@ public final class ApiSelectors {
 
   /** Whether all of these pairs are among the labels. */
   public static boolean has(JsonNode pairs, Map<String, String> labels) {
-    return labels.entrySet().containsAll(ApiFields.map(pairs).entrySet());
+    for (Map.Entry<String, JsonNode> pair : pairs.properties()) {
+      if (!pair.getValue().asText().equals(labels.get(pair.getKey()))) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Whether a node fits one of the terms of a required node affinity, if there is one. */

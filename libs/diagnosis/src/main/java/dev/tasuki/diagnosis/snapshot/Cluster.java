@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -16,7 +17,8 @@ public final class Cluster {
   private final Map<String, ApiObject> byKey;
   private final Map<String, List<ApiObject>> byKind;
   private final Map<String, List<ApiObject>> byOwner;
-  private final Map<String, List<ApiEvent>> events;
+  private final Map<String, List<ApiEvent>> events = new ConcurrentHashMap<>();
+  private final Map<String, Map<String, List<ApiEvent>>> eventsByName = new ConcurrentHashMap<>();
 
   public Cluster(Snapshot snapshot) {
     this.snapshot = snapshot;
@@ -26,11 +28,6 @@ public final class Cluster {
     byOwner =
         snapshot.objects().stream()
             .collect(Collectors.groupingBy(one -> one.namespace() + "/" + one.owner()));
-    events =
-        byKind.getOrDefault("Event", List.of()).stream()
-            .map(ApiEvent::new)
-            .sorted(Comparator.comparing(ApiEvent::at).reversed())
-            .collect(Collectors.groupingBy(event -> event.resource().namespace()));
   }
 
   public Snapshot snapshot() {
@@ -77,12 +74,27 @@ public final class Cluster {
 
   /** The latest first. */
   public Stream<ApiEvent> events(String namespace) {
-    return events.getOrDefault(namespace, List.of()).stream();
+    return events.computeIfAbsent(namespace, this::sortedEvents).stream();
+  }
+
+  private List<ApiEvent> sortedEvents(String namespace) {
+    return all("Event", namespace)
+        .map(ApiEvent::new)
+        .map(event -> Map.entry(event, event.at()))
+        .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
   /** The latest first, without those of an earlier object of the same name. */
   public Stream<ApiEvent> events(ApiObject about) {
-    return events(about.namespace()).filter(event -> event.isAbout(about));
+    return eventsByName
+        .computeIfAbsent(
+            about.namespace(),
+            namespace -> events(namespace).collect(Collectors.groupingBy(ApiEvent::about)))
+        .getOrDefault(about.name(), List.of())
+        .stream()
+        .filter(event -> event.isAbout(about));
   }
 
   /**

@@ -14,16 +14,21 @@ public final class Sentences {
 
   /** In Japanese for {@code ja}; otherwise as it is. The sentence is data, and not escaped. */
   public static String in(String english, Locale language) {
-    return Bundles.isJapanese(language)
+    return needsLookup(english, language)
         ? Japanese.KNOWN.japanese(english).orElse(english)
         : english;
   }
 
   /** The same for what stands inside another sentence. */
   static String part(String english, Locale language) {
-    return Bundles.isJapanese(language)
+    return needsLookup(english, language)
         ? Japanese.KNOWN.japaneseOfPart(english).orElse(english)
         : english;
+  }
+
+  /** An empty text has no key either, and must not cause all sentences to be loaded. */
+  private static boolean needsLookup(String english, Locale language) {
+    return !english.isEmpty() && Bundles.isJapanese(language);
   }
 
   /** Whether the sentence has a translation. */

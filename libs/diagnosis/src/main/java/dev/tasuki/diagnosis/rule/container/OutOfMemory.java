@@ -6,7 +6,6 @@ import static dev.tasuki.diagnosis.change.TemplateFields.RESOURCES;
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.diagnosis.change.TemplateFields;
 import dev.tasuki.diagnosis.change.WorkloadRelease;
-import dev.tasuki.diagnosis.change.Writes;
 import dev.tasuki.diagnosis.rule.Failure;
 import dev.tasuki.diagnosis.rule.Phrases;
 import dev.tasuki.diagnosis.rule.PodRule;
@@ -162,7 +161,7 @@ public final class OutOfMemory implements PodRule {
                                 .findValues("resources")
                                 .toString()
                                 .contains("\"pods\"")))
-            .sorted(Comparator.comparing(Writes::written).reversed())
+            .sorted(Comparator.comparing(ApiObject::written).reversed())
             .toList();
     ApiObject object = setters.isEmpty() ? workload.resource() : setters.getFirst();
     Suspect suspect =

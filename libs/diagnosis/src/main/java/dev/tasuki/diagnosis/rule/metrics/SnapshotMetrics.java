@@ -31,6 +31,7 @@ public final class SnapshotMetrics {
   private final Situation situation;
   private final Map<String, List<Series>> byObject;
   private final Map<String, Optional<Rise>> rises = new HashMap<>();
+  private final Map<Workload, List<Series>> byWorkload = new HashMap<>();
   private final List<Workload> workloads;
   private final CallGraph graph;
   private final Map<Workload, Optional<SlowRoute>> slowRoutes = new HashMap<>();
@@ -75,6 +76,10 @@ public final class SnapshotMetrics {
 
   /** Its own series, and then those of the Services that send only to it. */
   private List<Series> all(Workload workload) {
+    return byWorkload.computeIfAbsent(workload, this::collect);
+  }
+
+  private List<Series> collect(Workload workload) {
     Stream<ApiObject> services =
         situation.services().of(workload).stream()
             .filter(service -> situation.services().backends(service).size() == 1);

@@ -55,7 +55,7 @@ public final class IngressClassMissing implements ClusterRule {
         .cluster()
         .events(ingress)
         .limit(1)
-        .anyMatch(event -> !event.isWarning() && !event.at().isBefore(Writes.written(ingress)));
+        .anyMatch(event -> !event.isWarning() && !event.at().isBefore(ingress.written()));
   }
 
   private static Suspect suspect(Situation situation, ApiObject ingress) {

@@ -2,7 +2,6 @@ package dev.tasuki.diagnosis.rule.network;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.catalogue.kubernetes.object.LabelSelectors;
-import dev.tasuki.diagnosis.change.Writes;
 import dev.tasuki.diagnosis.snapshot.ApiFields;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Cluster;
@@ -41,7 +40,7 @@ record NetworkPolicies(Cluster cluster) {
                 policy ->
                     ApiFields.texts(policy.at("/spec/policyTypes")).contains(direction)
                         && LabelSelectors.fits(policy.at("/spec/podSelector"), own.labels()))
-            .sorted(Comparator.comparing(Writes::written).reversed())
+            .sorted(Comparator.comparing(ApiObject::written).reversed())
             .toList();
     boolean allowed =
         isolating.stream()

@@ -32,7 +32,7 @@ public final class PolicyBlocks implements CallRule {
   @Override
   public Optional<Suspect> check(Situation situation, Call call) {
     return BlockedTraffic.of(situation, call).stream()
-        .filter(blocked -> call.fails() || situation.recent(Writes.written(blocked.policy())))
+        .filter(blocked -> call.fails() || situation.recent(blocked.policy().written()))
         .findFirst()
         .map(blocked -> suspect(situation, blocked));
   }

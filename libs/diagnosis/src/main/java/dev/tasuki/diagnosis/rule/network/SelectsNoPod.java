@@ -65,14 +65,16 @@ public final class SelectsNoPod implements ServiceRule {
                         && !one.isJob()
                         && !selector(one).isEmpty())
             .toList();
+    Optional<Workload> namesake =
+        all.stream().filter(one -> one.resource().name().equals(service.name())).findFirst();
+    if (namesake.isPresent()) {
+      return namesake;
+    }
     List<Workload> byPort =
         all.stream()
             .filter(one -> listens(service, one) && !hasAnotherService(situation, service, one))
             .toList();
-    return all.stream()
-        .filter(one -> one.resource().name().equals(service.name()))
-        .findFirst()
-        .or(() -> byPort.stream().filter(_ -> byPort.size() == 1).findFirst());
+    return byPort.size() == 1 ? Optional.of(byPort.getFirst()) : Optional.empty();
   }
 
   /**

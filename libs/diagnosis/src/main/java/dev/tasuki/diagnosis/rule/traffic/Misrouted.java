@@ -2,7 +2,6 @@ package dev.tasuki.diagnosis.rule.traffic;
 
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.diagnosis.change.TemplateFields;
-import dev.tasuki.diagnosis.change.Writes;
 import dev.tasuki.diagnosis.log.LogEvent;
 import dev.tasuki.diagnosis.path.ErrorLine;
 import dev.tasuki.diagnosis.path.FailingRequests;
@@ -240,7 +239,7 @@ public final class Misrouted {
             one ->
                 Services.ofIngress(one).stream()
                     .anyMatch(to -> names.contains(to.path("name").asText())))
-        .max(Comparator.comparing(Writes::written))
+        .max(Comparator.comparing(ApiObject::written))
         .map(
             one ->
                 new Suspect(CauseKind.INGRESS, one, summary)

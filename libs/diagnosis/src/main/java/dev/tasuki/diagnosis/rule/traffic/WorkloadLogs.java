@@ -3,7 +3,6 @@ package dev.tasuki.diagnosis.rule.traffic;
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.diagnosis.change.TemplateFields;
 import dev.tasuki.diagnosis.change.WorkloadRelease;
-import dev.tasuki.diagnosis.change.Writes;
 import dev.tasuki.diagnosis.log.LogEvent;
 import dev.tasuki.diagnosis.path.ErrorLine;
 import dev.tasuki.diagnosis.path.Situation;
@@ -11,6 +10,7 @@ import dev.tasuki.diagnosis.rule.ConfigEdit;
 import dev.tasuki.diagnosis.rule.Phrases;
 import dev.tasuki.diagnosis.rule.Suspect;
 import dev.tasuki.diagnosis.snapshot.ApiFields;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Container;
 import dev.tasuki.diagnosis.snapshot.Pod;
 import dev.tasuki.diagnosis.snapshot.Workload;
@@ -144,7 +144,7 @@ record WorkloadLogs(Situation situation, Workload workload) {
     Stream<Instant> edits =
         situation.path().stream().flatMap(one -> ConfigEdit.of(situation, one)).map(ConfigEdit::at);
     Stream<Instant> services =
-        situation.cluster().all("Service", workload.namespace()).map(Writes::written);
+        situation.cluster().all("Service", workload.namespace()).map(ApiObject::written);
     return Stream.of(starts, edits, services).flatMap(some -> some).anyMatch(from::isBefore);
   }
 

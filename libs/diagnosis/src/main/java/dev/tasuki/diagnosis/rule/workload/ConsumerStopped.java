@@ -111,7 +111,7 @@ public final class ConsumerStopped implements ClusterRule {
         .map(ApiEvent::at)
         .findFirst()
         .or(() -> Writes.editOfOnly(object, "spec.replicas").map(Change::at))
-        .or(() -> Writes.earlier(object, "/spec/replicas").map(_ -> Writes.written(object)));
+        .or(() -> Writes.earlier(object, "/spec/replicas").map(_ -> object.written()));
   }
 
   private static boolean isIntended(Situation situation, Workload workload, Instant stopped) {
