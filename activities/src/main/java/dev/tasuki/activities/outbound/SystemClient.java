@@ -2,6 +2,7 @@ package dev.tasuki.activities.outbound;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.base.Suppliers;
 import dev.tasuki.configuration.secret.SecretReference;
 import dev.tasuki.configuration.systems.NamedSystem;
 import dev.tasuki.problem.RunbookError;
@@ -38,7 +39,10 @@ public final class SystemClient {
   private final Duration limit;
   private final Semaphore turns = new Semaphore(AT_ONCE, true);
   private final Map<String, String> used = new ConcurrentHashMap<>();
-  private final GithubApp app = new GithubApp(this, InstantSource.system());
+
+  /** Created on first use, because loading its class makes Java verify a large signed jar. */
+  private final Supplier<GithubApp> app =
+      Suppliers.memoize(() -> new GithubApp(this, InstantSource.system()));
 
   SystemClient(
       NamedSystem system,
@@ -79,7 +83,7 @@ public final class SystemClient {
 
   /** The token for a repository of a Git server: the system's, or one of its GitHub App. */
   public String tokenFor(String repository) {
-    return isGithubApp() ? app.token(repository) : secret("token");
+    return isGithubApp() ? app.get().token(repository) : secret("token");
   }
 
   public boolean isGithubApp() {

@@ -121,13 +121,19 @@ public record PrometheusSource(PrometheusApi api) implements MetricSource {
         unchecked.add(ReadFailures.unread(read.key(), batch));
       }
     }
+    List<SortedMap<String, String>> objects =
+        wanted.stream().map(one -> read.scope().objectsOf(one.query().row())).toList();
     List<Series> found = new ArrayList<>();
     points.forEach(
         (series, all) ->
             wanted
                 .get(series.row())
                 .query()
-                .series(series.labels(), wanted.get(series.row()).window(), all)
+                .series(
+                    objects.get(series.row()),
+                    series.labels(),
+                    wanted.get(series.row()).window(),
+                    all)
                 .ifPresent(found::add));
     return new Found(found, unchecked);
   }

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -37,6 +38,7 @@ record RowQuery(MetricRow row, MetricScope scope, Map<String, String> cluster, L
   private static final String USUALLY_SCRAPE = "service,endpoint,replica";
 
   private static final int BUSIEST = 3;
+  private static final Pattern PLAIN_NAME = Pattern.compile("[-A-Za-z0-9.]+");
 
   /** Whether the scope has anything for this row. */
   boolean applies() {
@@ -206,15 +208,23 @@ record RowQuery(MetricRow row, MetricScope scope, Map<String, String> cluster, L
   /** The longest first, since one name may begin with another. */
   static String anyOf(Stream<String> names) {
     return names
-        .filter(name -> name.matches("[-A-Za-z0-9.]+"))
+        .filter(PLAIN_NAME.asMatchPredicate())
         .distinct()
         .sorted(Comparator.comparingInt(String::length).reversed())
         .map(name -> name.replace(".", "[.]"))
         .collect(Collectors.joining("|", "(", ")"));
   }
 
-  /** Absent if the labels name nothing that was asked for, or no value is a number. */
-  Optional<Series> series(Map<String, String> labels, long window, SortedMap<Long, Double> points) {
+  /**
+   * Absent if the labels name nothing that was asked for, or no value is a number.
+   *
+   * @param objects what {@link MetricScope#objectsOf} gives for this row
+   */
+  Optional<Series> series(
+      Map<String, String> objects,
+      Map<String, String> labels,
+      long window,
+      SortedMap<Long, Double> points) {
     String name = labels.getOrDefault(NAME, "");
     String part = labels.getOrDefault(partLabel(), "");
     String namespace =
@@ -223,7 +233,7 @@ record RowQuery(MetricRow row, MetricScope scope, Map<String, String> cluster, L
             : isOfNeighbours()
                 ? labels.getOrDefault(row.labels().namespace(), "")
                 : scope.namespace();
-    String object = scope.isOfSinglePods() ? "Pod/" + name : scope.objectsOf(row).get(name);
+    String object = scope.isOfSinglePods() ? "Pod/" + name : objects.get(name);
     // Whoever writes a label chooses its value, and these are shown to users.
     if (object == null
         || name.length() > 253

@@ -2,7 +2,6 @@ package dev.tasuki.catalogue.masking;
 
 import java.util.BitSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -16,17 +15,22 @@ public final class SecretSpans {
               + "|\\$[{(][A-Za-z_][\\w.]*[})]?|\\$[A-Z][A-Z_]*[0-9]?|\\{\\{.*|%s");
 
   private final String text;
-  private final String lowerCase;
+  private final WordSearch search;
   private final BitSet secret = new BitSet();
 
   public SecretSpans(String text) {
     this.text = text;
-    this.lowerCase = text.toLowerCase(Locale.ROOT);
+    this.search = new WordSearch(text);
   }
 
   /** Whether the text has one of these words, in any case. */
   boolean mentions(List<String> words) {
-    return words.stream().anyMatch(lowerCase::contains);
+    for (String word : words) {
+      if (search.finds(word)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   String text() {

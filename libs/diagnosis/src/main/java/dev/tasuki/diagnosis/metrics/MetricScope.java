@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * The objects of one namespace whose series are wanted.
@@ -23,6 +24,8 @@ public record MetricScope(
     SortedMap<String, String> nodes,
     List<String> pods,
     Map<String, String> addresses) {
+  private static final Pattern NAME = Pattern.compile("[-A-Za-z0-9.]+");
+
   public MetricScope(
       String namespace, List<String> objects, SortedMap<String, String> nodes, List<String> pods) {
     this(namespace, objects, nodes, pods, Map.of());
@@ -58,7 +61,7 @@ public record MetricScope(
       }
     }
     // A name goes into a query.
-    byName.keySet().removeIf(name -> !name.matches("[-A-Za-z0-9.]+"));
+    byName.keySet().removeIf(name -> !NAME.matcher(name).matches());
     return byName;
   }
 

@@ -25,20 +25,23 @@ import java.util.Optional;
 public final class ApiForbidden implements WorkloadRule {
   @Override
   public Optional<Suspect> check(Situation situation, Workload workload) {
-    boolean asksApi =
-        workload
-            .containers()
-            .toString()
-            .matches(
-                "(?s).*(KUBERNETES_SERVICE_HOST|kubernetes\\.default|kubectl |serviceaccount/token).*");
+
     return situation.errors(workload).reversed().stream()
         .filter(error -> error.kind() == ErrorKind.FORBIDDEN)
         .filter(
             error ->
                 error.text().contains("system:serviceaccount:")
-                    || (asksApi && situation.otherErrors(workload).contains(error)))
+                    || (asksApi(workload) && situation.otherErrors(workload).contains(error)))
         .findFirst()
         .map(error -> suspect(situation, workload, error));
+  }
+
+  private static boolean asksApi(Workload workload) {
+    return workload
+        .containers()
+        .toString()
+        .matches(
+            "(?s).*(KUBERNETES_SERVICE_HOST|kubernetes\\.default|kubectl |serviceaccount/token).*");
   }
 
   private static Suspect suspect(Situation situation, Workload workload, ErrorLine error) {
