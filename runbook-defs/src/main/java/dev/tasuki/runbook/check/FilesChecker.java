@@ -171,7 +171,19 @@ public final class FilesChecker {
           .forEach(problems::add);
     }
     SortedMap<Linked.Use, Problem> unsound = new Soundness(judged).unsound(problems);
-    Translations translations = Translations.of(texts(read), linker.directory(), problems);
+    Set<String> asBuilt =
+        judged.stream()
+            .filter(file -> !isAffected(file.linked(), own))
+            .map(file -> file.linked().asUse().id())
+            .collect(Collectors.toSet());
+    Translations translations =
+        Translations.of(
+            texts(read),
+            file ->
+                file.language().place().file().startsWith(ConfiguredRoles.SHIPPED)
+                    && file.id().filter(asBuilt::contains).isPresent(),
+            linker.directory(),
+            problems);
     SortedMap<String, CheckedRunbook> sound = new TreeMap<>();
     for (Judged file : judged) {
       Linked linked = file.linked();
@@ -275,10 +287,7 @@ public final class FilesChecker {
     problems.addAll(file.problems());
     Linked linked = linker.link(file.body().orElseThrow(), problems);
     // The build has checked the shipped files, but not with a user's files or settings.
-    if (!file.shipped()
-        || (!linked.hidden()
-            && Stream.concat(Stream.of(linked.asUse()), linked.uses().stream())
-                .anyMatch(use -> own.contains(use.id())))) {
+    if (!file.shipped() || (!linked.hidden() && isAffected(linked, own))) {
       RunbookChecker.check(linked, catalogue, configuration, problems);
     }
     if (linked.kind() == FileKind.RUNBOOK && !(file.shipped() && linked.hidden())) {
@@ -286,6 +295,12 @@ public final class FilesChecker {
           known -> RunbookChecker.checkPeople(linked, file.shipped(), catalogue, known, problems));
     }
     return new Judged(file.source(), linked, problems.sorted());
+  }
+
+  /** Whether it has, or uses, one of the ids that a user's files or settings change. */
+  private static boolean isAffected(Linked linked, Set<String> own) {
+    return Stream.concat(Stream.of(linked.asUse()), linked.uses().stream())
+        .anyMatch(use -> own.contains(use.id()));
   }
 
   private static boolean isOwn(Judged file, Problem problem) {

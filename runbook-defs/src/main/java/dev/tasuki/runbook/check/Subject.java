@@ -1,5 +1,6 @@
 package dev.tasuki.runbook.check;
 
+import com.google.common.base.Suppliers;
 import dev.tasuki.catalogue.Catalogue;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.ContractSchema;
@@ -26,6 +27,7 @@ import dev.tasuki.values.problem.Problems;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The runbook that is checked, with all that rules need to know about it. */
@@ -34,8 +36,8 @@ public final class Subject {
   private final ParsedRunbook parsed;
   private final TypedDefinition program;
   private final Problems problems;
-  private final OpenBlocks open;
-  private final List<PlacedStep> written;
+  private final Supplier<OpenBlocks> open;
+  private final Supplier<List<PlacedStep>> written;
   private final AnswersRead answersRead = new AnswersRead();
   private @Nullable Vocabulary words;
 
@@ -45,11 +47,16 @@ public final class Subject {
     this.program =
         TypedDefinition.of(parsed.definition(), parsed.broken(), catalogue, NamedFiles.of(linked));
     this.problems = problems;
-    this.open = new OpenBlocks(program, parsed.sources());
+    // These read the contract of every action, which the check of a shipped runbook's approvers
+    // does not need.
+    this.open = Suppliers.memoize(() -> new OpenBlocks(program, parsed.sources()));
     this.written =
-        outline().placedSteps().stream()
-            .filter(placed -> Outline.block(placed).filter(block -> !open.has(block)).isEmpty())
-            .toList();
+        Suppliers.memoize(
+            () ->
+                outline().placedSteps().stream()
+                    .filter(
+                        placed -> Outline.block(placed).filter(block -> !isOpen(block)).isEmpty())
+                    .toList());
   }
 
   public TypedDefinition program() {
@@ -102,12 +109,12 @@ public final class Subject {
    * of a caller; the other blocks have a check of their own.
    */
   public List<PlacedStep> written() {
-    return written;
+    return written.get();
   }
 
   /** Whether the values that this file gives a block say what some action in it does. */
   public boolean isOpen(PlacedStep block) {
-    return open.has(block);
+    return open.get().has(block);
   }
 
   /** The step outputs that expressions read; complete only after all expressions are checked. */

@@ -1,5 +1,6 @@
 package dev.tasuki.runbook.link;
 
+import com.google.common.collect.Maps;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.expression.TemplateText;
@@ -22,6 +23,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** The texts of all files in other languages. */
@@ -40,16 +42,22 @@ public final class Translations {
    * These texts.
    *
    * @param files earlier ones win
+   * @param checkedByBuild the files that are known to fit their originals
    * @param problems takes what they lack, have too many, or may not say
    */
-  public static Translations of(List<ParsedTexts> files, Directory directory, Problems problems) {
+  public static Translations of(
+      List<ParsedTexts> files,
+      Predicate<ParsedTexts> checkedByBuild,
+      Directory directory,
+      Problems problems) {
     Translations all = new Translations();
     directory.runnableIds().stream()
         .flatMap(id -> directory.runnable(id).stream())
         .filter(file -> file.kind() == FileKind.BLOCK)
         .map(ParsedRunbook::definition)
         .forEach(block -> all.blockTitles.put(block.id(), block.title()));
-    for (Judged one : EachFile.map(files, file -> judged(file, directory))) {
+    for (Judged one :
+        EachFile.map(files, file -> judged(file, checkedByBuild.test(file), directory))) {
       problems.addAll(one.problems());
       one.words()
           .forEach(
@@ -77,7 +85,7 @@ public final class Translations {
       Map<String, String> words,
       List<Problem> problems) {}
 
-  private static Judged judged(ParsedTexts file, Directory directory) {
+  private static Judged judged(ParsedTexts file, boolean fits, Directory directory) {
     if (file.id().isEmpty()) {
       return new Judged(file, Optional.empty(), Map.of(), List.of());
     }
@@ -91,7 +99,10 @@ public final class Translations {
       return new Judged(file, Optional.empty(), Map.of(), List.of());
     }
     Problems problems = new Problems();
-    SortedMap<String, String> given = given(file, id, original.get().definition(), problems);
+    SortedMap<String, String> given =
+        fits
+            ? new TreeMap<>(Maps.transformValues(file.texts(), Scalar::text))
+            : given(file, id, original.get().definition(), problems);
     Map<String, String> words =
         file.language().text().equals("ja")
             ? WordTable.of(file, original.get().definition(), problems)

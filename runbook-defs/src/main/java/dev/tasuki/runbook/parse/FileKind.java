@@ -16,6 +16,8 @@ public enum FileKind {
   TEST("test", "Cases of a runbook: test: ID."),
   TEXTS("texts", "A runbook's texts in another language, in ID.ja.yaml: texts: ja.");
 
+  private static final List<String> WORDS = Arrays.stream(values()).map(FileKind::word).toList();
+
   private final String word;
   private final String meaning;
 
@@ -47,7 +49,7 @@ public enum FileKind {
   }
 
   static List<String> words() {
-    return Arrays.stream(values()).map(FileKind::word).toList();
+    return WORDS;
   }
 
   /** The first key of the file that says what it is, wherever it stands. */

@@ -1,5 +1,6 @@
 package dev.tasuki.runbook.check.safety;
 
+import com.google.common.base.Suppliers;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.configuration.TasukiConfiguration;
@@ -21,6 +22,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Under the configured policy there are approvers who can pass each gate, also if one of them asked
@@ -65,12 +68,14 @@ public final class GatesPassable implements Rule {
   }
 
   private Optional<Unpassable> check(Subject subject, PlacedStep node, Gate gate) {
-    Risk risk =
-        subject.outline().placedSteps().stream()
-            .filter(placed -> placed.within(node))
-            .flatMap(placed -> subject.risk(placed.step()).stream())
-            .max(Comparator.naturalOrder())
-            .orElse(Risk.READ);
+    Supplier<Risk> risk =
+        Suppliers.memoize(
+            () ->
+                subject.outline().placedSteps().stream()
+                    .filter(placed -> placed.within(node))
+                    .flatMap(placed -> subject.risk(placed.step()).stream())
+                    .max(Comparator.naturalOrder())
+                    .orElse(Risk.READ));
     Place place = subject.sources().keyPlace(node.step(), "gate");
     groups(subject, node, gate);
     if (hasNoTarget(subject)
@@ -94,7 +99,8 @@ public final class GatesPassable implements Rule {
     if (stuck.isEmpty()) {
       return Optional.empty();
     }
-    Text message = Text.of("gate.nobody", node.step().name(), risk.word(), Text.sentences(stuck));
+    Text message =
+        Text.of("gate.nobody", node.step().name(), risk.get().word(), Text.sentences(stuck));
     return Optional.of(new Unpassable(place, message, stuck.size() == targets.size()));
   }
 
@@ -102,6 +108,16 @@ public final class GatesPassable implements Rule {
     return subject.definition().target() == TargetKind.NONE
         && subject.outline().placedSteps().stream()
             .allMatch(placed -> placed.step().cover().target().isEmpty());
+  }
+
+  /**
+   * The risk is asked for only if it matters, because that of an AWS call needs its service's
+   * model.
+   */
+  private Optional<GateRule> rule(Supplier<Risk> risk, String environment) {
+    boolean matters =
+        Stream.of(Risk.values()).map(any -> rule(any, environment)).distinct().count() > 1;
+    return rule(matters ? risk.get() : Risk.READ, environment);
   }
 
   private Optional<GateRule> rule(Risk risk, String environment) {
