@@ -39,6 +39,7 @@ final class Polling {
   private final WorkerFactory workers;
   private final Warmup warmup;
   private final SwitchWatch switches;
+  private final RecentCalls calls;
   private final ScheduledExecutorService watch =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().name("tasuki-temporal-watch").daemon().factory());
@@ -59,12 +60,14 @@ final class Polling {
       WorkerFactory workers,
       Warmup warmup,
       SwitchWatch switches,
+      RecentCalls calls,
       MeterRegistry meters) {
     this.configuration = configuration;
     this.stubs = stubs;
     this.workers = workers;
     this.warmup = warmup;
     this.switches = switches;
+    this.calls = calls;
     for (String pool : configuration.worker().pools()) {
       Gauge.builder("tasuki.worker.polling", () -> state == State.POLLING ? 1 : 0)
           .description("1 while this worker takes work of the pool from Temporal, otherwise 0.")
@@ -89,6 +92,9 @@ final class Polling {
   }
 
   private void look() {
+    if (state == State.POLLING && calls.isAnswered()) {
+      return;
+    }
     try {
       stubs
           .blockingStub()
@@ -112,7 +118,7 @@ final class Polling {
     }
     if (!workers.isStarted()) {
       workers.start();
-      switches.begin();
+      switches.begin(calls::isBusy);
     }
     outage = Optional.empty();
     state = State.POLLING;

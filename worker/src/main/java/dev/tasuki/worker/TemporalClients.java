@@ -45,9 +45,13 @@ final class TemporalClients {
 
   @Singleton
   @Bean(preDestroy = "shutdownNow")
-  WorkflowServiceStubs stubs(TasukiConfiguration configuration, Secrets secrets, Scope scope) {
+  WorkflowServiceStubs stubs(
+      TasukiConfiguration configuration, Secrets secrets, Scope scope, RecentCalls calls) {
     return WorkflowServiceStubs.newServiceStubs(
-        TemporalConnection.options(configuration, secrets).setMetricsScope(scope).build());
+        TemporalConnection.options(configuration, secrets)
+            .setMetricsScope(scope)
+            .addGrpcClientInterceptor(calls)
+            .build());
   }
 
   @Singleton
@@ -79,5 +83,10 @@ final class TemporalClients {
     return WorkflowClient.newInstance(
         stubs,
         protection.clientOptions().setNamespace(configuration.temporal().namespace()).build());
+  }
+
+  @Singleton
+  RecentCalls recentCalls() {
+    return new RecentCalls(System::nanoTime);
   }
 }

@@ -14,6 +14,23 @@ public record EmbeddedTemporal(Path database, String namespace, int port) {
   /** Without it, Temporal forgets a run one day after its end. */
   private static final String RETENTION = "720h";
 
+  /**
+   * Temporal's defaults suit a cluster. Its idle partitions and workers cost memory and processor
+   * time.
+   */
+  private static final List<String> FOR_ONE_MACHINE =
+      List.of(
+          "matching.numTaskqueueReadPartitions=1",
+          "matching.numTaskqueueWritePartitions=1",
+          "history.transferProcessorSchedulerWorkerCount=64",
+          "history.timerProcessorSchedulerWorkerCount=32",
+          "history.visibilityProcessorSchedulerWorkerCount=16",
+          "history.memoryTimerProcessorSchedulerWorkerCount=8",
+          "history.ReplicationProcessorSchedulerWorkerCount=1",
+          "history.ReplicationLowPriorityProcessorSchedulerWorkerCount=1",
+          "system.namespaceCacheRefreshInterval=\"10s\"",
+          "frontend.WorkerHeartbeatsEnabled=false");
+
   /** Empty if the settings name a Temporal that runs elsewhere. */
   public static Optional<EmbeddedTemporal> of(TasukiConfiguration settings) {
     TemporalSettings temporal = settings.temporal();
@@ -32,11 +49,9 @@ public record EmbeddedTemporal(Path database, String namespace, int port) {
             "--namespace=" + namespace,
             "--log-level=error",
             "--sqlite-pragma=synchronous=full",
-            // One machine needs no more, and each idle partition costs processor time.
-            "--dynamic-config-value=matching.numTaskqueueReadPartitions=1",
-            "--dynamic-config-value=matching.numTaskqueueWritePartitions=1",
             // Tasuki speaks gRPC. A web page in the user's browser must not reach the HTTP API.
             "--dynamic-config-value=frontend.httpAllowedHosts=[\"none.invalid\"]"));
+    FOR_ONE_MACHINE.forEach(value -> arguments.add("--dynamic-config-value=" + value));
     return program.command(arguments).redirectError(ProcessBuilder.Redirect.INHERIT);
   }
 

@@ -42,13 +42,14 @@ public final class ConfigurationWatch {
    *
    * @param identity changes when another file is renamed or linked there
    */
-  private record Sight(Optional<String> digest, String identity) {
+  private record Sight(Optional<String> content, String identity) {
     static Sight of(Path file) {
-      return new Sight(digestOf(SourceText.read(file, new Problems())), identityOf(file));
+      return new Sight(
+          SourceText.read(file, new Problems()).map(SourceText::content), identityOf(file));
     }
 
-    static Optional<String> digestOf(Optional<SourceText> text) {
-      return text.map(SourceText::content).map(Json::digestOfText);
+    Optional<String> digest() {
+      return content.map(Json::digestOfText);
     }
 
     private static String identityOf(Path file) {
@@ -128,7 +129,7 @@ public final class ConfigurationWatch {
     }
     List<LiveSettings> parsed = new ArrayList<>();
     Loaded loaded = ConfigurationReader.read(file, environment, parsed::add);
-    if (!Sight.digestOf(loaded.source()).equals(now.digest())) {
+    if (!loaded.source().map(SourceText::content).equals(now.content())) {
       judged = Optional.empty();
       return;
     }

@@ -26,9 +26,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The metrics of runs and locks. They are looked at every 30 s, or less often where that takes
- * long, and not when somebody reads the metrics: Temporal has the same work however many do. What
- * was seen more than 10 minutes ago is shown as not a number.
+ * The metrics of runs and locks. They are looked at every 30 s, or less often where that takes long
+ * or nobody reads them, and not when somebody reads the metrics: Temporal has the same work however
+ * many do. What was seen more than 10 minutes ago is shown as not a number.
  */
 public final class OverviewGauges implements AutoCloseable {
   static final Duration FRESH = Duration.ofMinutes(10);
@@ -49,6 +49,7 @@ public final class OverviewGauges implements AutoCloseable {
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().name("tasuki-overview").daemon().factory());
   private volatile Optional<Seen> seen = Optional.empty();
+  private volatile Instant wantedUntil = Instant.MIN;
   private boolean failing;
 
   private record Seen(Overview overview, Instant at) {}
@@ -109,6 +110,7 @@ public final class OverviewGauges implements AutoCloseable {
 
   private Optional<Overview> fresh() {
     Instant now = clock.instant();
+    wantedUntil = now.plus(FRESH);
     return seen.filter(is -> !now.isAfter(is.at().plus(FRESH))).map(Seen::overview);
   }
 
@@ -123,7 +125,9 @@ public final class OverviewGauges implements AutoCloseable {
 
   private void lookAndGoOn() {
     Instant began = clock.instant();
-    look();
+    if (isDue()) {
+      look();
+    }
     Duration took = failing ? Duration.ZERO : Duration.between(began, clock.instant());
     long pause =
         Math.clamp(
@@ -131,6 +135,12 @@ public final class OverviewGauges implements AutoCloseable {
     if (!looks.isShutdown()) {
       var _ = looks.schedule(this::lookAndGoOn, pause, TimeUnit.MILLISECONDS);
     }
+  }
+
+  boolean isDue() {
+    Instant now = clock.instant();
+    return now.isBefore(wantedUntil)
+        || seen.filter(is -> now.isBefore(is.at().plus(LONGEST_BETWEEN))).isEmpty();
   }
 
   void look() {

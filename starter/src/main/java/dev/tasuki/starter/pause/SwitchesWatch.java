@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 @Context
 public final class SwitchesWatch {
   private static final Logger LOG = LoggerFactory.getLogger(SwitchesWatch.class);
-  private static final Duration OFTEN = Duration.ofSeconds(5);
+  private static final Duration OFTEN = Duration.ofSeconds(10);
 
   private final TemporalSwitches switches;
   private final TemporalRuns temporal;

@@ -3,6 +3,7 @@ package dev.tasuki.worker.pause;
 import dev.tasuki.activities.dispatch.Switches;
 import dev.tasuki.activity.SwitchedOff;
 import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.catalogue.kubernetes.diagnosis.Change;
 import dev.tasuki.configuration.policy.Freeze;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -20,18 +21,21 @@ import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The worker's cache of pauses and freezes, refreshed every 2 s. A handler's check refreshes it
- * first if it is older than 5 s, or if it would block the handler.
+ * The worker's cache of pauses and freezes, refreshed every 2 s, or every 10 s while the worker is
+ * idle. A handler's check refreshes it first if it is older than 5 s, or if it would block the
+ * handler.
  */
 public final class SwitchWatch implements Switches, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SwitchWatch.class);
   private static final Duration EVERY = Duration.ofSeconds(2);
+  private static final long WHILE_IDLE_NANOS = Duration.ofSeconds(10).toNanos();
   private static final long OLDEST_NANOS = Duration.ofSeconds(5).toNanos();
 
   private final SwitchboardSource source;
@@ -70,10 +74,13 @@ public final class SwitchWatch implements Switches, AutoCloseable {
     this.nanos = nanos;
   }
 
-  /** Looks from now on. */
-  public void begin() {
+  /**
+   * Looks from now on. The worker that takes an order is busy, and so copies the new board soon.
+   */
+  public void begin(BooleanSupplier busy) {
     var _ =
-        clock.scheduleWithFixedDelay(this::lookQuietly, 0, EVERY.toMillis(), TimeUnit.MILLISECONDS);
+        clock.scheduleWithFixedDelay(
+            () -> lookQuietly(busy.getAsBoolean()), 0, EVERY.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   @Override
@@ -81,9 +88,9 @@ public final class SwitchWatch implements Switches, AutoCloseable {
     clock.shutdownNow();
   }
 
-  private void lookQuietly() {
+  private void lookQuietly(boolean busy) {
     try {
-      var _ = look(nanos.getAsLong());
+      var _ = look(nanos.getAsLong() - (busy || failing ? 0 : WHILE_IDLE_NANOS));
       failing = false;
     } catch (RuntimeException e) {
       // Told once; handlers look themselves, and refuse with the reason.

@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,6 +62,7 @@ final class JournalSpool {
   private final ConcurrentMap<String, WaitingEntry> onDisk = new ConcurrentHashMap<>();
   private final CompletableFuture<Boolean> looked = new CompletableFuture<>();
   private final CountDownLatch closing = new CountDownLatch(1);
+  private final Semaphore news = new Semaphore(0);
   private final Thread thread =
       Thread.ofPlatform().name("tasuki-journal-spool").daemon().unstarted(this::work);
   private long lookedNanos = System.nanoTime() - BETWEEN_LOOKS.toNanos();
@@ -84,6 +86,7 @@ final class JournalSpool {
   void add(WaitingEntry entry) {
     String name = prefix + padded(entry.sequence) + SpoolFolder.SUFFIX;
     unwritten.put(name, entry);
+    news.release();
     var _ = entry.stored.whenComplete((_, _) -> unwritten.remove(name));
   }
 
@@ -113,11 +116,22 @@ final class JournalSpool {
         }
         attempt(() -> write(owner.storeIsAway()));
         attempt(this::removeStored);
+        awaitWork();
       } while (!closing.await(BETWEEN_ROUNDS.toMillis(), TimeUnit.MILLISECONDS));
       attempt(() -> write(true));
       attempt(this::removeStored);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    }
+  }
+
+  /** With nothing to write or remove, it sleeps until an entry comes or the next look is due. */
+  private void awaitWork() throws InterruptedException {
+    news.drainPermits();
+    if (unwritten.isEmpty() && onDisk.isEmpty() && closing.getCount() > 0) {
+      var _ =
+          news.tryAcquire(
+              lookedNanos + BETWEEN_LOOKS.toNanos() - System.nanoTime(), TimeUnit.NANOSECONDS);
     }
   }
 
@@ -211,6 +225,7 @@ final class JournalSpool {
   /** Writes all that still waits. */
   void finish(Duration patience) throws InterruptedException {
     closing.countDown();
+    news.release();
     if (!thread.join(patience)) {
       LOG.error("the journal's spool does not answer in time");
     }

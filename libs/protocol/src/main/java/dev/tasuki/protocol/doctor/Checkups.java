@@ -14,6 +14,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
@@ -23,6 +25,9 @@ import java.util.function.Predicate;
  * Runs health checks concurrently with a timeout, so that one that hangs does not block the others.
  */
 public final class Checkups {
+  private static final Executor THREADS =
+      Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("checkup-", 1).factory());
+
   private final Duration longest;
   private final Locale language;
 
@@ -106,10 +111,7 @@ public final class Checkups {
    */
   private CompletableFuture<List<Diagnosis>> begun(Checkup checkup) {
     CompletableFuture<List<Diagnosis>> found = new CompletableFuture<>();
-    Thread.ofPlatform()
-        .daemon()
-        .name("checkup " + checkup.part())
-        .start(() -> look(checkup, found));
+    THREADS.execute(() -> look(checkup, found));
     return found;
   }
 
