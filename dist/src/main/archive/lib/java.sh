@@ -46,6 +46,36 @@ find_java() {
   return 1
 }
 
+# Prints two class paths as one, with each jar once.
+joined() (
+  all=$1 IFS=:
+  set -f
+  for jar in $2; do
+    case :$all: in
+    *":$jar:"*) ;;
+    *) all=$all:$jar ;;
+    esac
+  done
+  printf '%s' "$all"
+)
+
+# Becomes a command that has an archive of classes of its own, $1, and leaves it when it ends. The rest is for Java.
+# The archive is kept if the command has confirmed that it got to its work, and was not killed while it wrote.
+with_own_archive() {
+  own=$1
+  shift
+  if [ ! -d "$own.confirmed" ] || [ ! -s "$own" ] || [ -n "$(find "${class_path%%:*}" -cnewer "$own")" ] ||
+    [ "$(od -An -N4 -tx4 "$own" | tr -d ' ')" = 00000000 ]; then
+    case " $* " in
+    *" --help "* | *" -h "*) exec "$java_home/bin/java" "$@" ;;
+    esac
+    [ -w "${own%/*}" ] || exec "$java_home/bin/java" "$@"
+    rm -rf "$own" "$own.confirmed"
+  fi
+  exec "$java_home/bin/java" -XX:+AutoCreateSharedArchive "-XX:SharedArchiveFile=$own" \
+    "-Dtasuki.archive-confirmation=$own.confirmed" "$@"
+}
+
 # Is the command line, and does not return. $1: the class path; $2: the archive of its classes, which makes every
 # later start quick, or empty to use $aot_cache; $3: how it was called, for its messages; then its arguments.
 command_line() {
@@ -53,7 +83,7 @@ command_line() {
   shift 3
   case $command in
   worker | starter | up) options="" ;; # the options are for what these start
-  server) options="-Xms8m -Xmn2m -XX:TrimNativeHeapInterval=30000" ;; # likewise, and it only watches them
+  server) options="-Xms8m -Xmn2m -XX:-ShrinkHeapInSteps -XX:MinHeapFreeRatio=10 -XX:MaxHeapFreeRatio=20 -XX:SoftRefLRUPolicyMSPerMB=0 -XX:TrimNativeHeapInterval=30000" ;; # likewise, and it only watches them
   audit) archive=${archive%.jsa}-audit.jsa ;; # it shares few classes with the commands on runbooks
   abort | answer | approve | deny | done | locks | open | pause | plan | resume | retry | runs | show | skip | start | undo)
     archive=${archive%.jsa}-client.jsa ;; # nor do those that only ask the starter
@@ -61,16 +91,22 @@ command_line() {
   # It is over in seconds, so its code is compiled sooner than usual.
   check) options="-Xmx384m -XX:MaxTenuringThreshold=1 -XX:ReservedCodeCacheSize=128m -XX:Tier3InvocationThreshold=60 -XX:Tier3MinInvocationThreshold=30 -XX:Tier3CompileThreshold=500 $options" ;;
   esac
+  [ "$command" != diagnose ] || options="-Xmx1g -Dtasuki.diagnose-here=true $options"
   case $options in
   *-XX:+Use*GC*) ;; # the JVM takes one collector only
   *) options="-XX:+UseSerialGC $options" ;;
   esac
   set -f # $options is split at white space, and nothing else happens to it
+  # An archive that is not relocated stays a mapped file, of which only the used pages are read.
   # No --enable-native-access: it would make the JVM start without its archived module graph.
   set -- -XX:TieredStopAtLevel=1 -Xss512k -Xmx256m -Xlog:disable -Xlog:all=off \
+    -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 \
     --sun-misc-unsafe-memory-access=allow -Djava.awt.headless=true $options \
     "-Dtasuki.home=$home" "-Dtasuki.command=$called" -cp "$class_path" dev.tasuki.cli.Tasuki "$@"
   [ -n "$archive" ] || exec "$java_home/bin/java" ${aot_cache:+"-XX:AOTCache=$aot_cache"} "$@"
+  case $command in
+  diagnose | run | server) with_own_archive "${archive%.jsa}-$command.jsa" "$@" ;;
+  esac
   # Java replaces an archive of another Java version. It ignores one whose jars have changed, and does not replace it.
   [ ! "${class_path%%:*}" -nt "$archive" ] || rm -f "$archive" || :
   if [ -s "$archive" ]; then

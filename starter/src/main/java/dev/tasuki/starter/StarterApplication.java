@@ -43,6 +43,11 @@ public final class StarterApplication {
 
   /** Runs until the process is told to end. */
   public static void main(String[] arguments) throws InterruptedException {
+    main(arguments, () -> {});
+  }
+
+  /** The same for a process that has more to start. */
+  public static void main(String[] arguments, Runnable whenListening) throws InterruptedException {
     InternalErrors.exitOnUncaught(System.err);
     Optional<Path> file = file(List.of(arguments));
     if (file.isEmpty()) {
@@ -65,11 +70,12 @@ public final class StarterApplication {
             loaded.configuration().get().live(),
             InstantSource.system())
         .begin(LOG::warn, LOG::error);
-    System.exit(run(loaded.configuration().get()));
+    System.exit(run(loaded.configuration().get(), whenListening));
   }
 
   /** Its exit code, once it was told to end or cannot start. */
-  static int run(TasukiConfiguration configuration) throws InterruptedException {
+  static int run(TasukiConfiguration configuration, Runnable whenListening)
+      throws InterruptedException {
     if (configuration.telemetry().jsonLogs()) {
       JsonLogs.use(LoggerFactory.getILoggerFactory(), "tasuki-starter");
     }
@@ -95,6 +101,7 @@ public final class StarterApplication {
               configuration.starter().managementPort(),
               configuration.temporal().address(),
               configuration.temporal().namespace());
+          whenListening.run();
           told.await();
         }
       }

@@ -36,7 +36,10 @@ class StarterApplicationTest {
     try {
       assertThat(
               StarterApplication.run(
-                  ConfigurationReader.read(file, new TreeMap<>()).configuration().orElseThrow()))
+                  ConfigurationReader.read(file, new TreeMap<>()).configuration().orElseThrow(),
+                  () -> {
+                    throw new AssertionError("it listens");
+                  }))
           .isEqualTo(2);
       assertThat(log.list)
           .extracting(ILoggingEvent::getFormattedMessage)

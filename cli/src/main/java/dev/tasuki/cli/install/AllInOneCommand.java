@@ -9,6 +9,7 @@ import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.ConfigurationWatch;
 import dev.tasuki.configuration.FileState;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.installation.ClassArchive;
 import dev.tasuki.configuration.temporal.TemporalSettings;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.problem.ErrorText;
@@ -60,6 +61,10 @@ public final class AllInOneCommand extends ConfiguredCommand {
       parts.check(first, List.of());
       InForce inForce = watched(file, first);
       parts.start(first);
+      ClassArchive.confirm();
+      // This process allocates so little from now on that it would keep the garbage of its start
+      // for days.
+      System.gc();
       while (true) {
         inForce = serve(parts, file, inForce);
       }

@@ -7,6 +7,7 @@ import dev.tasuki.cli.SecretFile;
 import dev.tasuki.cli.TerminalCommand;
 import dev.tasuki.configuration.LastGoodSettings;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.installation.ClassArchive;
 import dev.tasuki.configuration.installation.Installation;
 import dev.tasuki.configuration.installation.JavaOptions;
 import dev.tasuki.configuration.installation.Program;
@@ -29,13 +30,14 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Starts the parts of {@code tasuki server} under a supervisor, all with the same settings. */
 final class ServerParts implements AutoCloseable {
   private static final String TEMPORAL = "Temporal";
-  private static final List<Program> SERVICES = List.of(Program.WORKER, Program.STARTER);
-  private static final Duration ROUND = Duration.ofMillis(200);
+  private static final String SERVICES = "worker+starter";
+  private static final Duration ROUND = Duration.ofMillis(100);
   private static final Duration TO_START = Duration.ofMinutes(8);
   private static final int WRONG_SETTINGS = 2;
   private static final int ATTEMPTS_TO_START = 3;
@@ -43,11 +45,11 @@ final class ServerParts implements AutoCloseable {
   /** For a small team: little memory and a quick start. JAVA_OPTS comes after them. */
   private static final List<String> SMALL =
       List.of(
-          "-Xms24m",
+          "-Xms48m",
           "-Xmn8m",
           "-XX:TrimNativeHeapInterval=30000",
           "-XX:-ShrinkHeapInSteps",
-          "-Xmx256m",
+          "-Xmx448m",
           "-Xss512k",
           "-Dio.netty.allocator.type=unpooled",
           "-Dio.grpc.netty.shaded.io.netty.allocator.maxOrder=5",
@@ -56,7 +58,9 @@ final class ServerParts implements AutoCloseable {
           "-XX:TieredStopAtLevel=1",
           "-XX:+UseCompactObjectHeaders",
           "-XX:MinHeapFreeRatio=10",
-          "-XX:MaxHeapFreeRatio=30",
+          "-XX:MaxHeapFreeRatio=20",
+          "-Xlog:cds*=off",
+          "-Xlog:aot*=off",
           "-XX:+ExitOnOutOfMemoryError");
 
   private final TerminalCommand command;
@@ -76,7 +80,7 @@ final class ServerParts implements AutoCloseable {
     this.lastGood = folder.resolve("server.settings.json");
     this.installation = new ChildJvm(command.terminal(), command.language()).installation();
     // Before anything is fetched, this says if the programs are missing.
-    SERVICES.forEach(program -> installation.command(program, SMALL));
+    var _ = installation.command(Program.COMBINED, SMALL);
     this.temporalPrograms =
         embedsTemporal ? TemporalProgram.candidates(installation.home(), command) : List.of();
     supervisor.closeAtShutdown();
@@ -113,9 +117,10 @@ final class ServerParts implements AutoCloseable {
     stopServices();
     Optional<EmbeddedTemporal> changed = changedTemporal(settings);
     if (changed.isPresent()) {
-      startAndAwait(changed.get(), deadline);
+      startWithTemporal(changed.get(), settings, deadline);
+    } else {
+      startServices(settings);
     }
-    startServices(settings);
     for (ServerPort port : ServerPort.all(settings)) {
       while (!port.listens()) {
         pauseFor(port, deadline);
@@ -143,7 +148,8 @@ final class ServerParts implements AutoCloseable {
     return EmbeddedTemporal.of(settings).filter(wanted -> !temporal.equals(Optional.of(wanted)));
   }
 
-  private void startAndAwait(EmbeddedTemporal wanted, LoadAwareDeadline deadline)
+  private void startWithTemporal(
+      EmbeddedTemporal wanted, TasukiConfiguration settings, LoadAwareDeadline deadline)
       throws IOException, InterruptedException {
     Path database = wanted.database();
     TemporalProgram program = TemporalProgram.choose(temporalPrograms, database);
@@ -156,6 +162,8 @@ final class ServerParts implements AutoCloseable {
               command.text("cli.server.unrecorded", database, program.path(), program.server()));
     }
     startTemporal(wanted);
+    // They take longer than Temporal to start.
+    startServices(settings);
     ServerPort port = ServerPort.of(wanted);
     while (!port.listens() || !wanted.setRetention(program)) {
       pauseFor(port, deadline);
@@ -179,15 +187,14 @@ final class ServerParts implements AutoCloseable {
   }
 
   private void stopServices() {
-    supervisor.stop(SERVICES.stream().map(Program::module).toList());
+    supervisor.stop(List.of(SERVICES));
   }
 
   private void startServices(TasukiConfiguration settings) {
-    SERVICES.forEach(
-        program -> supervisor.start(program.module(), () -> launch(program, settings)));
+    supervisor.start(SERVICES, () -> launch(settings));
   }
 
-  private ChildProcess launch(Program program, TasukiConfiguration settings) {
+  private ChildProcess launch(TasukiConfiguration settings) {
     try {
       String text = Json.write(LastGoodSettings.of(settings.live()));
       // Writing only what has changed lets a part come back on a full disk.
@@ -198,19 +205,26 @@ final class ServerParts implements AutoCloseable {
     } catch (IOException e) {
       throw new RunbookException(
           RunbookError.TOOL_MISSING,
-          Text.of("process.start", program.module(), lastGood, CauseText.message(e)),
+          Text.of("process.start", SERVICES, lastGood, CauseText.message(e)),
           e);
     }
-    List<String> options = new ArrayList<>(JavaOptions.of(SMALL, command.terminal().environment()));
+    Map<String, String> environment = command.terminal().environment();
+    List<String> ours = new ArrayList<>(SMALL);
+    ours.addAll(ClassArchive.MAPPED_IN_PLACE);
+    // The first process of a container has no cache that would outlive it.
+    if (ProcessHandle.current().pid() != 1) {
+      ours.addAll(installation.archivingCombined("server", environment));
+    }
+    List<String> options = new ArrayList<>(JavaOptions.of(ours, environment));
     // A starter that comes back keeps its runbooks, and loads no edit on the side.
     options.add("-D" + KeptRunbooks.SINCE + "=" + began);
-    List<String> line = new ArrayList<>(installation.command(program, options));
+    List<String> line = new ArrayList<>(installation.command(Program.COMBINED, options));
     line.addAll(List.of("--config", file.toString()));
     ProcessBuilder builder = new ProcessBuilder(line).inheritIO();
     builder.environment().put(LastGoodSettings.VARIABLE, lastGood.toString());
     // Otherwise glibc keeps freed memory for eight threads on each core.
     builder.environment().putIfAbsent("MALLOC_ARENA_MAX", "1");
-    return ChildProcess.service(program.module(), builder);
+    return ChildProcess.service(SERVICES, builder);
   }
 
   /** Waits one round of a start, during which every part is watched. */

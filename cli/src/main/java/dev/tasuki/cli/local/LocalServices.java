@@ -7,6 +7,7 @@ import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.install.EmbeddedTemporal;
 import dev.tasuki.cli.install.TemporalProgram;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.installation.ClassArchive;
 import dev.tasuki.configuration.installation.Installation;
 import dev.tasuki.configuration.installation.JavaOptions;
 import dev.tasuki.configuration.installation.Program;
@@ -37,7 +38,8 @@ final class LocalServices implements AutoCloseable {
   /** For a quick start. */
   static final List<String> JVM_OPTIONS =
       List.of(
-          "-Xmx384m",
+          "-Xmx512m",
+          "-XX:MetaspaceSize=160m",
           "-Xss512k",
           "-XX:+UseSerialGC",
           "-XX:TieredStopAtLevel=1",
@@ -46,6 +48,7 @@ final class LocalServices implements AutoCloseable {
           "-Xlog:all=off");
 
   private static final String TEMPORAL = "temporal";
+  private static final String SERVICES = "worker+starter";
   private static final Duration ROUND = Duration.ofMillis(100);
   private static final Duration TO_START = Duration.ofMinutes(5);
   private static final int MOST_CRASHES = 3;
@@ -76,10 +79,7 @@ final class LocalServices implements AutoCloseable {
     program.recordFor(database);
     EmbeddedTemporal temporal = EmbeddedTemporal.of(configuration).orElseThrow();
     supervisor.start(TEMPORAL, () -> logged(TEMPORAL, temporal.server(program)));
-    for (Program service : List.of(Program.WORKER, Program.STARTER)) {
-      supervisor.start(
-          service.module(), () -> logged(service.module(), builder(service, run.target())));
-    }
+    supervisor.start(SERVICES, () -> logged(SERVICES, builder(run.target())));
     URI starter = URI.create("http://127.0.0.1:" + configuration.starter().port() + "/");
     Api api = new Api(starter, settings.token(), Outbound.of(Map.of()), command.language());
     launched = Optional.of(new Launched(configuration, program, api));
@@ -93,12 +93,11 @@ final class LocalServices implements AutoCloseable {
     while (!temporal.listens() || !temporal.setRetention(all.program())) {
       pauseFor(TEMPORAL, deadline);
     }
-    while (!isReady(all.configuration().worker().managementPort())) {
-      pauseFor(Program.WORKER.module(), deadline);
+    while (!isReady(all.configuration().worker().managementPort())
+        || !isReady(all.configuration().starter().managementPort())) {
+      pauseFor(SERVICES, deadline);
     }
-    while (!isReady(all.configuration().starter().managementPort())) {
-      pauseFor(Program.STARTER.module(), deadline);
-    }
+    ClassArchive.confirm();
   }
 
   Api api() {
@@ -138,12 +137,14 @@ final class LocalServices implements AutoCloseable {
     supervisor.close();
   }
 
-  private ProcessBuilder builder(Program service, PinnedTarget target) {
+  private ProcessBuilder builder(PinnedTarget target) {
     Map<String, String> environment = command.terminal().environment();
     List<String> options = new ArrayList<>(JVM_OPTIONS);
-    options.addAll(installation.archiving(service, environment));
+    options.addAll(ClassArchive.MAPPED_IN_PLACE);
+    options.addAll(installation.archivingCombined("run", environment));
     List<String> line =
-        new ArrayList<>(installation.command(service, JavaOptions.of(options, environment)));
+        new ArrayList<>(
+            installation.command(Program.COMBINED, JavaOptions.of(options, environment)));
     line.addAll(List.of("--config", settings.generatedFile().toString()));
     ProcessBuilder builder = new ProcessBuilder(line);
     builder.environment().put(LocalRun.VARIABLE, settings.localFile().toString());

@@ -11,6 +11,7 @@ import dev.tasuki.activities.kubernetes.access.KubernetesFailures;
 import dev.tasuki.activities.kubernetes.access.UserKubeconfig;
 import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
+import dev.tasuki.configuration.installation.ClassArchive;
 import dev.tasuki.configuration.installation.DiagnoseRequest;
 import dev.tasuki.configuration.installation.InternalErrors;
 import dev.tasuki.configuration.outbound.Outbound;
@@ -86,13 +87,17 @@ public final class DiagnoseApplication {
     // The tables are read while the client connects.
     Thread.ofPlatform().daemon().start(ErrorTable::shipped);
     Thread.ofPlatform().daemon().start(MetricTable::shipped);
-    System.exit(
+    int code =
         new DiagnoseApplication(
                 System.getenv(),
                 new PrintWriter(System.out, true, StandardCharsets.UTF_8),
                 new PrintWriter(System.err, true, StandardCharsets.UTF_8),
                 FOR_TIMEOUTS)
-            .run(Json.read(arguments[0], DiagnoseRequest.class)));
+            .run(Json.read(arguments[0], DiagnoseRequest.class));
+    if (code == NO_CAUSE || code == CAUSE_FOUND) {
+      ClassArchive.confirm();
+    }
+    System.exit(code);
   }
 
   int run(DiagnoseRequest request) {

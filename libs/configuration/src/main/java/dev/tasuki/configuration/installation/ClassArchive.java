@@ -6,8 +6,11 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A class data sharing (CDS) archive, which a JVM writes on exit so that the next one starts
@@ -15,6 +18,15 @@ import java.util.List;
  */
 public final class ClassArchive {
   private static final int BEGINNING = 4;
+
+  /** Names the file by which a process confirms its archive. The launcher sets it too. */
+  private static final String CONFIRMATION = "tasuki.archive-confirmation";
+
+  /**
+   * An archive that is not relocated stays a mapped file, of which only the used pages are read.
+   */
+  public static final List<String> MAPPED_IN_PLACE =
+      List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0");
 
   private ClassArchive() {}
 
@@ -34,6 +46,48 @@ public final class ClassArchive {
       throw new UncheckedIOException("cannot prepare \"" + file + "\"", e);
     }
     return List.of("-XX:+AutoCreateSharedArchive", "-XX:SharedArchiveFile=" + file, "-Xshare:auto");
+  }
+
+  /**
+   * As {@link #options}, but an archive is kept only if its process has called {@link #confirm}.
+   * One from a start that failed would lack most classes for good. There are no options if the
+   * folder cannot be written.
+   */
+  static List<String> optionsIfConfirmed(Path file, List<String> jars) {
+    Path confirmation = file.resolveSibling(file.getFileName() + ".confirmed");
+    File folder = file.resolveSibling("").toFile();
+    if (!(folder.isDirectory() || folder.mkdirs()) || !folder.canWrite()) {
+      return List.of();
+    }
+    try {
+      if (!Files.exists(confirmation)
+          || !isOf(file, jars)
+          || isUnpackedAfter(jars.getFirst(), file)) {
+        Files.deleteIfExists(confirmation);
+        Files.deleteIfExists(file);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot prepare \"" + file + "\"", e);
+    }
+    return Stream.concat(
+            options(file, jars).stream(), Stream.of("-D" + CONFIRMATION + "=" + confirmation))
+        .toList();
+  }
+
+  /** The jars of a reproducible build have a fixed date, so only the file's last change tells. */
+  private static boolean isUnpackedAfter(String jar, Path file) throws IOException {
+    return Files.getAttribute(Path.of(jar), "unix:ctime") instanceof FileTime changed
+        && changed.compareTo(Files.getLastModifiedTime(file)) > 0;
+  }
+
+  /**
+   * Says that this process has got to its real work, so the archive that it leaves is worth
+   * keeping.
+   */
+  public static void confirm() {
+    // A folder serves as well as a file. If none can be made, the next start is slower, and nothing
+    // else.
+    Optional.ofNullable(System.getProperty(CONFIRMATION)).map(File::new).ifPresent(File::mkdir);
   }
 
   /**

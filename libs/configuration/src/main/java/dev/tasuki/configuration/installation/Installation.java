@@ -58,7 +58,7 @@ public final class Installation {
             "-Djava.awt.headless=true",
             "-Dtasuki.home=" + home,
             "-cp",
-            String.join(File.pathSeparator, classPath(program.module())),
+            String.join(File.pathSeparator, classPath(program)),
             program.mainClass()));
     return command;
   }
@@ -71,7 +71,15 @@ public final class Installation {
     if (program != Program.DIAGNOSE) {
       requireWhole();
     }
-    return ClassArchive.options(archive(program, environment), classPath(program.module()));
+    return ClassArchive.options(archive(program, environment), classPath(program));
+  }
+
+  /** The same for {@link Program#COMBINED}, which loads other classes for each command. */
+  public List<String> archivingCombined(String command, Map<String, String> environment) {
+    requireWhole();
+    return ClassArchive.optionsIfConfirmed(
+        archive(Program.COMBINED, environment).resolveSibling("combined-" + command + ".jsa"),
+        classPath(Program.COMBINED));
   }
 
   /**
@@ -93,7 +101,7 @@ public final class Installation {
 
   /** Whether the program has left that archive since it was last built. */
   public boolean archived(Program program, Map<String, String> environment) {
-    return ClassArchive.isOf(archive(program, environment), classPath(program.module()));
+    return ClassArchive.isOf(archive(program, environment), classPath(program));
   }
 
   private Path archive(Program program, Map<String, String> environment) {
@@ -125,6 +133,13 @@ public final class Installation {
   /** The folder that the demo and other sandboxes have their own folders in. */
   public Path sandboxes(Map<String, String> environment) {
     return unpacked ? UserFolder.STATE.in(environment) : home.resolve(".tasuki");
+  }
+
+  private List<String> classPath(Program program) {
+    return program.modules().stream()
+        .flatMap(module -> classPath(module).stream())
+        .distinct()
+        .toList();
   }
 
   /** The jar of a module, and all that it needs. */

@@ -1,9 +1,13 @@
 package dev.tasuki.configuration.installation;
 
+import java.util.List;
+
 /** An application that runs in a JVM of its own. */
 public enum Program {
   WORKER("worker", "dev.tasuki.worker.WorkerApplication"),
   STARTER("starter", "dev.tasuki.starter.StarterApplication"),
+  /** Both of them. It has the starter's jars too. */
+  COMBINED("worker", "dev.tasuki.configuration.installation.CombinedApplication"),
   /** Looks whether what a worker needs is there. */
   WORKER_DOCTOR("worker", "dev.tasuki.worker.doctor.WorkerDoctorApplication"),
   /** Says whose the AWS credentials of its environment are. */
@@ -34,6 +38,11 @@ public enum Program {
   /** The module that it is in, by which users know it. */
   public String module() {
     return module;
+  }
+
+  /** The modules whose jars it needs. */
+  List<String> modules() {
+    return this == COMBINED ? List.of(WORKER.module, STARTER.module) : List.of(module);
   }
 
   public String mainClass() {

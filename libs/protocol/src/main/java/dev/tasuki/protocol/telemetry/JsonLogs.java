@@ -63,7 +63,12 @@ public final class JsonLogs {
             .createObjectNode()
             .put("time", event.getInstant().toString())
             .put("level", event.getLevel().toString())
-            .put("service", service)
+            // The starter may share its process, and so its log, with a worker.
+            .put(
+                "service",
+                event.getLoggerName().startsWith("dev.tasuki.starter.")
+                    ? "tasuki-starter"
+                    : service)
             .put("logger", event.getLoggerName())
             .put("message", ofIncident ? message.lines().findFirst().orElse("") : message);
     Optional.ofNullable(about.get("WorkflowId")).ifPresent(id -> line.put(LogFields.RUN, id));
