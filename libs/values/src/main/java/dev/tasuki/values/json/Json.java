@@ -33,6 +33,9 @@ public class Json {
               .defaultPropertyInclusion(
                   JsonInclude.Value.construct(
                       JsonInclude.Include.NON_ABSENT, JsonInclude.Include.ALWAYS))
+              // Otherwise the starter prepares the types of all its routes before it listens.
+              .disable(SerializationFeature.EAGER_SERIALIZER_FETCH)
+              .disable(DeserializationFeature.EAGER_DESERIALIZER_FETCH)
               .disable(SerializationFeature.FAIL_ON_EMPTY_BEANS)
               .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
               .disable(SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
