@@ -61,6 +61,21 @@ final class OverviewGaugesTest {
   }
 
   @Test
+  void temporalIsAskedLessOftenWhileNobodyReadsTheMetrics() {
+    assertThat(gauges.isDue()).isTrue();
+    gauges.look();
+    now = NINE.plusSeconds(30);
+    assertThat(gauges.isDue()).isFalse();
+    now = NINE.plusSeconds(300);
+    assertThat(gauges.isDue()).isTrue();
+
+    gauges.look();
+    assertThat(registry.scrape()).contains("tasuki_locks 2.0");
+    now = NINE.plusSeconds(330);
+    assertThat(gauges.isDue()).isTrue();
+  }
+
+  @Test
   void whatIsAnsweredIsGoneAtTheNextLook() {
     gauges.look();
     seen = Optional.of(QUIET);

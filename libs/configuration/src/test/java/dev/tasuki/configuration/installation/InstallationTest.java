@@ -84,6 +84,44 @@ class InstallationTest {
     assertThat(archive).doesNotExist();
   }
 
+  @Test
+  void oneJvmGetsEachJarOfWorkerAndStarterOnce() throws IOException {
+    assertThat(String.join(" ", withStarter().command(Program.COMBINED, List.of())))
+        .containsSubsequence("lib/worker-", "lib/starter-", "lib/jte.jar")
+        .containsOnlyOnce("yaml-2.10.jar");
+  }
+
+  @Test
+  void theArchiveOfAStartThatFailedIsThrownAway() throws IOException {
+    Installation installation = withStarter();
+    Map<String, String> environment = Map.of("HOME", folder.toString());
+    Path archive = folder.resolve(".cache/tasuki/classes/" + VERSION + "/combined-run.jsa");
+
+    file(archive, "few classes");
+    String confirmation = installation.archivingCombined("run", environment).getLast();
+    assertThat(archive).doesNotExist();
+
+    Files.createDirectory(Path.of(confirmation.substring(confirmation.indexOf('=') + 1)));
+    file(archive, "all classes");
+    assertThat(installation.archivingCombined("run", environment))
+        .contains("-XX:SharedArchiveFile=" + archive);
+    assertThat(archive).exists();
+  }
+
+  @Test
+  void aServerStartsWithoutAnArchiveWhereNoCacheCanBeMade() throws IOException {
+    Path home = Files.writeString(folder.resolve("no-folder"), "");
+
+    assertThat(withStarter().archivingCombined("server", Map.of("HOME", home.toString())))
+        .isEmpty();
+  }
+
+  private Installation withStarter() throws IOException {
+    file(folder.resolve("installed/lib/starter-" + VERSION + ".jar"), "");
+    file(folder.resolve("installed/lib/starter.classpath"), "lib/yaml-2.10.jar:lib/jte.jar");
+    return installed();
+  }
+
   private Installation installed() throws IOException {
     Path lib = folder.resolve("installed/lib");
     file(lib.resolve("worker-" + VERSION + ".jar"), "");

@@ -162,9 +162,9 @@ final class ServerIT {
             .children()
             .filter(child -> child.children().findAny().isPresent())
             .toList();
-    assertThat(parts).hasSize(3);
+    assertThat(parts).hasSize(2);
     parts.forEach(ProcessHandle::destroyForcibly);
-    server.awaitReady(PATIENCE, () -> lines(server, "is started again") >= 3);
+    server.awaitReady(PATIENCE, () -> lines(server, "is started again") >= 2);
     await("tasuki runs --output json", open);
 
     edit(_ -> good.replace("starter.key", "statrer.key"));
