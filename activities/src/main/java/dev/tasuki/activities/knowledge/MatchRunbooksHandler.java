@@ -7,12 +7,14 @@ import dev.tasuki.catalogue.incident.ReportCleanupItems;
 import dev.tasuki.catalogue.knowledge.MatchRunbooks.Candidate;
 import dev.tasuki.catalogue.knowledge.MatchRunbooks.Input;
 import dev.tasuki.catalogue.knowledge.MatchRunbooks.Output;
+import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.definition.RunbookDefinition;
-import dev.tasuki.runbook.library.Library;
+import dev.tasuki.runbook.library.RunbookFiles;
 import dev.tasuki.runbook.search.RunbookSearch;
+import dev.tasuki.runbook.search.SharedSearch;
 import dev.tasuki.runbook.search.StatedSymptoms;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
@@ -36,14 +38,14 @@ public final class MatchRunbooksHandler implements ReadingHandler<Input, Output>
   private final Locale language;
 
   /** The library is first read when it is needed. Titles and reasons are in the given language. */
-  public MatchRunbooksHandler(Supplier<Library> library, Locale language) {
-    this.search = Suppliers.memoizeWithExpiration(() -> search(library.get()), READ_AGAIN);
+  public MatchRunbooksHandler(Supplier<RunbookSearch> search, Locale language) {
+    this.search = Suppliers.memoizeWithExpiration(search::get, READ_AGAIN);
     this.language = language;
   }
 
   /** Without its folder, a worker would answer that none of the installation's runbooks fits. */
-  private static RunbookSearch search(Library library) {
-    for (Problem problem : library.problems()) {
+  public static RunbookSearch search(RunbookFiles files, TasukiConfiguration configuration) {
+    for (Problem problem : files.problems()) {
       if (problem.code() == RunbookError.FILE_UNREADABLE
           && !Files.isRegularFile(Path.of(problem.place().file()))) {
         throw new RunbookException(
@@ -51,7 +53,7 @@ public final class MatchRunbooksHandler implements ReadingHandler<Input, Output>
             Text.of("runbooks.unreadable", problem.place().file()));
       }
     }
-    return new RunbookSearch(library.runbooks().values());
+    return SharedSearch.OF_THIS_PROCESS.of(files, configuration);
   }
 
   @Override

@@ -39,6 +39,7 @@ import dev.tasuki.configuration.systems.ProbeSettings;
 import dev.tasuki.journal.store.KeptRunbooks;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.library.Library;
+import dev.tasuki.runbook.search.RunbookSearch;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +61,7 @@ public record InstallationHandlers(
     List<String> clusterNames,
     Secrets secrets,
     Addressees people,
-    Supplier<Library> library,
+    Supplier<RunbookSearch> search,
     Supplier<List<TeamRow>> teamRows,
     Supplier<List<Freeze>> freezes,
     Function<String, Target> places,
@@ -75,7 +76,7 @@ public record InstallationHandlers(
           List.of(),
           Secrets.of(Map.of()),
           Addressees.NOBODY,
-          () -> Library.shipped(),
+          () -> new RunbookSearch(Library.shipped().runbooks().values()),
           List::of,
           List::of,
           _ -> Target.none(),
@@ -102,7 +103,9 @@ public record InstallationHandlers(
         List.copyOf(configuration.clusters().keySet()),
         secrets,
         new Addressees(configuration::people, configuration.language(), InstantSource.system()),
-        () -> KeptRunbooks.library(configuration, secrets),
+        () ->
+            MatchRunbooksHandler.search(
+                KeptRunbooks.orLocal(configuration, secrets), configuration),
         () -> configuration.fixes().stream().map(FixSetting::row).toList(),
         freezes,
         places,
@@ -123,7 +126,7 @@ public record InstallationHandlers(
             new HttpProbeHandler(hosts, logins),
             new InspectTlsHandler(hosts, InstantSource.system()),
             new ListClustersHandler(clusterNames),
-            new MatchRunbooksHandler(library, people.language()),
+            new MatchRunbooksHandler(search, people.language()),
             new SendMailHandler(systems, aws, people),
             new SqlProbeHandler(hosts, logins),
             new TcpProbeHandler(hosts));

@@ -2,6 +2,7 @@ package dev.tasuki.runbook.library;
 
 import dev.tasuki.catalogue.Catalogue;
 import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.configuration.LiveSettings;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Target;
@@ -198,6 +199,23 @@ public final class Library {
   /** The actions of a configuration, or only the shipped ones if there is no configuration. */
   public static Catalogue catalogueOf(Optional<TasukiConfiguration> configuration) {
     return configuration.map(TasukiConfiguration::catalogue).orElseGet(StandardCatalogue::get);
+  }
+
+  /**
+   * What decides which runbooks there are, their values and groups, whether their gates and forms
+   * can be answered, and whether their scripts may run.
+   */
+  public static List<Object> basis(TasukiConfiguration configuration) {
+    LiveSettings.Sections written = configuration.live().written();
+    return List.of(
+        written.people().members().keySet(),
+        written.people().groups(),
+        written.people().roles(),
+        written.policy().gates(),
+        written.runners(),
+        written.starts().shipped(),
+        written.starts().runbookSettings(),
+        written.starts().fixes());
   }
 
   /** Whether a file of this name is one that Tasuki ships. */

@@ -1,6 +1,5 @@
 package dev.tasuki.starter.library;
 
-import dev.tasuki.configuration.LiveSettings;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -9,6 +8,7 @@ import dev.tasuki.runbook.library.Acceptance;
 import dev.tasuki.runbook.library.FileWatch;
 import dev.tasuki.runbook.library.Library;
 import dev.tasuki.runbook.library.RunbookFiles;
+import dev.tasuki.runbook.search.SharedSearch;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.ProblemRenderer;
 import dev.tasuki.values.problem.Severity;
@@ -33,7 +33,7 @@ final class RunbooksInForce {
   /** A runbook with errors is left out here: it must not keep the others from running. */
   RunbooksInForce(RunbookFiles files, TasukiConfiguration configuration) {
     this.configuration = configuration;
-    this.checkedAgainst = basis(configuration);
+    this.checkedAgainst = Library.basis(configuration);
     this.snapshot = snapshot(Library.load(files, configuration), files);
   }
 
@@ -41,35 +41,18 @@ final class RunbooksInForce {
     return snapshot;
   }
 
-  /**
-   * What decides which runbooks there are, their values and groups, whether their gates and forms
-   * can be answered, and whether their scripts may run.
-   */
-  static List<Object> basis(TasukiConfiguration configuration) {
-    LiveSettings.Sections written = configuration.live().written();
-    return List.of(
-        written.people().members().keySet(),
-        written.people().groups(),
-        written.people().roles(),
-        written.policy().gates(),
-        written.runners(),
-        written.starts().shipped(),
-        written.starts().runbookSettings(),
-        written.starts().fixes());
-  }
-
   /** Applies a changed tasuki.yml to the files in force, and reads none of them again. */
   synchronized void followSettings() {
-    if (!basis(configuration).equals(checkedAgainst)) {
-      checkedAgainst = basis(configuration);
+    if (!Library.basis(configuration).equals(checkedAgainst)) {
+      checkedAgainst = Library.basis(configuration);
       snapshot = snapshot(Library.load(snapshot.files(), configuration), snapshot.files());
     }
   }
 
   /** For the sandbox: takes what is sound, and keeps the runbooks that an edit has broken. */
   synchronized void followEdits(FileWatch folders) throws IOException {
-    if (folders.changed().isPresent() || !basis(configuration).equals(checkedAgainst)) {
-      checkedAgainst = basis(configuration);
+    if (folders.changed().isPresent() || !Library.basis(configuration).equals(checkedAgainst)) {
+      checkedAgainst = Library.basis(configuration);
       RunbookFiles files = RunbookFiles.read(configuration);
       snapshot = snapshot(Library.load(files, configuration), files).keepingBroken(snapshot);
     }
@@ -77,7 +60,7 @@ final class RunbooksInForce {
 
   /** Takes files that a starter has accepted already. */
   synchronized ReloadAnswer load(RunbookFiles files) {
-    checkedAgainst = basis(configuration);
+    checkedAgainst = Library.basis(configuration);
     return replace(Library.load(files, configuration), files);
   }
 
@@ -87,7 +70,7 @@ final class RunbooksInForce {
    * @throws RunbookException {@code RUNBOOKS_REFUSED}
    */
   synchronized ReloadAnswer offer(RunbookFiles files) {
-    List<Object> basis = basis(configuration);
+    List<Object> basis = Library.basis(configuration);
     Acceptance acceptance = Acceptance.of(files, configuration);
     if (!acceptance.accepted()) {
       throw new RunbookException(
@@ -106,13 +89,16 @@ final class RunbooksInForce {
   private RunbookSnapshot snapshot(Library library, RunbookFiles files) {
     if (!library.problems().isEmpty()) {
       LOG.warn(
-          "runbooks have problems; those with errors are not loaded:\n{}",
+          library.problems().stream().anyMatch(it -> it.severity() == Severity.ERROR)
+              ? "runbooks have problems; those with errors are not loaded:\n{}"
+              : "runbooks have warnings, but no errors:\n{}",
           ProblemRenderer.text(withoutRepeats(library.problems()), library.sources()));
     }
     LOG.info(
         "{} runbooks are loaded{}",
         library.runbooks().size(),
         files.origin().map(origin -> ", from " + origin).orElse(""));
+    SharedSearch.OF_THIS_PROCESS.offer(files, checkedAgainst, library);
     return RunbookSnapshot.of(library, files, configuration.language());
   }
 

@@ -4,6 +4,7 @@ import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.library.ReloadAnswer;
 import dev.tasuki.runbook.library.BranchCommit;
+import dev.tasuki.runbook.library.Library;
 import dev.tasuki.runbook.library.RunbookFiles;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
@@ -55,8 +56,7 @@ final class SourceFollower {
   synchronized void look() {
     Optional<Text> before = state().problem();
     try {
-      boolean again =
-          refused.isPresent() && !refusedUnder.equals(RunbooksInForce.basis(configuration));
+      boolean again = refused.isPresent() && !refusedUnder.equals(Library.basis(configuration));
       Instant now = Instant.now();
       read(again).filter(this::isNew).ifPresent(files -> offer(files, now, ""));
     } catch (RunbookException e) {
@@ -115,7 +115,7 @@ final class SourceFollower {
   }
 
   private ReloadAnswer offer(RunbookFiles files, Instant read, String person) {
-    refusedUnder = RunbooksInForce.basis(configuration);
+    refusedUnder = Library.basis(configuration);
     ReloadAnswer changes;
     try {
       changes = inForce.offer(files);
