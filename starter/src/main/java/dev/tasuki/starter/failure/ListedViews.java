@@ -6,11 +6,17 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.RunSummary;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.starter.run.TemporalRuns;
+import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import org.slf4j.Logger;
@@ -19,6 +25,9 @@ import org.slf4j.LoggerFactory;
 /**
  * The views of runs in a list. Those of runs that are over are kept, since reading one replays its
  * history. The last view of an open run stands in for one that cannot be read.
+ *
+ * <p>A read outlasts a reader who stops waiting, and the next one gets its answer. Otherwise a busy
+ * worker would replay the same history again and again, each time too late.
  */
 @Singleton
 public final class ListedViews {
@@ -26,12 +35,22 @@ public final class ListedViews {
   private static final Duration PATIENCE = Duration.ofSeconds(5);
   private static final int AT_ONCE = 4;
 
-  private final TemporalRuns temporal;
+  private final Function<String, RunView> views;
+  private final Executor background;
+  private final Duration forOneRead;
+  private final Map<RunSummary, CompletableFuture<Optional<RunView>>> underWay = new HashMap<>();
   private final Cache<List<Object>, RunView> kept =
       CacheBuilder.newBuilder().maximumSize(200).build();
 
+  @Inject
   ListedViews(TemporalRuns temporal) {
-    this.temporal = temporal;
+    this(temporal::view, Thread::startVirtualThread, PATIENCE);
+  }
+
+  ListedViews(Function<String, RunView> views, Executor background, Duration forOneRead) {
+    this.views = views;
+    this.background = background;
+    this.forOneRead = forOneRead;
   }
 
   /**
@@ -50,13 +69,27 @@ public final class ListedViews {
     if (last.filter(it -> it.state().ended()).isPresent()) {
       return last;
     }
-    Optional<RunView> fresh = System.nanoTime() - deadline < 0 ? read(run) : Optional.empty();
+    Optional<RunView> fresh = System.nanoTime() - deadline < 0 ? await(run) : Optional.empty();
     return fresh.or(() -> last.filter(_ -> run.ended().isEmpty()));
+  }
+
+  private Optional<RunView> await(RunSummary run) {
+    return sharedRead(run)
+        .copy()
+        .completeOnTimeout(Optional.empty(), forOneRead.toMillis(), TimeUnit.MILLISECONDS)
+        .join();
+  }
+
+  /** A run that is listed differently by now is read anew. */
+  private synchronized CompletableFuture<Optional<RunView>> sharedRead(RunSummary run) {
+    underWay.values().removeIf(CompletableFuture::isDone);
+    return underWay.computeIfAbsent(
+        run, _ -> CompletableFuture.supplyAsync(() -> read(run), background));
   }
 
   private Optional<RunView> read(RunSummary run) {
     try {
-      RunView view = temporal.within(PATIENCE, () -> temporal.view(run.id()));
+      RunView view = views.apply(run.id());
       kept.put(key(run), view);
       return Optional.of(view);
     } catch (RunbookException e) {

@@ -21,6 +21,7 @@ import dev.tasuki.runs.view.parts.StartDetails;
 import dev.tasuki.runs.view.parts.UnavailableFix;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,8 +30,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.Test;
 
 class FailureRowsTest {
@@ -356,5 +359,32 @@ class FailureRowsTest {
     assertThat(asksFirst("reversible", false, List.of())).isTrue();
     assertThat(asksFirst("disruptive", false, List.of())).isFalse();
     assertThat(asksFirst("disruptive", true, List.of("kubernetes.drain-node"))).isFalse();
+  }
+
+  @Test
+  void aFindingThatComesTooLateForItsReadersIsReadOnceAndShownToTheNext() {
+    String id = diagnosis("Crash", RunState.DONE, "Deployment/api");
+    List<RunSummary> runs = List.of(all.getFirst().summary());
+    Queue<Runnable> reads = new ConcurrentLinkedQueue<>();
+    ListedViews listed = new ListedViews(views::get, reads::add, Duration.ZERO);
+
+    assertThat(listed.of(runs, Duration.ofHours(1))).isEmpty();
+    assertThat(listed.of(runs, Duration.ofHours(1))).isEmpty();
+    reads.remove().run();
+
+    assertThat(listed.of(runs, Duration.ofHours(1))).containsOnlyKeys(id);
+    assertThat(reads).isEmpty();
+  }
+
+  @Test
+  void aRunThatIsStillOpenIsReadAgain() {
+    String id = diagnosis("Crash", RunState.RUNNING, "");
+    List<RunSummary> runs = List.of(all.getFirst().summary());
+    ListedViews listed = new ListedViews(views::get, Runnable::run, Duration.ZERO);
+    assertThat(listed.of(runs, Duration.ofHours(1))).isEqualTo(views);
+
+    views.computeIfPresent(id, (_, view) -> view.withNotes(List.of(Text.literal("later"))));
+
+    assertThat(listed.of(runs, Duration.ofHours(1))).isEqualTo(views);
   }
 }
