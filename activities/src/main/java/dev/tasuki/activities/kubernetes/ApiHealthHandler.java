@@ -12,6 +12,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.CauseText;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.http.HttpResponse;
 import java.net.HttpURLConnection;
@@ -39,7 +40,7 @@ public record ApiHealthHandler(KubernetesClients clients, LongSupplier nanos)
   public Output read(Input input, Attempt attempt) {
     KubernetesClient client = clients.reading(attempt.call());
     long began = nanos.getAsLong();
-    Optional<Answer> answer = ask(client, path(input) + "?verbose");
+    Optional<Answer> answer = ask(client, path(input) + "?verbose", attempt.readAttempt() == 1);
     if (answer.isEmpty()) {
       long millis = TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong() - began);
       return new Output(false, false, List.of(), "", 0, millis);
@@ -53,7 +54,7 @@ public record ApiHealthHandler(KubernetesClients clients, LongSupplier nanos)
     }
     boolean ok = said.code() == HttpURLConnection.HTTP_OK;
     String version =
-        ask(client, "/version")
+        ask(client, "/version", false)
             .filter(one -> one.code() == HttpURLConnection.HTTP_OK)
             .map(one -> Tree.text(Json.read(one.body(), TreeMap.class), "gitVersion"))
             .orElse("");
@@ -87,7 +88,7 @@ public record ApiHealthHandler(KubernetesClients clients, LongSupplier nanos)
     return matcher.matches() ? Long.parseLong(matcher.group(1)) : 0;
   }
 
-  private Optional<Answer> ask(KubernetesClient client, String path) {
+  private Optional<Answer> ask(KubernetesClient client, String path, boolean repeatsAfterTimeout) {
     long began = nanos.getAsLong();
     URI uri = URI.create(client.getMasterUrl().toString().replaceAll("/+$", "") + path);
     try {
@@ -107,6 +108,12 @@ public record ApiHealthHandler(KubernetesClients clients, LongSupplier nanos)
       Thread.currentThread().interrupt();
       throw new RunbookException(RunbookError.CANCELLED, Text.of("api-health.interrupted", path));
     } catch (ExecutionException | TimeoutException e) {
+      if (repeatsAfterTimeout && CauseText.isTimeout(e)) {
+        // A busy worker can be too slow for its own first connection, so one timeout proves
+        // nothing.
+        throw new RunbookException(
+            RunbookError.TARGET_TRANSIENT, Text.of("diagnosis.timed-out", uri.getPath()), e);
+      }
       // No answer is what was asked about.
       return Optional.empty();
     }

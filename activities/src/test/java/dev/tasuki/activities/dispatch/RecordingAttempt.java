@@ -20,6 +20,7 @@ public final class RecordingAttempt implements Attempt, InstantSource {
   private Instant now = Instant.parse("2026-11-22T08:00:00Z");
   private final AuditIds auditIds = new AuditIds();
   private int fences;
+  private int readAttempt = 1;
   private int fencesLeft = Integer.MAX_VALUE;
   private Instant cancelledAt = Instant.MAX;
 
@@ -31,6 +32,16 @@ public final class RecordingAttempt implements Attempt, InstantSource {
   public RecordingAttempt refusedAfter(int passes) {
     fencesLeft = passes;
     return this;
+  }
+
+  public RecordingAttempt numbered(int number) {
+    readAttempt = number;
+    return this;
+  }
+
+  @Override
+  public int readAttempt() {
+    return readAttempt;
   }
 
   public RecordingAttempt cancelledAfter(Duration duration) {

@@ -12,7 +12,7 @@ public final class WorkersClient {
     return ConfiguredClusters.client(config);
   }
 
-  static KubernetesClient at(String url) {
+  public static KubernetesClient at(String url) {
     return of(new ConfigBuilder(Config.empty()).withMasterUrl(url).build());
   }
 }
