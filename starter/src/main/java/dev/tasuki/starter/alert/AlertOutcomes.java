@@ -7,6 +7,7 @@ import dev.tasuki.runs.breaker.Breaker;
 import dev.tasuki.starter.alert.source.Alert;
 import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.run.Memories;
+import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.values.message.Text;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -52,7 +53,12 @@ final class AlertOutcomes {
   void run(WantedRun wanted, String id, boolean joined) {
     String state = joined ? "joined" : wanted.proposed() ? "proposed" : "started";
     if (!joined) {
-      LOG.info("alert of {} {} run {}", integration, state, id);
+      LOG.info(
+          "{} is for the alert {} ({}) of {}",
+          id,
+          Bounded.line(wanted.alert().name(), 200),
+          wanted.alert().severity().word(),
+          integration);
       wanted.limited().ifPresent(why -> refused(wanted.runbook(), why));
     }
     note(wanted.alert(), state, wanted.runbook(), wanted.start().target().name(), id, Text.EMPTY);

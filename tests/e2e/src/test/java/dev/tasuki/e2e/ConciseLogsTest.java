@@ -9,6 +9,7 @@ import ch.qos.logback.classic.util.LogbackMDCAdapter;
 import ch.qos.logback.core.joran.spi.JoranException;
 import io.grpc.Status;
 import io.temporal.failure.ApplicationFailure;
+import io.temporal.internal.worker.UnableToAcquireLockException;
 import java.io.ByteArrayOutputStream;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
@@ -78,6 +79,46 @@ final class ConciseLogsTest {
         .containsExactly(
             "Activity failure. ActivityId=0: TSK411 no system",
             "Activity failure. ActivityId=61: TSK411 no system (61 more like this)");
+  }
+
+  @Test
+  void theWarningsOfABusyWorkerNameTheRunAndOnlyARealRiskSaysStuck() throws JoranException {
+    logOf("worker");
+    Logger sdk = context.getLogger("io.temporal.internal.worker.ActivityWorker");
+    String progress =
+        "Failure while reporting workflow progress to the server. If seen continuously the workflow might be stuck. WorkflowId=a:b:c, RunId=01a2, startedEventId=0";
+    context.getMDCAdapter().put("WorkflowId", "a:b:c");
+    sdk.warn(
+        "Activity failure. ActivityId=611f, activityType=kubernetes.get, attempt=2",
+        ApplicationFailure.newFailure("no answer", "TSK401"));
+    sdk.warn(
+        "Failure during reporting of activity result to the server. ActivityId = 71e2, ActivityType = kubernetes.get, WorkflowId=a:b:c, WorkflowType=a, RunId=01a2",
+        Status.NOT_FOUND
+            .withDescription("workflow execution already completed")
+            .asRuntimeException());
+    sdk.warn(
+        progress,
+        Status.NOT_FOUND
+            .withDescription("query task not found, or already expired")
+            .asRuntimeException());
+    sdk.warn(
+        progress,
+        Status.NOT_FOUND.withDescription("Workflow task not found.").asRuntimeException());
+
+    assertThat(atTheEnd().lines())
+        .containsExactly(
+            "a:b:c: attempt 2 of kubernetes.get has failed: TSK401 no answer",
+            "a:b:c: kubernetes.get has answered after its timeout, or after the run had ended",
+            "a:b:c: a reader stopped waiting for its state, which does not affect the run",
+            progress + ": NOT_FOUND: Workflow task not found.");
+  }
+
+  @Test
+  void aTaskThatWaitsForItsSlowPredecessorHasNoTrace() throws JoranException {
+    logOf("worker")
+        .error("task", new RuntimeException(new UnableToAcquireLockException("not released")));
+
+    assertThat(atTheEnd().lines()).containsExactly("task: not released");
   }
 
   @Test

@@ -109,7 +109,7 @@ public final class ConciseAppender extends ConsoleAppender<ILoggingEvent> {
     event.setInstant(Instant.now());
     event.setLoggerName(line.logger());
     event.setLevel(line.level());
-    event.setMessage(line.text() + ending);
+    event.setMessage(SdkWarnings.reworded(line.text(), line.about()) + ending);
     event.setMDCPropertyMap(line.about());
     super.append(event);
   }

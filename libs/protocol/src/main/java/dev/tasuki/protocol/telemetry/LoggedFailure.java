@@ -38,7 +38,10 @@ record LoggedFailure(List<Throwable> causes) {
 
   private static final Pattern STATE_OF_CHANNEL = Pattern.compile(" Name resolution delay .*");
 
-  /** A starved workflow task counts as a deadlock. Its trace is in the run's history. */
+  /**
+   * A starved workflow task counts as a deadlock, and locks its next attempt out. Its trace is in
+   * the run's history.
+   */
   private static final Set<String> LATE_OR_STOPPED =
       Set.of(
           "io.temporal.failure.TimeoutFailure",
@@ -46,7 +49,8 @@ record LoggedFailure(List<Throwable> causes) {
           "io.temporal.client.ActivityCanceledException",
           "io.temporal.client.ActivityNotExistsException",
           "io.temporal.client.ActivityWorkerShutdownException",
-          "io.temporal.internal.sync.PotentialDeadlockException");
+          "io.temporal.internal.sync.PotentialDeadlockException",
+          "io.temporal.internal.worker.UnableToAcquireLockException");
 
   static LoggedFailure of(Throwable thrown) {
     return new LoggedFailure(
