@@ -208,6 +208,7 @@ class ControlPlane:
         return until(f"a pod of {name} with {image}", running)[0]
 
     def changes_by(self, user: str) -> list[str]:
-        """The addresses of all changes that this user has sent, by the audit log. A dry run is none."""
+        """The addresses of all changes that this user has sent, by the audit log. Dry runs and questions are none."""
         events = map(json.loads, (self.folder / "audit.log").read_text().splitlines())
-        return [it["requestURI"] for it in events if it["user"].get("username") == user and "dryRun" not in it["requestURI"]]
+        sent = (it["requestURI"] for it in events if it["user"].get("username") == user)
+        return [address for address in sent if not re.search("dryRun=|/selfsubject", address)]
