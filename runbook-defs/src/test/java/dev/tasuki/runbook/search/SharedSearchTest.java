@@ -19,7 +19,7 @@ final class SharedSearchTest {
   private static final String SETTINGS =
       """
       runbooks: [.]
-      shipped: [%s]
+      shipped: [SHIPPED]
       people:
         members: { aiko: {}, ben: {} }
         groups: { "@sre": [aiko, ben] }
@@ -28,7 +28,7 @@ final class SharedSearchTest {
   private static final String RUNBOOK =
       """
       runbook: own
-      title: %s
+      title: TITLE
       category: node
       owner: "@sre"
       target: cluster
@@ -39,8 +39,9 @@ final class SharedSearchTest {
   @TempDir Path folder;
 
   private TasukiConfiguration install(String title, String shipped) throws IOException {
-    Files.writeString(folder.resolve("own.yaml"), RUNBOOK.formatted(title));
-    Path file = Files.writeString(folder.resolve("tasuki.yml"), SETTINGS.formatted(shipped));
+    Files.writeString(folder.resolve("own.yaml"), RUNBOOK.replace("TITLE", title));
+    Path file =
+        Files.writeString(folder.resolve("tasuki.yml"), SETTINGS.replace("SHIPPED", shipped));
     return ConfigurationReader.read(file, new TreeMap<>()).configuration().orElseThrow();
   }
 

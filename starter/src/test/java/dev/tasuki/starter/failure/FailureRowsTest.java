@@ -29,6 +29,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
@@ -136,6 +137,10 @@ class FailureRowsTest {
                     Json.read(
                         CRASH.replace("OBJECT", object).replace('\'', '"'), RunFinding.class))));
     return run.id();
+  }
+
+  private RunView viewOf(String id) {
+    return Objects.requireNonNull(views.get(id));
   }
 
   private void fix(String diagnosis, RunState state, Optional<Boolean> verified) {
@@ -366,7 +371,7 @@ class FailureRowsTest {
     String id = diagnosis("Crash", RunState.DONE, "Deployment/api");
     List<RunSummary> runs = List.of(all.getFirst().summary());
     Queue<Runnable> reads = new ConcurrentLinkedQueue<>();
-    ListedViews listed = new ListedViews(views::get, reads::add, Duration.ZERO);
+    ListedViews listed = new ListedViews(this::viewOf, reads::add, Duration.ZERO);
 
     assertThat(listed.of(runs, Duration.ofHours(1))).isEmpty();
     assertThat(listed.of(runs, Duration.ofHours(1))).isEmpty();
@@ -380,7 +385,7 @@ class FailureRowsTest {
   void aRunThatIsStillOpenIsReadAgain() {
     String id = diagnosis("Crash", RunState.RUNNING, "");
     List<RunSummary> runs = List.of(all.getFirst().summary());
-    ListedViews listed = new ListedViews(views::get, Runnable::run, Duration.ZERO);
+    ListedViews listed = new ListedViews(this::viewOf, Runnable::run, Duration.ZERO);
     assertThat(listed.of(runs, Duration.ofHours(1))).isEqualTo(views);
 
     views.computeIfPresent(id, (_, view) -> view.withNotes(List.of(Text.literal("later"))));
