@@ -35,7 +35,7 @@ def main() -> None:
     parser = argparse.ArgumentParser(prog="tests/bench/peers/run", description=__doc__)
     parser.add_argument("tasuki", metavar="TASUKI", type=Path, help="the path of a tasuki command")
     parser.add_argument("works", metavar="WORK", nargs="*", help=f"{', '.join(known)}; default: all")
-    parser.add_argument("--rounds", type=positive, default=5, help="timed rounds; default: 5")
+    parser.add_argument("--rounds", type=positive, default=3, help="timed rounds; default: 3")
     parser.add_argument("--warm-ups", type=int, default=1, help="rounds before these; default: 1")
     parser.add_argument("--kills", type=positive, default=20, help="kills of each engine; default: 20")
     given = parser.parse_intermixed_args()
