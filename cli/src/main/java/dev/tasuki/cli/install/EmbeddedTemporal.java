@@ -29,7 +29,9 @@ public record EmbeddedTemporal(Path database, String namespace, int port) {
           "history.ReplicationProcessorSchedulerWorkerCount=1",
           "history.ReplicationLowPriorityProcessorSchedulerWorkerCount=1",
           "system.namespaceCacheRefreshInterval=\"10s\"",
-          "frontend.WorkerHeartbeatsEnabled=false");
+          "frontend.WorkerHeartbeatsEnabled=false",
+// By default no timer is shorter than a second, to allow for the clocks of other machines.
+"history.timerProcessorMaxTimeShift=\"100ms\"");
 
   /** Empty if the settings name a Temporal that runs elsewhere. */
   public static Optional<EmbeddedTemporal> of(TasukiConfiguration settings) {
