@@ -26,6 +26,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -45,6 +46,9 @@ public final class ChainedJournal implements Journal {
   private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(5);
 
   private static final Duration SPOOL_PATIENCE = Duration.ofSeconds(2);
+
+  /** A worker and a starter in one process would otherwise log each head twice. */
+  private static final AtomicReference<String> LOGGED_HEAD = new AtomicReference<>("");
 
   /**
    * Who writes.
@@ -98,11 +102,16 @@ public final class ChainedJournal implements Journal {
     this.writer = writer;
     this.end = new ChainEnd(store, writer);
     this.upkeep =
-        new JournalUpkeep(
-            store, writer.name(), System::nanoTime, pin -> LOG.info("journal head {}", pin));
+        new JournalUpkeep(store, writer.name(), System::nanoTime, pin -> logHead(pin.toString()));
     this.spool = spoolFolder.map(folder -> new JournalSpool(folder, writer, new Spooling()));
     this.thread = Thread.ofPlatform().name("tasuki-journal").daemon().start(this::work);
     spool.ifPresent(it -> await(it.start(), System.nanoTime() + writer.patience().toNanos()));
+  }
+
+  private static void logHead(String head) {
+    if (!head.equals(LOGGED_HEAD.getAndSet(head))) {
+      LOG.info("journal head {}", head);
+    }
   }
 
   @Override
