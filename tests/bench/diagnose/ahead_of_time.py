@@ -7,7 +7,7 @@ import tempfile
 from pathlib import Path
 from zipfile import ZIP_STORED, ZipFile
 
-from first_steps import AlertingApi
+from first_steps import TlsApi
 from speed import LONG_AGO, cluster
 
 CAUSE_FOUND = 1
@@ -36,7 +36,7 @@ def write_cache(small: Path, scratch: Path) -> None:
         "state": {"waiting": {"reason": "CrashLoopBackOff"}},
         "lastState": {"terminated": {"exitCode": 1, "reason": "Error", "finishedAt": LONG_AGO}},
     }
-    api = AlertingApi(objects, scratch)
+    api = TlsApi(objects, scratch)
     api.write_kubeconfig(scratch / "kubeconfig")
     # Machine code in the cache would need the features of this processor.
     options = "-XX:AOTCacheOutput=diagnose.aot -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching"

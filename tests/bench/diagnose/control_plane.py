@@ -4,6 +4,7 @@ import json
 import re
 import secrets
 import shutil
+import socket
 import ssl
 import subprocess
 import sys
@@ -16,7 +17,6 @@ from typing import Any, TypeVar
 from urllib.request import Request, urlopen
 
 from api import Object
-from first_steps import free_port
 from speed import log
 
 T = TypeVar("T")
@@ -27,6 +27,11 @@ CONTROLLERS = "deployment,replicaset,endpointslice,serviceaccount,serviceaccount
 # What becomes of a pod with this image.
 HEALTHY, CRASHING, GREEDY = "app:1", "app:2", "app:3"
 STATUSES = {HEALTHY: "pod/ready", CRASHING: "pod/crash-loop", GREEDY: "pod/oom-killed"}
+
+
+def free_port() -> str:
+    with socket.create_server(("127.0.0.1", 0)) as server:
+        return str(server.getsockname()[1])
 
 
 def until(what: str, read: Callable[[], T | None], every: float = 0.5) -> T:

@@ -14,8 +14,7 @@ from http.client import HTTPException
 from pathlib import Path
 
 from control_plane import CRASHING, GREEDY, HEALTHY
-from first_steps import megabytes
-from trial import Trial, tree
+from trial import Trial, megabytes, tree
 
 NAMESPACES = ["shop", "books", "billing", "search"]
 NAMES = ["api", "web", "mailer"]
@@ -85,7 +84,7 @@ class Soak:
         total, parts = 0.0, []
         for pid in tree(self.trial.server.pid):
             with suppress(FileNotFoundError, ProcessLookupError):  # It has just ended.
-                size = megabytes(str(pid), "Pss")
+                size = megabytes(pid)
                 total += size
                 if size >= 1:
                     parts.append(describe(pid, size))

@@ -11,8 +11,7 @@ from typing import Any
 from urllib.request import HTTPCookieProcessor, Request, build_opener, urlopen
 
 from api import Object
-from control_plane import PATIENCE, ControlPlane, start, until
-from first_steps import free_port
+from control_plane import PATIENCE, ControlPlane, free_port, start, until
 
 JSON = {"Content-Type": "application/json"}
 
@@ -21,6 +20,11 @@ def tree(pid: int) -> list[int]:
     """This process and all its descendants."""
     children = subprocess.run(["pgrep", "-P", str(pid)], capture_output=True).stdout.split()
     return [pid, *(below for child in children for below in tree(int(child)))]
+
+
+def megabytes(pid: int) -> float:
+    """Its proportional set size, in which a page that several processes share counts once."""
+    return int(re.findall(r"(?m)^Pss: +(\d+)", Path(f"/proc/{pid}/smaps_rollup").read_text())[0]) * 1024 / 1e6
 
 
 class Alertmanager:
@@ -80,8 +84,8 @@ class Trial:
                 [self.tasuki, "server"], cwd=self.folder, env=self.environment, stdout=log, stderr=log
             )
         self.stack.callback(self.stack.enter_context(self.server).terminate)
-        until("the starter", lambda: '"ready"' in self.management("STARTER", "health/ready"))
-        until("the worker", lambda: '"polling"' in self.management("WORKER", "health/ready"))
+        until("the starter", lambda: '"ready"' in self.management("STARTER", "health/ready"), 0.1)
+        until("the worker", lambda: '"polling"' in self.management("WORKER", "health/ready"), 0.1)
 
     def management(self, part: str, path: str) -> str:
         if self.server.poll() is not None:
