@@ -14,24 +14,14 @@ public record EmbeddedTemporal(Path database, String namespace, int port) {
   /** Without it, Temporal forgets a run one day after its end. */
   private static final String RETENTION = "720h";
 
-  /**
-   * Temporal's defaults suit a cluster. Its idle partitions and workers cost memory and processor
-   * time.
-   */
-  private static final List<String> FOR_ONE_MACHINE =
+  /** Its one namespace never changes, and there is no Web UI that would list workers. */
+  private static final List<String> DYNAMIC_CONFIGURATION =
       List.of(
-          "matching.numTaskqueueReadPartitions=1",
-          "matching.numTaskqueueWritePartitions=1",
-          "history.transferProcessorSchedulerWorkerCount=64",
-          "history.timerProcessorSchedulerWorkerCount=32",
-          "history.visibilityProcessorSchedulerWorkerCount=16",
-          "history.memoryTimerProcessorSchedulerWorkerCount=8",
-          "history.ReplicationProcessorSchedulerWorkerCount=1",
-          "history.ReplicationLowPriorityProcessorSchedulerWorkerCount=1",
           "system.namespaceCacheRefreshInterval=\"10s\"",
           "frontend.WorkerHeartbeatsEnabled=false",
-// By default no timer is shorter than a second, to allow for the clocks of other machines.
-"history.timerProcessorMaxTimeShift=\"100ms\"");
+          // By default no timer is shorter than a second, to allow for the clocks of other
+          // machines.
+          "history.timerProcessorMaxTimeShift=\"100ms\"");
 
   /** Empty if the settings name a Temporal that runs elsewhere. */
   public static Optional<EmbeddedTemporal> of(TasukiConfiguration settings) {
@@ -53,7 +43,7 @@ public record EmbeddedTemporal(Path database, String namespace, int port) {
             "--sqlite-pragma=synchronous=full",
             // Tasuki speaks gRPC. A web page in the user's browser must not reach the HTTP API.
             "--dynamic-config-value=frontend.httpAllowedHosts=[\"none.invalid\"]"));
-    FOR_ONE_MACHINE.forEach(value -> arguments.add("--dynamic-config-value=" + value));
+    DYNAMIC_CONFIGURATION.forEach(value -> arguments.add("--dynamic-config-value=" + value));
     return program.command(arguments).redirectError(ProcessBuilder.Redirect.INHERIT);
   }
 

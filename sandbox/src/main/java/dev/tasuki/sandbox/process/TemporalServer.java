@@ -18,6 +18,21 @@ import java.util.TreeMap;
 public final class TemporalServer {
   private static final Duration PATIENCE = Duration.ofMinutes(3);
 
+  /**
+   * Temporal's defaults suit a cluster. Its idle partitions and workers cost memory and processor
+   * time.
+   */
+  private static final List<String> FOR_ONE_MACHINE =
+      List.of(
+          "matching.numTaskqueueReadPartitions=1",
+          "matching.numTaskqueueWritePartitions=1",
+          "history.transferProcessorSchedulerWorkerCount=64",
+          "history.timerProcessorSchedulerWorkerCount=32",
+          "history.visibilityProcessorSchedulerWorkerCount=16",
+          "history.memoryTimerProcessorSchedulerWorkerCount=8",
+          "history.ReplicationProcessorSchedulerWorkerCount=1",
+          "history.ReplicationLowPriorityProcessorSchedulerWorkerCount=1");
+
   private TemporalServer() {}
 
   /**
@@ -62,6 +77,7 @@ public final class TemporalServer {
     // By default, every workflow task waits for a grid of 50 ms.
     setting(arguments, "--dynamic-config-value", "history.transferProcessorMaxPollRPS=1000");
     setting(arguments, "--dynamic-config-value", "history.timerProcessorMaxPollRPS=1000");
+    FOR_ONE_MACHINE.forEach(value -> setting(arguments, "--dynamic-config-value", value));
     for (RunAttribute attribute : attributes) {
       setting(arguments, "--search-attribute", attribute.word() + "=" + attribute.type());
     }

@@ -42,7 +42,8 @@ import java.util.stream.Stream;
  */
 final class TeamInstallation implements AutoCloseable {
   static final Duration PATIENCE = Duration.ofMinutes(4);
-  private static final String QUICK_JVM = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC";
+  private static final String QUICK_JVM =
+      "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote";
 
   private final Path folder;
   private final Path logs;

@@ -55,7 +55,9 @@ final class Machine {
     environment.put("JAVA_HOME", System.getProperty("java.home"));
     environment.put("PATH", root.resolve("bin") + ":" + System.getenv("PATH"));
     environment.put("LC_ALL", "C.UTF-8");
-    environment.put("JAVA_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
+    environment.put(
+        "JAVA_OPTS",
+        "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote");
     words.put("VERSION", Release.VERSION);
     String archive = "tasuki-" + Release.VERSION + ".tar.gz";
     Files.copy(

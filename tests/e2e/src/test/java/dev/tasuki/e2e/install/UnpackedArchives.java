@@ -107,7 +107,9 @@ public final class UnpackedArchives {
     all.put("XDG_STATE_HOME", folder.resolve(".state").toString());
     all.put("XDG_CACHE_HOME", folder.resolve(".cache").toString());
     all.put("JAVA_HOME", System.getProperty("java.home"));
-    all.put("JAVA_OPTS", "-XX:TieredStopAtLevel=1");
+    all.put(
+        "JAVA_OPTS",
+        "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote");
     all.put("LC_ALL", "C.UTF-8");
     all.put("NEXT_WEEK", LocalDate.now(ZoneOffset.UTC).plusWeeks(1).toString());
     return all;

@@ -138,7 +138,8 @@ final class RepositoryWorkflowsIT {
         .putAll(
             Map.of(
                 "JAVA_HOME", System.getProperty("java.home"),
-                "JAVA_OPTS", "-XX:TieredStopAtLevel=1",
+                "JAVA_OPTS",
+                    "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote",
                 "XDG_CACHE_HOME", folder.resolve("cache").toString(),
                 "TMPDIR", folder.toString(),
                 "LC_ALL", "C.UTF-8"));
