@@ -59,6 +59,11 @@ joined() (
   printf '%s' "$all"
 )
 
+# Whether the archive $1 can be written. On a full disk, Java would end with exit code 1 whatever the command has done.
+has_room_for() {
+  [ -w "${1%/*}" ] && df -Pk "${1%/*}" 2>/dev/null | { read -r _ && read -r _ _ _ free _ && [ "$free" -gt 500000 ] 2>/dev/null; }
+}
+
 # Becomes a command that has an archive of classes of its own, $1, and leaves it when it ends. The rest is for Java.
 # The archive is kept if the command has confirmed that it got to its work, and was not killed while it wrote.
 with_own_archive() {
@@ -69,7 +74,7 @@ with_own_archive() {
     case " $* " in
     *" --help "* | *" -h "*) exec "$java_home/bin/java" "$@" ;;
     esac
-    [ -w "${own%/*}" ] || exec "$java_home/bin/java" "$@"
+    has_room_for "$own" || exec "$java_home/bin/java" "$@"
     rm -rf "$own" "$own.confirmed"
   fi
   exec "$java_home/bin/java" -XX:+AutoCreateSharedArchive "-XX:SharedArchiveFile=$own" \
@@ -103,6 +108,9 @@ command_line() {
     -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 \
     --sun-misc-unsafe-memory-access=allow -Djava.awt.headless=true $options \
     "-Dtasuki.home=$home" "-Dtasuki.command=$called" -cp "$class_path" dev.tasuki.cli.Tasuki "$@"
+  case "$options ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-}" in
+  *-agent* | *-javaagent*) archive="" ;; # Java fails if it is to write one beside an agent
+  esac
   [ -n "$archive" ] || exec "$java_home/bin/java" ${aot_cache:+"-XX:AOTCache=$aot_cache"} "$@"
   case $command in
   diagnose | run | server) with_own_archive "${archive%.jsa}-$command.jsa" "$@" ;;
@@ -113,7 +121,7 @@ command_line() {
     exec "$java_home/bin/java" -XX:+AutoCreateSharedArchive "-XX:SharedArchiveFile=$archive" "$@"
   fi
   case $command in
-  audit | check | describe | runbooks | runs | show) [ -w "${archive%/*}" ] || exec "$java_home/bin/java" "$@" ;;
+  audit | check | describe | runbooks | runs | show) has_room_for "$archive" || exec "$java_home/bin/java" "$@" ;;
   *) exec "$java_home/bin/java" "$@" ;; # loads other classes than most commands
   esac
   # Moved into place once it is whole: Java would never repair a partial one.

@@ -7,7 +7,6 @@ import dev.tasuki.cli.SecretFile;
 import dev.tasuki.cli.TerminalCommand;
 import dev.tasuki.configuration.LastGoodSettings;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.installation.ClassArchive;
 import dev.tasuki.configuration.installation.Installation;
 import dev.tasuki.configuration.installation.JavaOptions;
 import dev.tasuki.configuration.installation.Program;
@@ -210,7 +209,7 @@ final class ServerParts implements AutoCloseable {
     }
     Map<String, String> environment = command.terminal().environment();
     List<String> ours = new ArrayList<>(SMALL);
-    ours.addAll(ClassArchive.MAPPED_IN_PLACE);
+
     // The first process of a container has no cache that would outlive it.
     if (ProcessHandle.current().pid() != 1) {
       ours.addAll(installation.archivingCombined("server", environment));

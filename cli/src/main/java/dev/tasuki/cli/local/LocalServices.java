@@ -140,7 +140,7 @@ final class LocalServices implements AutoCloseable {
   private ProcessBuilder builder(PinnedTarget target) {
     Map<String, String> environment = command.terminal().environment();
     List<String> options = new ArrayList<>(JVM_OPTIONS);
-    options.addAll(ClassArchive.MAPPED_IN_PLACE);
+
     options.addAll(installation.archivingCombined("run", environment));
     List<String> line =
         new ArrayList<>(

@@ -1,6 +1,5 @@
 package dev.tasuki.sandbox.process;
 
-import dev.tasuki.configuration.installation.ClassArchive;
 import dev.tasuki.configuration.installation.Installation;
 import dev.tasuki.configuration.installation.Program;
 import dev.tasuki.problem.RunbookError;
@@ -67,7 +66,7 @@ public enum Application {
                 "-XX:TrimNativeHeapInterval=5000",
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1"));
-    options.addAll(ClassArchive.MAPPED_IN_PLACE);
+
     options.add("-D" + FileWatch.RELOAD + "=" + reloadsRunbooks);
     options.addAll(place.installation().archiving(program, place.environment()));
     options.addAll(List.of("-Xlog:cds=off", "-Xlog:cds+dynamic=off"));

@@ -18,15 +18,10 @@ import java.util.stream.Stream;
  */
 public final class ClassArchive {
   private static final int BEGINNING = 4;
+  private static final long ROOM_BYTES = 500_000_000;
 
   /** Names the file by which a process confirms its archive. The launcher sets it too. */
   private static final String CONFIRMATION = "tasuki.archive-confirmation";
-
-  /**
-   * An archive that is not relocated stays a mapped file, of which only the used pages are read.
-   */
-  public static final List<String> MAPPED_IN_PLACE =
-      List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0");
 
   private ClassArchive() {}
 
@@ -45,7 +40,17 @@ public final class ClassArchive {
     } catch (IOException e) {
       throw new UncheckedIOException("cannot prepare \"" + file + "\"", e);
     }
-    return List.of("-XX:+AutoCreateSharedArchive", "-XX:SharedArchiveFile=" + file, "-Xshare:auto");
+    // On a full disk, the JVM would end with exit code 1 whatever the program has done.
+    if (!Files.exists(file) && file.resolveSibling("").toFile().getUsableSpace() < ROOM_BYTES) {
+      return List.of();
+    }
+    // An archive that is not relocated stays a mapped file, of which only the used pages are read.
+    return List.of(
+        "-XX:+AutoCreateSharedArchive",
+        "-XX:SharedArchiveFile=" + file,
+        "-Xshare:auto",
+        "-XX:+UnlockDiagnosticVMOptions",
+        "-XX:ArchiveRelocationMode=0");
   }
 
   /**

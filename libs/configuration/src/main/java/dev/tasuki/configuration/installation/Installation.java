@@ -71,15 +71,19 @@ public final class Installation {
     if (program != Program.DIAGNOSE) {
       requireWhole();
     }
-    return ClassArchive.options(archive(program, environment), classPath(program));
+    return JavaOptions.nameAnAgent(environment)
+        ? List.of()
+        : ClassArchive.options(archive(program, environment), classPath(program));
   }
 
   /** The same for {@link Program#COMBINED}, which loads other classes for each command. */
   public List<String> archivingCombined(String command, Map<String, String> environment) {
     requireWhole();
-    return ClassArchive.optionsIfConfirmed(
-        archive(Program.COMBINED, environment).resolveSibling("combined-" + command + ".jsa"),
-        classPath(Program.COMBINED));
+    return JavaOptions.nameAnAgent(environment)
+        ? List.of()
+        : ClassArchive.optionsIfConfirmed(
+            archive(Program.COMBINED, environment).resolveSibling("combined-" + command + ".jsa"),
+            classPath(Program.COMBINED));
   }
 
   /**

@@ -15,6 +15,16 @@ public final class JavaOptions {
 
   private JavaOptions() {}
 
+  /**
+   * Whether a JVM gets an agent, such as a profiler. It fails if it is also to write a class
+   * archive.
+   */
+  static boolean nameAnAgent(Map<String, String> environment) {
+    return Stream.of("JAVA_OPTS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS")
+        .map(name -> environment.getOrDefault(name, ""))
+        .anyMatch(options -> options.contains("-agent") || options.contains("-javaagent"));
+  }
+
   /** Ours, then the operator's; without our garbage collector if they name another. */
   public static List<String> of(List<String> ours, Map<String, String> environment) {
     List<String> theirs =

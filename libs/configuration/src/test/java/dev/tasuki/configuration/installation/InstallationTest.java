@@ -116,6 +116,15 @@ class InstallationTest {
         .isEmpty();
   }
 
+  @Test
+  void aJvmWithAnAgentWritesNoArchive() throws IOException {
+    Map<String, String> environment =
+        Map.of("HOME", folder.toString(), "JAVA_TOOL_OPTIONS", "-javaagent:tracer.jar");
+
+    assertThat(withStarter().archivingCombined("server", environment)).isEmpty();
+    assertThat(installed().archiving(Program.WORKER, environment)).isEmpty();
+  }
+
   private Installation withStarter() throws IOException {
     file(folder.resolve("installed/lib/starter-" + VERSION + ".jar"), "");
     file(folder.resolve("installed/lib/starter.classpath"), "lib/yaml-2.10.jar:lib/jte.jar");
