@@ -10,6 +10,7 @@ import dev.tasuki.configuration.ConfigurationWatch;
 import dev.tasuki.configuration.FileState;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.installation.ClassArchive;
+import dev.tasuki.configuration.installation.HeapTrimmer;
 import dev.tasuki.configuration.temporal.TemporalSettings;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.problem.ErrorText;
@@ -62,9 +63,7 @@ public final class AllInOneCommand extends ConfiguredCommand {
       InForce inForce = watched(file, first);
       parts.start(first);
       ClassArchive.confirm();
-      // This process allocates so little from now on that it would keep the garbage of its start
-      // for days.
-      System.gc();
+      HeapTrimmer.begin();
       while (true) {
         inForce = serve(parts, file, inForce);
       }

@@ -56,8 +56,10 @@ final class ServerParts implements AutoCloseable {
           "-XX:+UseSerialGC",
           "-XX:TieredStopAtLevel=1",
           "-XX:+UseCompactObjectHeaders",
-          "-XX:MinHeapFreeRatio=10",
-          "-XX:MaxHeapFreeRatio=20",
+          "-XX:MinHeapFreeRatio=2",
+          "-XX:MaxHeapFreeRatio=5",
+          "-XX:MarkSweepDeadRatio=0",
+          "-XX:MetaspaceSize=192m",
           "-Xlog:cds*=off",
           "-Xlog:aot*=off",
           "-XX:+ExitOnOutOfMemoryError");

@@ -39,5 +39,6 @@ public final class CombinedApplication {
               e, System.getenv(), new PrintWriter(System.err, true, StandardCharsets.UTF_8)));
     }
     ClassArchive.confirm();
+    HeapTrimmer.begin();
   }
 }
