@@ -1,5 +1,6 @@
 """Kills all of `tasuki server`, including Temporal, and starts it again."""
 
+import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
 
@@ -33,7 +34,10 @@ class KilledTasuki:
         view = self.server.await_rest(self.runs[change])
         if any(step["unknown"] for step in view["held"]):
             return Report.UNKNOWN
-        return Report.DONE if view["state"] == "done" else Report.FAILED
+        if view["state"] == "done":
+            return Report.DONE
+        print(f"{change} is {view['state']}: {view['now']} {view['wrong']}", file=sys.stderr)
+        return Report.FAILED
 
 
 def runbook_for(way: str) -> dict[str, str]:

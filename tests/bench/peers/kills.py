@@ -1,7 +1,8 @@
 """Kills each engine in the middle of changes that are not idempotent, and compares what it then reports with what happened.
 
 The kills come in turn before and after the effect. The next changes begin as soon as the engine is back, so a later kill can
-also hit the recovery from an earlier one. Nobody answers an engine that asks.
+also hit the recovery from an earlier one, but after every few kills the engine may finish.
+Nobody answers an engine that asks.
 """
 
 import sys
@@ -18,6 +19,7 @@ from killed_tasuki import tasuki_engine
 from witness import Trap, Witness, serving_witness
 
 SECONDS_TO_SEND = 180
+KILLS_IN_A_ROW = 4
 ENGINES: dict[str, Callable[[Options, Witness], AbstractContextManager[Engine]]] = {
     "tasuki": tasuki_engine,
     "argo": argo_engine,
@@ -52,12 +54,15 @@ def interrupt(engine: Engine, witness: Witness, changes: dict[str, str], after_e
 def series(name: str, engine: Engine, witness: Witness, kills: int, stopping: Event) -> list[list[object]]:
     rounds = [{way: f"{name}-{way}-{number}" for way in engine.ways} for number in range(kills)]
     in_flight: list[str] = []
+    reports: dict[str, Report] = {}
     for number, changes in enumerate(rounds):
         if stopping.is_set():
             return []
         in_flight += interrupt(engine, witness, changes, after_effect=number % 2 == 1)
         print(f"{name}: kill {number + 1} of {kills}", file=sys.stderr)
-    reports = {change: engine.await_report(change) for changes in rounds for change in changes.values()}
+        if (number + 1) % KILLS_IN_A_ROW == 0 or number + 1 == kills:
+            begun = [change for earlier in rounds[: number + 1] for change in earlier.values()]
+            reports |= {change: engine.await_report(change) for change in begun if change not in reports}
     rows: list[list[object]] = []
     for way, title in engine.ways.items():
         results = [(witness.changes.count(changes[way]), reports[changes[way]]) for changes in rounds]
