@@ -1,6 +1,7 @@
 """A real control plane on the loopback address. kwok plays its one node, with statuses that a real kubelet has written."""
 
 import json
+import random
 import re
 import secrets
 import shutil
@@ -10,7 +11,7 @@ import subprocess
 import sys
 import time
 from collections.abc import Callable
-from contextlib import ExitStack
+from contextlib import ExitStack, suppress
 from http.client import HTTPException
 from pathlib import Path
 from typing import Any, TypeVar
@@ -21,6 +22,7 @@ from speed import log
 
 T = TypeVar("T")
 PATIENCE = 600
+PORTS = iter(random.sample(range(10_000, 20_000), 1_000))
 RESOURCES = Path(__file__).resolve().parents[3] / "sandbox/src/main/resources/dev/tasuki/sandbox"
 CONTROLLERS = "deployment,replicaset,endpointslice,serviceaccount,serviceaccount-token"
 
@@ -30,8 +32,10 @@ STATUSES = {HEALTHY: "pod/ready", CRASHING: "pod/crash-loop", GREEDY: "pod/oom-k
 
 
 def free_port() -> str:
-    with socket.create_server(("127.0.0.1", 0)) as server:
-        return str(server.getsockname()[1])
+    """It is below the ports that the kernel hands out, one of which Temporal could take during a restart."""
+    while True:
+        with suppress(OSError), socket.create_server(("127.0.0.1", next(PORTS))) as server:
+            return str(server.getsockname()[1])
 
 
 def until(what: str, read: Callable[[], T | None], every: float = 0.5) -> T:

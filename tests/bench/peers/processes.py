@@ -1,6 +1,7 @@
 """Starts, awaits and kills the programs of a benchmark."""
 
 import os
+import random
 import signal
 import socket
 import subprocess
@@ -12,11 +13,14 @@ from typing import TypeVar
 
 T = TypeVar("T")
 PATIENCE = 600
+PORTS = iter(random.sample(range(10_000, 20_000), 1_000))
 
 
 def free_port() -> int:
-    with socket.create_server(("127.0.0.1", 0)) as server:
-        return int(server.getsockname()[1])
+    """It is below the ports that the kernel hands out, one of which Temporal could take during a restart."""
+    while True:
+        with suppress(OSError), socket.create_server(("127.0.0.1", next(PORTS))) as server:
+            return int(server.getsockname()[1])
 
 
 def await_value(what: str, look: Callable[[], T | None]) -> T:
