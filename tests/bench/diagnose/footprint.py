@@ -48,11 +48,6 @@ def time_a_start(trial: Trial) -> float:
     return time.monotonic() - began
 
 
-def stop(trial: Trial) -> None:
-    trial.server.terminate()
-    trial.server.wait()
-
-
 def measure_idling(trial: Trial) -> dict[str, str]:
     """A server that has never worked would be smaller, so it diagnoses an alert first."""
     trial.cluster.release("shop", "api", CRASHING)
@@ -90,9 +85,9 @@ def measure(tasuki: Path) -> dict[str, str]:
         column = {"the server's first start, s": f"{time_a_start(trial):.1f}"} | measure_idling(trial)
         later = []
         for _ in range(ROUNDS):
-            stop(trial)
+            trial.stop_server()
             later.append(time_a_start(trial))
-        stop(trial)
+        trial.stop_server()
         column["later starts, s"] = spread(later)
         print(tasuki, column, file=sys.stderr)
         return column | {

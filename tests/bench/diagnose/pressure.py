@@ -130,6 +130,8 @@ def measure(tasuki: Path, folder: Path, busy: int) -> dict[str, float]:
         held = HeldChange(trial.cluster)
         trial.command("allow", "workload-fixes", "--yes")
         trial.start_server()
+        trial.stop_server()  # It leaves its class archive, which only the later columns would have otherwise.
+        trial.start_server()
         trial.sign_in()
         with ExitStack() as load:
             # They share the server's session and cgroup. Otherwise the kernel would count them all as one rival.

@@ -87,6 +87,10 @@ class Trial:
         until("the starter", lambda: '"ready"' in self.management("STARTER", "health/ready"), 0.1)
         until("the worker", lambda: '"polling"' in self.management("WORKER", "health/ready"), 0.1)
 
+    def stop_server(self) -> None:
+        self.server.terminate()
+        self.server.wait()
+
     def management(self, part: str, path: str) -> str:
         if self.server.poll() is not None:
             raise SystemExit(f"The server has ended:\n{self.log.read_text()[-3000:]}")
