@@ -7,6 +7,11 @@ import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.runs.view.RunAttribute;
 import dev.tasuki.sandbox.tools.ToolsCache;
 import dev.tasuki.workflows.namespace.NamespaceAttributes;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.MethodDescriptor;
 import io.grpc.StatusRuntimeException;
 import io.temporal.api.enums.v1.IndexedValueType;
 import io.temporal.api.operatorservice.v1.AddSearchAttributesRequest;
@@ -17,7 +22,9 @@ import io.temporal.serviceclient.WorkflowServiceStubs;
 import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -29,6 +36,7 @@ final class NamespaceAttributesIT {
   private static final String NAMESPACE = "default";
 
   @TempDir private Path folder;
+  private final List<String> calls = new CopyOnWriteArrayList<>();
   private ChildProcess server;
   private WorkflowServiceStubs stubs;
   private OperatorServiceBlockingStub operator;
@@ -50,6 +58,15 @@ final class NamespaceAttributesIT {
             WorkflowServiceStubsOptions.newBuilder()
                 .setSystemInfoTimeout(Duration.ofMinutes(1))
                 .setTarget(options.address())
+                .addGrpcClientInterceptor(
+                    new ClientInterceptor() {
+                      @Override
+                      public <Q, A> ClientCall<Q, A> interceptCall(
+                          MethodDescriptor<Q, A> method, CallOptions given, Channel next) {
+                        calls.add(method.getFullMethodName());
+                        return next.newCall(method, given);
+                      }
+                    })
                 .build());
     operator = OperatorServiceGrpc.newBlockingStub(stubs.blockingStub().getChannel());
   }
@@ -63,6 +80,10 @@ final class NamespaceAttributesIT {
   @Test
   void aNamespaceThatIsFullOfKeywordsOfItsOwnStillTakesWhatRunsNeed() {
     assertThat(found().missing()).as("on a server that we set up").isEmpty();
+    assertThat(calls)
+        .as("each call of the operator API leaves a connection open in the server")
+        .isNotEmpty()
+        .noneMatch(call -> call.contains("OperatorService"));
 
     remove(found().types().keySet());
     assertThat(found().missing()).containsExactly(RunAttribute.values());

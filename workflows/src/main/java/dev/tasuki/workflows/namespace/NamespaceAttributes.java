@@ -6,12 +6,14 @@ import io.grpc.StatusRuntimeException;
 import io.temporal.api.enums.v1.IndexedValueType;
 import io.temporal.api.operatorservice.v1.ListSearchAttributesRequest;
 import io.temporal.api.operatorservice.v1.OperatorServiceGrpc;
+import io.temporal.api.workflowservice.v1.DescribeNamespaceRequest;
 import io.temporal.api.workflowservice.v1.ListWorkflowExecutionsRequest;
 import io.temporal.common.SearchAttributeKey;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -29,6 +31,44 @@ public record NamespaceAttributes(SortedMap<String, IndexedValueType> types) {
    *     client neither ask nor search
    */
   public static NamespaceAttributes ask(WorkflowServiceStubs server, String namespace) {
+    return fromAliases(server, namespace)
+        .filter(found -> found.missing().isEmpty())
+        .orElseGet(() -> fromOperatorApi(server, namespace));
+  }
+
+  /**
+   * With an SQL store, attributes are aliases of columns such as {@code KeywordList01}. They are
+   * read first because such a server (1.31) opens a connection to itself for each call of the
+   * operator API, and does not close it.
+   */
+  private static Optional<NamespaceAttributes> fromAliases(
+      WorkflowServiceStubs server, String namespace) {
+    SortedMap<String, IndexedValueType> found = new TreeMap<>();
+    try {
+      server
+          .blockingStub()
+          .describeNamespace(DescribeNamespaceRequest.newBuilder().setNamespace(namespace).build())
+          .getConfig()
+          .getCustomSearchAttributeAliasesMap()
+          .forEach((column, name) -> typeOfColumn(column).ifPresent(type -> found.put(name, type)));
+      return Optional.of(new NamespaceAttributes(found));
+    } catch (StatusRuntimeException e) {
+      if (!isClosed(e.getStatus()) && e.getStatus().getCode() != Status.Code.NOT_FOUND) {
+        throw e;
+      }
+      return Optional.empty();
+    }
+  }
+
+  private static Optional<IndexedValueType> typeOfColumn(String column) {
+    String name = "IndexedValueType" + column.replaceFirst("\\d+$", "");
+    return Arrays.stream(IndexedValueType.values())
+        .filter(type -> type.name().replace("_", "").equalsIgnoreCase(name))
+        .findFirst();
+  }
+
+  private static NamespaceAttributes fromOperatorApi(
+      WorkflowServiceStubs server, String namespace) {
     try {
       return new NamespaceAttributes(
           new TreeMap<>(
