@@ -1,5 +1,6 @@
 package dev.tasuki.worker;
 
+import com.google.common.cache.CacheBuilder;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Timestamp;
 import dev.tasuki.activities.trust.ChildOrder;
@@ -21,9 +22,9 @@ import io.temporal.api.workflowservice.v1.GetWorkflowExecutionHistoryRequest;
 import io.temporal.api.workflowservice.v1.GetWorkflowExecutionHistoryResponse;
 import io.temporal.client.WorkflowClient;
 import io.temporal.common.converter.DataConverterException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,6 +39,10 @@ import java.util.function.Supplier;
  */
 public final class TemporalHistories implements RunHistories {
   private static final int KEPT = 200;
+
+  /** A start holds its whole runbook, which the worker does not need once the run has ended. */
+  private static final Duration UNUSED = Duration.ofMinutes(5);
+
   private static final int PAGE_EVENTS = 1_000;
   private static final long ANSWER_SECONDS = 10;
 
@@ -189,30 +194,21 @@ public final class TemporalHistories implements RunHistories {
 
   private static <V> Optional<V> kept(
       Map<String, V> known, String key, Supplier<Optional<V>> read) {
-    synchronized (known) {
-      V value = known.get(key);
-      if (value != null) {
-        return Optional.of(value);
-      }
+    V cached = known.get(key);
+    if (cached != null) {
+      return Optional.of(cached);
     }
     Optional<V> found = read.get();
-    found.ifPresent(
-        value -> {
-          synchronized (known) {
-            known.put(key, value);
-          }
-        });
+    found.ifPresent(value -> known.put(key, value));
     return found;
   }
 
   private static <V> Map<String, V> kept() {
-    return new LinkedHashMap<>(16, 0.75f, true) {
-      private static final long serialVersionUID = 1L;
-
-      @Override
-      protected boolean removeEldestEntry(Map.Entry<String, V> eldest) {
-        return size() > KEPT;
-      }
-    };
+    return CacheBuilder.newBuilder()
+        .concurrencyLevel(1)
+        .maximumSize(KEPT)
+        .expireAfterAccess(UNUSED)
+        .<String, V>build()
+        .asMap();
   }
 }

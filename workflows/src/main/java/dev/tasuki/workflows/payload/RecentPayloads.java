@@ -1,34 +1,33 @@
 package dev.tasuki.workflows.payload;
 
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 import com.google.protobuf.ByteString;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.time.Duration;
 import java.util.Optional;
 
-/** The values that were used last, under their digests, up to a number of bytes. */
+/** The values that were used in the last minutes, under their digests, up to a number of bytes. */
 final class RecentPayloads {
-  private final long mostBytes;
-  private final Map<String, ByteString> kept = new LinkedHashMap<>(16, 0.75f, true);
-  private long keptBytes;
+  private static final Duration UNUSED = Duration.ofMinutes(5);
+
+  private final Cache<String, ByteString> kept;
 
   RecentPayloads(long mostBytes) {
-    this.mostBytes = mostBytes;
+    // One segment, or each would get only a part of the bytes.
+    kept =
+        CacheBuilder.newBuilder()
+            .concurrencyLevel(1)
+            .maximumWeight(mostBytes)
+            .weigher((String _, ByteString data) -> data.size())
+            .expireAfterAccess(UNUSED)
+            .build();
   }
 
-  synchronized Optional<ByteString> find(String digest) {
-    return Optional.ofNullable(kept.get(digest));
+  Optional<ByteString> find(String digest) {
+    return Optional.ofNullable(kept.getIfPresent(digest));
   }
 
-  synchronized void keep(String digest, ByteString data) {
-    if (data.size() > mostBytes || kept.containsKey(digest)) {
-      return;
-    }
+  void keep(String digest, ByteString data) {
     kept.put(digest, data);
-    keptBytes += data.size();
-    var eldest = kept.values().iterator();
-    while (keptBytes > mostBytes) {
-      keptBytes -= eldest.next().size();
-      eldest.remove();
-    }
   }
 }
