@@ -272,8 +272,8 @@ class LibraryRunbooksIT {
       assertThat(commit(runbooks)).isEqualTo("first");
       assertThat(runbooks.get("mine").definition().title()).isEqualTo("Mine");
       lay(bundle("second", REVIEWER, runbook("mine", "Mended")));
-      await(() -> commit(runbooks).equals("second"));
-      assertThat(runbooks.state().problem().map(Text::english)).isEmpty();
+      await(() -> runbooks.state().problem().isEmpty());
+      assertThat(commit(runbooks)).isEqualTo("second");
       assertThat(logged(Level.ERROR))
           .hasSize(3)
           .allSatisfy(line -> assertThat(line).contains("is refused", "stay in force"));
