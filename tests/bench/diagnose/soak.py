@@ -67,7 +67,7 @@ class Soak:
         self.trial.alertmanager.fire(labels)
         self.alerts.append((name, labels))
 
-    def mend_a_workload(self, number: int) -> None:
+    def repair_a_workload(self, number: int) -> None:
         name, labels = self.alerts[number]
         self.trial.cluster.release(labels["namespace"], name, HEALTHY)
         self.trial.alertmanager.resolve(labels)
@@ -112,7 +112,7 @@ class Soak:
                 if minute % ROW_MINUTES == 0:
                     self.print_row()
                 if minute >= FIRING_MINUTES:
-                    self.mend_a_workload(minute - FIRING_MINUTES)
+                    self.repair_a_workload(minute - FIRING_MINUTES)
                 self.break_a_workload(minute)
                 time.sleep(max(0, self.began + (minute + 1) * seconds - time.monotonic()))
                 if minute % 2 == 1:
