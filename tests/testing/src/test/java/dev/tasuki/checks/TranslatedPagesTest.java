@@ -25,6 +25,9 @@ final class TranslatedPagesTest {
   private static final String STAMP = "<!-- Translated from the English page with digest ";
   private static final String GENERATED = "<!-- Written by ";
 
+  /** Blocks of this kind show what a command prints, which depends on the reader's language. */
+  private static final String OUTPUT = "text";
+
   static Stream<String> japanesePages() throws IOException {
     Stream<String> manual = MarkdownPage.below(CHECKOUT, "docs").stream().map(MarkdownPage::name);
     return Stream.concat(Stream.of("README.ja.md"), manual)
@@ -77,7 +80,11 @@ final class TranslatedPagesTest {
 
   private static List<String> code(MarkdownPage page) {
     return page.blocks().stream()
-        .map(block -> block.language() + "\n" + block.text().replaceAll(" +# .*", ""))
+        .map(
+            block ->
+                block.language().equals(OUTPUT)
+                    ? OUTPUT
+                    : block.language() + "\n" + block.text().replaceAll(" +# .*", ""))
         .toList();
   }
 
