@@ -30,7 +30,8 @@ public abstract class ServerCommand extends OutputCommand {
   @Option(
       names = "--server",
       paramLabel = "URL",
-      description = "The starter. Default: TASUKI_SERVER, then " + DEFAULT_SERVER + ".")
+      description =
+          "The address of the starter. Default: TASUKI_SERVER, then " + DEFAULT_SERVER + ".")
   @Nullable String server;
 
   @Option(

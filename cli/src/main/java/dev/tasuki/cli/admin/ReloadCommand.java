@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 
 @Command(
     name = "reload",
-    description = "Has the server read its runbooks again, and lists what has changed.")
+    description = "Makes the server read its runbooks again, and lists what has changed.")
 public final class ReloadCommand extends ServerCommand {
   @Override
   public ExitCode execute() {

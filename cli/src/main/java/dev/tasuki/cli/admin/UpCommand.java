@@ -116,7 +116,7 @@ public final class UpCommand extends TerminalCommand {
     }
   }
 
-  @Command(name = "scenario", description = "Brings a failure about in the running sandbox.")
+  @Command(name = "scenario", description = "Causes a failure in the running sandbox.")
   public static final class Scenario extends TerminalCommand {
     @Parameters(
         paramLabel = "NAME",

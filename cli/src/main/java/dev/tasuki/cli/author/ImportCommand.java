@@ -77,7 +77,7 @@ public final class ImportCommand extends TerminalCommand {
 
   @Option(
       names = "--single",
-      description = "Write one draft, even if the document has several procedures.")
+      description = "Writes one draft, even if the document has several procedures.")
   boolean single;
 
   private boolean holdsJobs;

@@ -29,7 +29,11 @@ import picocli.CommandLine.Parameters;
     name = "operations",
     description = "Lists the AWS operations of aws.call, with fields and risk.")
 public final class OperationsCommand extends TerminalCommand {
-  @Parameters(index = "0", arity = "0..1", paramLabel = "SERVICE", description = "Such as ec2.")
+  @Parameters(
+      index = "0",
+      arity = "0..1",
+      paramLabel = "SERVICE",
+      description = "An AWS service, such as ec2.")
   String service = "";
 
   @Parameters(

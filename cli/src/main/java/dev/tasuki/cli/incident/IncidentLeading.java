@@ -57,7 +57,7 @@ final class IncidentLeading {
     @Parameters(index = "1", paramLabel = "SEV", description = "sev1 to sev4.")
     String severity = "";
 
-    @Parameters(index = "2..*", arity = "0..*", paramLabel = "TEXT", description = "Why.")
+    @Parameters(index = "2..*", arity = "0..*", paramLabel = "TEXT", description = "The reason.")
     List<String> words = new ArrayList<>();
 
     @Override

@@ -176,7 +176,7 @@ final class IncidentReadings {
     @Option(
         names = "--until",
         paramLabel = "DAY",
-        description = "The day after its last; default: three months later.")
+        description = "The day after the period. Default: three months after its first day.")
     @Nullable String until;
 
     @Override

@@ -63,7 +63,7 @@ final class IncidentRecording {
 
   @Command(name = "join", description = "Adds a run to the incident.")
   static final class Join extends OneIncidentCommand {
-    @Parameters(index = "1", paramLabel = "RUN", description = "Its full id.")
+    @Parameters(index = "1", paramLabel = "RUN", description = "The full id of the run.")
     String run = "";
 
     @Override
@@ -126,7 +126,7 @@ final class IncidentRecording {
         description = "As the incident shows it, such as appi-prompt.")
     String notification = "";
 
-    @Parameters(index = "2..*", arity = "1..*", paramLabel = "TEXT", description = "Why.")
+    @Parameters(index = "2..*", arity = "1..*", paramLabel = "TEXT", description = "The reason.")
     List<String> words = new ArrayList<>();
 
     @Override
@@ -139,7 +139,10 @@ final class IncidentRecording {
       name = "settle",
       description = "Records that a failed rollback or a cleanup item was dealt with.")
   static final class Settle extends OneIncidentCommand {
-    @Parameters(index = "1", paramLabel = "ID", description = "As the incident shows it.")
+    @Parameters(
+        index = "1",
+        paramLabel = "ID",
+        description = "The id that the incident shows for it.")
     String obstacle = "";
 
     @Parameters(

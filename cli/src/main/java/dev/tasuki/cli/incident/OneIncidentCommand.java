@@ -15,7 +15,7 @@ abstract class OneIncidentCommand extends ServerCommand {
   @Parameters(
       index = "0",
       paramLabel = "INCIDENT",
-      description = "Its id, or only its number: 142.")
+      description = "The incident's id, such as INC-2026-0142, or only its number: 142.")
   String incident = "";
 
   final String path() {

@@ -36,7 +36,7 @@ public final class AllInOneCommand extends ConfiguredCommand {
   @Option(
       names = "--from",
       paramLabel = "FILE",
-      description = "Does as init --from whenever this file changes. The Helm chart uses it.")
+      description = "Runs init --from whenever this file changes. The Helm chart uses it.")
   Optional<Path> from = Optional.empty();
 
   @Option(names = "--user", paramLabel = "NAME", description = "With --from, the first member.")

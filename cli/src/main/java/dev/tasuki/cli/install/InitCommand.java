@@ -37,7 +37,7 @@ public final class InitCommand extends ConfiguredCommand {
   @Option(
       names = "--kubeconfig",
       paramLabel = "FILE",
-      description = "Default: KUBECONFIG, then ~/.kube/config.")
+      description = "The kubeconfig. Default: KUBECONFIG, then ~/.kube/config.")
   Optional<String> kubeconfig = Optional.empty();
 
   @Option(

@@ -47,13 +47,13 @@ public final class SlackConnectCommand extends ConfiguredCommand {
   @Option(
       names = "--bot-token-file",
       paramLabel = "FILE",
-      description = "Has the bot token, which begins with xoxb-.")
+      description = "A file with the bot token, which begins with xoxb-.")
   Optional<Path> botFile = Optional.empty();
 
   @Option(
       names = "--app-token-file",
       paramLabel = "FILE",
-      description = "Has the app-level token, which begins with xapp-.")
+      description = "A file with the app-level token, which begins with xapp-.")
   Optional<Path> appFile = Optional.empty();
 
   @Option(names = "--channel", paramLabel = "ID", description = "The channel's id or link.")

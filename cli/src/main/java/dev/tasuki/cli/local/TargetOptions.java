@@ -16,7 +16,7 @@ final class TargetOptions {
   @Option(
       names = "--kubeconfig",
       paramLabel = "FILE",
-      description = "Default: KUBECONFIG, then ~/.kube/config.")
+      description = "The kubeconfig. Default: KUBECONFIG, then ~/.kube/config.")
   Optional<String> kubeconfig = Optional.empty();
 
   @Option(

@@ -7,7 +7,8 @@ import picocli.CommandLine.Command;
 
 @Command(
     name = "give-back",
-    description = "Ends your takeovers; a leader who has none ends everybody's.")
+    description =
+        "Gives back the shifts that you took over. A leader who took none gives back all.")
 final class GiveBackShiftCommand extends ShiftCommand {
   @Override
   public ExitCode execute() {

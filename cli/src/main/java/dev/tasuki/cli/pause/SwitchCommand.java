@@ -15,7 +15,7 @@ abstract class SwitchCommand extends ServerCommand {
   @Parameters(
       arity = "0..1",
       paramLabel = "RUN",
-      description = "Id of the run, or a unique prefix of its hash.")
+      description = "Id of the run, or the first characters of its last part.")
   @Nullable String run;
 
   @Option(

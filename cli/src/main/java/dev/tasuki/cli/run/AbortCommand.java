@@ -11,7 +11,12 @@ import java.util.UUID;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-@Command(name = "abort", description = "Stops a run, whether or not it is held.")
+@Command(
+    name = "abort",
+    description = {
+      "Stops a run, whether or not it is held.",
+      "If the run has changed something, give either --undo or --leave."
+    })
 public final class AbortCommand extends HeldStepCommand {
   @Option(names = "--undo", description = "Rolls back the changes first, where possible.")
   boolean undo;

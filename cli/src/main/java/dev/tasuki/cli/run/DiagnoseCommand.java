@@ -82,7 +82,7 @@ public final class DiagnoseCommand extends OutputCommand {
   @Option(
       names = "--kubeconfig",
       paramLabel = "FILE",
-      description = "Default: KUBECONFIG, then ~/.kube/config.")
+      description = "The kubeconfig. Default: KUBECONFIG, then ~/.kube/config.")
   Optional<String> kubeconfig = Optional.empty();
 
   @Option(

@@ -7,7 +7,9 @@ import picocli.CommandLine.Parameters;
 
 /** A command about the run that its first parameter names. */
 abstract class OneRunCommand extends ServerCommand {
-  @Parameters(paramLabel = "RUN", description = "Id of the run, or a unique prefix of its hash.")
+  @Parameters(
+      paramLabel = "RUN",
+      description = "Id of the run, or the first characters of its last part.")
   String run = "";
 
   final RunPage page(Api api) {
