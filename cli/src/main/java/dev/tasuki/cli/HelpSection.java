@@ -153,13 +153,15 @@ public enum HelpSection {
     return command.getAnnotation(Command.class).name();
   }
 
+  List<String> names() {
+    return commands.stream().map(HelpSection::nameOf).toList();
+  }
+
   static String render(Help help, Locale language) {
     StringBuilder text = new StringBuilder();
     for (HelpSection section : values()) {
       Map<String, Help> listed = new LinkedHashMap<>();
-      section.commands.stream()
-          .map(HelpSection::nameOf)
-          .forEach(name -> listed.put(name, help.subcommands().get(name)));
+      section.names().forEach(name -> listed.put(name, help.subcommands().get(name)));
       text.append(help.createHeading("%n%s%n", Text.of("cli.section." + section).in(language)));
       text.append(help.commandList(listed));
     }

@@ -4,22 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.values.message.TerminalLanguage;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.InstantSource;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
-import java.util.ResourceBundle;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
 class JapaneseTest {
@@ -28,7 +20,7 @@ class JapaneseTest {
   @Test
   void everyCommandOptionAndParameterIsExplainedInJapanese() {
     List<String> english = new ArrayList<>();
-    collect(commands().getCommandSpec(), english);
+    collect(CommandHelp.root(Locale.JAPANESE).spec(), english);
     assertThat(english).isEmpty();
   }
 
@@ -60,23 +52,6 @@ class JapaneseTest {
     assertThat(CommandRun.of(JAPANESE, "check", "--output", "json", file).out)
         .isEqualTo(CommandRun.of(Map.of(), "check", "--output", "json", file).out)
         .contains("did you mean");
-  }
-
-  private static CommandLine commands() {
-    Terminal terminal =
-        new Terminal(
-            new PrintWriter(new StringWriter()),
-            new PrintWriter(new StringWriter()),
-            _ -> Optional.empty(),
-            _ -> Optional.empty(),
-            false,
-            false,
-            new TreeMap<>(JAPANESE),
-            Locale.JAPANESE,
-            ZoneOffset.UTC,
-            InstantSource.system());
-    CommandLine line = Tasuki.commands(terminal, Locale.JAPANESE);
-    return line.setResourceBundle(ResourceBundle.getBundle("dev.tasuki.cli.help", Locale.JAPANESE));
   }
 
   private static void collect(CommandSpec command, List<String> english) {

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 
 /**
  * The tables of words, buttons and forms, by the commands that they stand for. A new one is a line
- * here, and a word also one in help.
+ * here, and a word also one in help and in docs/reference/slack-commands.md.
  */
 public final class Dialogs {
   private static final Set<String> WORDS_WITHOUT_WINDOW =
@@ -162,6 +162,11 @@ public final class Dialogs {
       button(UserCommand.ofIncident(form.word()), name, asked -> incident.clicked(asked, form));
       forms.put(name, asked -> incident.sent(asked, form));
     }
+  }
+
+  /** What can be typed after {@code /runbook}, apart from the commands of incidents. */
+  public Set<String> words() {
+    return Collections.unmodifiableSet(words.keySet());
   }
 
   /** The commands that have a word or a button. */
