@@ -68,6 +68,8 @@ spec:
     statusTemplate: |
       RECORDED pod/completed
 ---
+# Unlike a kubelet, kwok deletes a pod by its name alone. That deletion first sets the grace period to 0.
+# If this update matched too, a second deletion could remove a new pod of the same name.
 apiVersion: kwok.x-k8s.io/v1alpha1
 kind: Stage
 metadata:
@@ -76,8 +78,9 @@ spec:
   resourceRef: { apiGroup: v1, kind: Pod }
   selector:
     matchExpressions:
-      - key: .metadata.deletionTimestamp
-        operator: Exists
+      - key: .metadata.deletionGracePeriodSeconds > 0
+        operator: In
+        values: ["true"]
   next:
     delete: true
 ---
