@@ -180,12 +180,12 @@ public final class ActionActivity implements DynamicActivity {
     Switches.Change change =
         new Switches.Change(
             call, proven.aside(), place(handler, call) != TargetKind.NONE, proven.requester());
+    if (ActivityNames.isResetCheck(name)) {
+      resetCheck.refuseIfOpen(handler.contract().name(), call, context.getInfo());
+      return offload.ready(Look.of(new TreeMap<>(), List.of(), Fidelity.NONE));
+    }
     if (changes && !ActivityNames.isProbe(name)) {
-      String runId = Objects.requireNonNullElse(context.getInfo().getWorkflowRunId(), "");
-      Optional<String> open = resetCheck.openFor(call, runId);
-      if (open.isPresent()) {
-        throw FailureMapper.reset(open.get(), ResetCheck.inWords(handler.contract().name()));
-      }
+      resetCheck.refuseIfOpen(handler.contract().name(), call, context.getInfo());
       try {
         pass(change, handler.contract().facts(call.input()), false);
       } catch (RuntimeException e) {
@@ -258,7 +258,9 @@ public final class ActionActivity implements DynamicActivity {
   }
 
   private static boolean previews(String activity) {
-    return ActivityNames.isLook(activity) || ActivityNames.isIdentify(activity);
+    return ActivityNames.isLook(activity)
+        || ActivityNames.isIdentify(activity)
+        || ActivityNames.isResetCheck(activity);
   }
 
   private static boolean ofTeam(ActionHandler<?, ?> handler) {

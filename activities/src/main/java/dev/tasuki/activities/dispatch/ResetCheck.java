@@ -3,7 +3,9 @@ package dev.tasuki.activities.dispatch;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.protocol.activity.Lineage;
 import dev.tasuki.values.message.Text;
+import io.temporal.activity.ActivityInfo;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -32,7 +34,11 @@ record ResetCheck(Optional<Instant> restoredAt) {
         : Optional.of(word.toString());
   }
 
-  static Text inWords(String action) {
-    return Text.of("call.reset", action);
+  void refuseIfOpen(String action, ActionCall call, ActivityInfo activity) {
+    Optional<String> open =
+        openFor(call, Objects.requireNonNullElse(activity.getWorkflowRunId(), ""));
+    if (open.isPresent()) {
+      throw FailureMapper.reset(open.get(), Text.of("call.reset", action));
+    }
   }
 }

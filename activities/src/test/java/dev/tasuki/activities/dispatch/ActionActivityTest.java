@@ -284,6 +284,16 @@ class ActionActivityTest {
   }
 
   @Test
+  void aResetCheckFailsOnlyAfterAReset() {
+    String check = ActivityNames.resetCheckOf("kubernetes.cordon");
+    ActionCall call = Calls.of("node", "n1");
+    Lineage earlier = new Lineage(Optional.of("an-earlier-run"), Instant.EPOCH);
+
+    assertThat(temporal.call(check, call, Look.class).effects()).isEmpty();
+    assertThat(temporal.failureOf(check, Calls.from(call, earlier, List.of())).reset()).isPresent();
+  }
+
+  @Test
   void aRunThatWasResetLooksAndProbesAsEver() {
     ActionCall before =
         Calls.from(

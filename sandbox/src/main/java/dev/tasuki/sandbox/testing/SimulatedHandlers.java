@@ -138,7 +138,7 @@ final class SimulatedHandlers implements DynamicActivity {
   }
 
   private Object action(String name, ActionCall call) {
-    if (ActivityNames.isIdentify(name)) {
+    if (ActivityNames.isIdentify(name) || ActivityNames.isResetCheck(name)) {
       return new Look(new TreeMap<>(), List.of(), Fidelity.NONE);
     }
     ActionFacts facts = runbook.facts(ActivityNames.actionOf(name), call.input());

@@ -1,6 +1,7 @@
 package dev.tasuki.workflows.run;
 
 import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.protocol.activity.ActivityNames;
 import dev.tasuki.workflows.interpreter.protocol.CallKind;
 import dev.tasuki.workflows.interpreter.protocol.RunOrder;
 import io.temporal.activity.ActivityCancellationType;
@@ -84,10 +85,10 @@ final class ActivityPolicies {
 
   /**
    * An action goes to the pool that has its target's credentials; every other call goes to the
-   * default queue.
+   * default queue. So a manual task can be given out while its target's pool is down.
    */
   private static String queue(RunOrder.Call call) {
-    return call.input() instanceof ActionCall action
+    return call.input() instanceof ActionCall action && !ActivityNames.isResetCheck(call.activity())
         ? action.target().pool().map(TaskQueues::ofPool).orElse(TaskQueues.DEFAULT)
         : TaskQueues.DEFAULT;
   }

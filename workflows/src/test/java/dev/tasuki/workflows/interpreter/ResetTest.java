@@ -4,12 +4,15 @@ import static dev.tasuki.workflows.interpreter.SampleRunbooks.action;
 import static dev.tasuki.workflows.interpreter.SampleRunbooks.gated;
 import static dev.tasuki.workflows.interpreter.SampleRunbooks.gatedGroup;
 import static dev.tasuki.workflows.interpreter.SampleRunbooks.undoneBy;
+import static dev.tasuki.workflows.interpreter.SampleRunbooks.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.ProbeAnswer;
+import dev.tasuki.catalogue.systems.DoTask;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.protocol.activity.ActivityNames;
 import dev.tasuki.runs.signed.DecisionRecord;
 import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.view.RunState;
@@ -19,6 +22,7 @@ import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.protocol.CallFailure;
 import dev.tasuki.workflows.interpreter.protocol.CallKind;
 import java.time.Duration;
+import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -26,6 +30,7 @@ import org.junit.jupiter.api.Test;
 final class ResetTest {
   private static final Duration SETTLE = Duration.ofSeconds(20);
   private static final String RESET = "reset, now run-2";
+  private static final String TASK_CHECK = ActivityNames.resetCheckOf(DoTask.NAME);
 
   @Test
   void whatIsSafeIsNotRepeatedBeforeAPersonSaysSo() {
@@ -83,6 +88,35 @@ final class ResetTest {
     assertThat(first.made(first.token().replaceAll("-1$", "-12"))).isFalse();
     assertThat(probe.made("tasuki-of-another-step-1")).isFalse();
     world.hasRan("replace", "replace").ended(RunState.DONE);
+  }
+
+  private static World withTask() {
+    var task = with(with(action("move", DoTask.NAME), "text", "Move it."), "who", List.of("@sre"));
+    return World.of(SampleRunbooks.withTasks(task));
+  }
+
+  @Test
+  void aManualTaskIsGivenOutAgainOnlyAfterAPersonSaysThatItWasNotDone() {
+    World world = withTask().setBack(TASK_CHECK, RESET).go().pass(SETTLE);
+    world.heldAt("move", "done", "retry", "undo", "abort");
+    assertThat(world.view().open().forms()).isEmpty();
+
+    world.retry("move");
+    assertThat(world.view().open().forms()).hasSize(1);
+    assertThat(world.lastCall(TASK_CHECK).cleared()).containsExactly(RESET);
+  }
+
+  @Test
+  void aManualTaskOfARunThatWasNotSetBackIsGivenOutAtOnce() {
+    assertThat(withTask().go().view().open().forms()).hasSize(1);
+  }
+
+  @Test
+  void aManualTaskThatCouldNotBeCheckedIsNeitherGivenOutNorInDoubt() {
+    World world = withTask().neverStarts(TASK_CHECK).go();
+    assertThat(world.view().open().forms()).isEmpty();
+    assertThat(world.view().changes()).isEmpty();
+    assertThat(world.retry("move").view().open().forms()).hasSize(1);
   }
 
   @Test

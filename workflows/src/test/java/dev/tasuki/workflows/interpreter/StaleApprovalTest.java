@@ -13,9 +13,9 @@ import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.systems.DoTask;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.protocol.activity.ActivityNames;
 import dev.tasuki.protocol.approval.GateStep;
 import dev.tasuki.runs.view.RunState;
-import dev.tasuki.workflows.interpreter.protocol.CallKind;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -78,7 +78,7 @@ final class StaleApprovalTest {
   }
 
   private static long previews(World world) {
-    return world.made.stream().filter(call -> call.kind() == CallKind.LOOK).count();
+    return world.made.stream().filter(call -> ActivityNames.isLook(call.activity())).count();
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.RunReference;
+import dev.tasuki.protocol.activity.ActivityNames;
 import dev.tasuki.protocol.activity.Lineage;
 import dev.tasuki.protocol.activity.TargetRequest;
 import dev.tasuki.record.Mode;
@@ -52,6 +53,16 @@ final class ActivityPoliciesTest {
       assertThat(ActivityPolicies.of(call(kind, on(Optional.empty()))).getTaskQueue())
           .isEqualTo("tasuki");
     }
+  }
+
+  @Test
+  void theResetCheckOfAManualTaskNeedsNoWorkerOfThePool() {
+    String activity = ActivityNames.resetCheckOf("people.task");
+    Duration brief = Duration.ofSeconds(10);
+    ActionCall input = on(Optional.of("production"));
+    var check = new RunOrder.Call("1", activity, CallKind.LOOK, input, brief, brief, brief, "");
+
+    assertThat(ActivityPolicies.of(check).getTaskQueue()).isEqualTo("tasuki");
   }
 
   @Test

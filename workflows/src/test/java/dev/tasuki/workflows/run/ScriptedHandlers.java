@@ -146,7 +146,7 @@ public final class ScriptedHandlers implements DynamicActivity {
       return new Canceller("");
     }
     ActionCall call = arguments.get(0, ActionCall.class);
-    if (ActivityNames.isLook(name)) {
+    if (ActivityNames.isLook(name) || ActivityNames.isResetCheck(name)) {
       SortedMap<String, Object> facts = new TreeMap<>();
       facts.put("uid", "u1");
       return new Look(facts, List.of("evicts 7 pods"), Fidelity.FULL);

@@ -79,6 +79,7 @@ public final class ActivityNames {
 
   private static final String LOOK = "/look";
   private static final String IDENTIFY = "/identify";
+  private static final String RESET_CHECK = "/reset-check";
   private static final String PROBE = "/probe";
   private static final String RESERVE = "/reserve";
   private static final String FOLLOW = "/follow";
@@ -97,6 +98,14 @@ public final class ActivityNames {
    */
   public static String identifyOf(String action) {
     return action + IDENTIFY;
+  }
+
+  /**
+   * Takes the {@link ActionCall} of a change that no handler makes. It fails after a reset or a
+   * restore, as an attempt would, and otherwise answers an empty {@link Look}.
+   */
+  public static String resetCheckOf(String action) {
+    return action + RESET_CHECK;
   }
 
   /**
@@ -133,6 +142,10 @@ public final class ActivityNames {
 
   public static boolean isIdentify(String activity) {
     return activity.endsWith(IDENTIFY);
+  }
+
+  public static boolean isResetCheck(String activity) {
+    return activity.endsWith(RESET_CHECK);
   }
 
   public static boolean isProbe(String activity) {

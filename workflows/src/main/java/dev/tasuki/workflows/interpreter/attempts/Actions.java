@@ -193,7 +193,11 @@ final class Actions {
     step.showRunning();
     step.cancelling = false;
     if (node.task()) {
-      forms.askTask(node, left);
+      if (run.memory.follows(RuleChange.TASK_IS_HELD_AFTER_A_RESET)) {
+        step.look(run.calls.checkReset(node));
+      } else {
+        forms.askTask(node, left);
+      }
       return;
     }
     left = left.compareTo(Duration.ofSeconds(1)) < 0 ? Duration.ofSeconds(1) : left;
@@ -213,6 +217,18 @@ final class Actions {
             slowReads.timeouts(
                 node, new Outbox.Timeouts(longest, facts.heartbeat(), changes ? longest : left)),
             run.templates.label(node) + " · attempt " + step.attempts));
+  }
+
+  /** Gives a manual task out, once it is clear that a lost part of the history has not done so. */
+  void assign(Node node) {
+    StepMemory step = run.step(node);
+    if (run.memory.pause.isPresent()) {
+      step.turnAway();
+      standstills.stopped(node, run.memory.pause.get());
+      return;
+    }
+    Duration left = Duration.between(run.now, step.deadline.orElseThrow());
+    forms.askTask(node, left.toSeconds() < 1 ? Duration.ofSeconds(1) : left);
   }
 
   private Duration timeout(Node node) {

@@ -62,6 +62,11 @@ public final class Attempts {
         (_, _) -> {},
         (call, failure) -> executions.notStopped(call.subject(), failure));
     on.call(Purpose.LOOK, Look.class, actions::looked, run.ends::fail);
+    on.call(
+        Purpose.RESET_CHECK,
+        Look.class,
+        (node, _) -> actions.assign(node),
+        failedAttempts::notAssigned);
     on.call(Purpose.ATTEMPT, ActionAnswer.class, results::answered, failedAttempts::failed);
     on.call(Purpose.EVIDENCE, EvidenceReference.class, results::sealed, results::notSealed);
     on.timer(

@@ -140,6 +140,15 @@ final class FailedAttempts {
     }
   }
 
+  /** Only a reset leaves it open whether a manual task that was not given out has been done. */
+  void notAssigned(Node node, CallFailure failure) {
+    if (failure.reset().isPresent()) {
+      failed(node, failure);
+    } else {
+      run.ends.fail(node, failure);
+    }
+  }
+
   /**
    * Handles a responder's retry of a lost attempt. If its repeat was refused for a stale approval,
    * approvers are asked first. The step keeps its token, and its outcome stays unknown.

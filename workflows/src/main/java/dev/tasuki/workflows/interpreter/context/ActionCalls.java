@@ -141,6 +141,12 @@ public final class ActionCalls {
     preview(Purpose.GATE_LOOK, gate, node, input, ActivityNames.identifyOf(node.action().action()));
   }
 
+  /** Asks a worker whether the run was reset or restored, which the run itself cannot see. */
+  public String checkReset(Node node) {
+    String activity = ActivityNames.resetCheckOf(node.action().action());
+    return preview(Purpose.RESET_CHECK, node.path, node, run.step(node).input, activity);
+  }
+
   private String preview(
       Purpose purpose, String owner, Node node, SortedMap<String, Object> input, String activity) {
     return run.call(

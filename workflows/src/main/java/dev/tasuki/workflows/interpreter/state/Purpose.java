@@ -8,6 +8,8 @@ public enum Purpose {
   ATTEMPT(Meanwhile.WORKS),
   @JsonProperty("look")
   LOOK(Meanwhile.WORKS),
+  @JsonProperty("reset-check")
+  RESET_CHECK(Meanwhile.WORKS),
   @JsonProperty("probe")
   PROBE(Meanwhile.WORKS),
   @JsonProperty("reserve")

@@ -63,7 +63,9 @@ public enum RuleChange {
   /** The diagnosis of an alert repeats a read that has timed out, and gives it more time. */
   SLOW_READS_ARE_REPEATED_WHILE_THE_ALERT_FIRES(9),
   /** A waiting run with a lock or a temporary measure keeps its line for lists in its memo. */
-  MEMO_HAS_THE_LINE_FOR_LISTS(9);
+  MEMO_HAS_THE_LINE_FOR_LISTS(9),
+  /** Before, a manual task was given out again after a reset or a restore, without a question. */
+  TASK_IS_HELD_AFTER_A_RESET(9);
 
   /** The rules of the first release, which have none of these changes. */
   public static final int FIRST = 1;
