@@ -28,7 +28,7 @@ import java.util.TreeSet;
  * Puts {@code TASUKI_…} variables over the file's values, before anything is read: they go through
  * the same checks, and their problems carry the variable's name as place.
  */
-final class EnvironmentOverrides {
+public final class EnvironmentOverrides {
   private static final String PREFIX = "TASUKI_";
 
   /** Keys that can be overridden; {@code *} is a name of the file, {@code []} a list. */
@@ -115,6 +115,13 @@ final class EnvironmentOverrides {
           "starter.management-port");
 
   private EnvironmentOverrides() {}
+
+  /** Whether a variable of this name overrides a key, in any file that has that key. */
+  public static boolean overrides(String name) {
+    return KEYS.stream()
+        .map(key -> variable(List.of(key.replace("[]", "").split("\\."))))
+        .anyMatch(variable -> name.matches(variable.replace("*", ".+")));
+  }
 
   /** The root with every override in it; what is no mapping is left for the reader to refuse. */
   static YamlNode apply(YamlNode root, SortedMap<String, String> environment, Problems problems) {

@@ -1,5 +1,6 @@
 package dev.tasuki.sandbox.process;
 
+import dev.tasuki.configuration.EnvironmentOverrides;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Text;
@@ -78,8 +79,11 @@ public final class ChildProcess implements AutoCloseable {
    */
   public static ChildProcess start(Launch launch) {
     ProcessBuilder builder = new ProcessBuilder(guarded(launch.name(), launch.command()));
-    // The user's own Temporal credentials are not for the sandbox's server.
-    builder.environment().keySet().removeIf(name -> name.startsWith("TEMPORAL_"));
+    // The credentials and settings of the user's own installation are not for the sandbox.
+    builder
+        .environment()
+        .keySet()
+        .removeIf(name -> name.startsWith("TEMPORAL_") || EnvironmentOverrides.overrides(name));
     builder.environment().putAll(launch.environment());
     builder.redirectErrorStream(true);
     builder.redirectOutput(ProcessBuilder.Redirect.appendTo(launch.log().toFile()));

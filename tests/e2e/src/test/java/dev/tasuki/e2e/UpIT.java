@@ -65,7 +65,9 @@ final class UpIT {
     Process up =
         Cli.command(
                 List.of("up", "--runbooks", runbooks.toString(), "--settings", settings.toString()),
-                Map.of())
+                // The settings of a real installation must not reach the sandbox.
+                Map.of(
+                    "TASUKI_TEMPORAL_NAMESPACE", "real", "TASUKI_CLUSTERS_PROD_A_CONTEXT", "real"))
             .redirectErrorStream(true)
             .redirectOutput(folder.resolve("up.log").toFile())
             .start();
