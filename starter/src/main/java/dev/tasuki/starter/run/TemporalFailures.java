@@ -26,6 +26,7 @@ public final class TemporalFailures {
               .formatted(
                   RunbookError.JOURNAL_UNREACHABLE.id(), RunbookError.PAYLOAD_UNREACHABLE.id()));
 
+  private static final String DEADLOCK = "[TMPRL1101]";
   private static final int LONGEST = 600;
 
   private TemporalFailures() {}
@@ -45,12 +46,25 @@ public final class TemporalFailures {
 
   /** A failure of a call that a worker answers. */
   public static RunbookException ofWorker(RuntimeException failure, String run, Text unanswered) {
+    if (starved(failure)) {
+      return new RunbookException(RunbookError.NO_WORKER, unanswered, failure);
+    }
     Optional<RunbookException> known = reported(failure).or(() -> ofCall(failure, run));
     return known.orElseGet(
         () ->
             status(failure).filter(code -> code == Status.Code.UNAVAILABLE).isPresent()
                 ? ofServer(failure, run)
                 : new RunbookException(RunbookError.NO_WORKER, unanswered, failure));
+  }
+
+  /** On a busy machine, Temporal takes a slow replay for a deadlock. A later call can succeed. */
+  private static boolean starved(Throwable failure) {
+    for (Throwable at = failure; at != null; at = at.getCause()) {
+      if (at instanceof StatusRuntimeException && message(at).contains(DEADLOCK)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** What kept a worker from replaying or running a workflow, if it was a store or a key. */

@@ -7,6 +7,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.view.RefusalLines;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.payload.TasukiData;
+import io.grpc.Status;
 import io.temporal.common.converter.DataConverter;
 import io.temporal.failure.ApplicationFailure;
 import java.util.List;
@@ -40,6 +41,21 @@ final class TemporalFailuresTest {
         .isEqualTo(RunbookError.TEMPORAL_UNREACHABLE);
     assertThat(TemporalFailures.ofServer(new IllegalStateException("else"), "r").error())
         .isEqualTo(RunbookError.INTERNAL_ERROR);
+  }
+
+  @Test
+  void aReplayThatWasStarvedOfProcessorTimeIsAWorkerThatDidNotAnswer() {
+    assertThat(errorOfQuery("[TMPRL1101] Potential deadlock detected."))
+        .isEqualTo(RunbookError.NO_WORKER);
+    assertThat(errorOfQuery("[TMPRL1100] Failure handling event 5"))
+        .isEqualTo(RunbookError.INTERNAL_ERROR);
+  }
+
+  private static RunbookError errorOfQuery(String trace) {
+    Throwable refused = Status.INVALID_ARGUMENT.withDescription(trace).asRuntimeException();
+    return TemporalFailures.ofWorker(
+            new IllegalStateException("query", refused), "r", Text.literal("No answer."))
+        .error();
   }
 
   @Test
