@@ -47,6 +47,14 @@ public final class CommandRun {
 
   private static CommandRun run(
       Map<String, String> environment, List<String> typed, String... arguments) {
+    return run(InstantSource.fixed(NOW), environment, typed, arguments);
+  }
+
+  static CommandRun run(
+      InstantSource clock,
+      Map<String, String> environment,
+      List<String> typed,
+      String... arguments) {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
     List<String> asked = new ArrayList<>();
@@ -66,7 +74,7 @@ public final class CommandRun {
             new TreeMap<>(environment),
             TerminalLanguage.of(environment),
             ZoneOffset.UTC,
-            InstantSource.fixed(NOW));
+            clock);
     int code = Tasuki.run(terminal, arguments);
     return new CommandRun(out.toString(), err.toString(), code, List.copyOf(asked));
   }

@@ -34,7 +34,7 @@ final class RecordingStarter implements AutoCloseable {
     return CommandRun.typing(typed, environment(), arguments);
   }
 
-  private Map<String, String> environment() {
+  Map<String, String> environment() {
     return Map.of("TASUKI_SERVER", server.url(), "TASUKI_TOKEN", "t0ken");
   }
 

@@ -20,9 +20,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -74,6 +76,21 @@ class ServerCommandsTest {
   private static ScriptLog log(OutputLine line) {
     return new ScriptLog(
         "a", "free", "web-1", Instant.EPOCH, false, Optional.empty(), 0, 0, List.of(line));
+  }
+
+  @Test
+  void watchingOffATerminalPrintsNothingWhileOnlyTimePasses() {
+    starter.answerOnce(200, ShownRun.atWork());
+    starter.answerOnce(200, ShownRun.atWork());
+    starter.answer("GET " + ShownRun.RUN, 200, ShownRun.in(RunState.DONE));
+    AtomicLong seconds = new AtomicLong();
+    InstantSource running = () -> CommandRun.NOW.plusSeconds(seconds.incrementAndGet());
+
+    assertThat(
+            CommandRun.run(running, starter.environment(), List.of(), "show", "7f3a", "--watch")
+                .out)
+        .containsOnlyOnce("[running]")
+        .contains("[done]");
   }
 
   @Test

@@ -8,6 +8,8 @@ import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.StepState;
+import dev.tasuki.runs.view.StepView;
 import dev.tasuki.runs.view.UndoState;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.parts.OpenApproval;
@@ -43,6 +45,24 @@ public final class ShownRun {
     return page(state, List.of(), List.of());
   }
 
+  /** Its step {@code drain} is running. */
+  static RunPage atWork() {
+    StepView drain =
+        new StepView(
+            "drain",
+            0,
+            "action",
+            "Drain",
+            "kubernetes.drain-node",
+            StepState.RUNNING,
+            "",
+            1,
+            Optional.of(START),
+            Optional.empty(),
+            Text.EMPTY);
+    return page(RunState.RUNNING, List.of(), List.of(), drain);
+  }
+
   /** It waits at the gate {@code replace}. */
   public static RunPage asking() {
     return page(RunState.WAITING, List.of(question()), List.of());
@@ -71,7 +91,7 @@ public final class ShownRun {
   }
 
   private static RunPage page(
-      RunState state, List<OpenApproval> requests, List<RunChange> changes) {
+      RunState state, List<OpenApproval> requests, List<RunChange> changes, StepView... steps) {
     List<HeldStep> held =
         state == RunState.HELD
             ? List.of(
@@ -115,7 +135,7 @@ public final class ShownRun {
                 state, Optional.empty(), "", "now", List.of(), Text.EMPTY, Text.EMPTY, List.of()),
             new OpenItems(requests, held, List.of(), List.of()),
             changes,
-            List.of(),
+            List.of(steps),
             List.of(),
             new RunResults(
                 List.of(),

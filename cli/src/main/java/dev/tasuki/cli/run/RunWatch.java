@@ -10,9 +10,11 @@ import dev.tasuki.runs.view.RunText;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** Shows a run: once, or until it is over. */
 final class RunWatch {
@@ -40,7 +42,7 @@ final class RunWatch {
 
   void once(String run) {
     Api.Reply<RunPage> reply = page(run);
-    terminal.print(output == Output.json ? reply.json() + "\n" : text(reply.value()));
+    terminal.print(text(reply, terminal.clock().instant()));
     if (output == Output.text) {
       printAllOutputOrHint(reply.value());
     }
@@ -71,12 +73,13 @@ final class RunWatch {
   }
 
   private ExitCode follow(String run, Api.Reply<RunPage> first) {
-    String last = "";
+    Optional<Api.Reply<RunPage>> last = Optional.empty();
     boolean redraws = terminal.interactive() && output == Output.text;
     List<String> onScreen = new ArrayList<>();
     for (Api.Reply<RunPage> reply = first; ; reply = pageOnceItIsBack(run)) {
       RunPage page = reply.value();
-      String text = output == Output.json ? reply.json() + "\n" : text(page);
+      Instant now = terminal.clock().instant();
+      String text = text(reply, now);
       // Read after the page, so that a run that has ended has all its lines.
       List<String> printed = output == Output.text ? scripts.newLines(page) : List.of();
       if (redraws) {
@@ -87,11 +90,12 @@ final class RunWatch {
         printVerbatim(allFollows ? List.of() : onScreen);
       } else {
         printVerbatim(printed);
-        if (!text.equals(last)) {
+        // Both are rendered for the same moment, so that a running timer is no news.
+        if (last.filter(before -> text(before, now).equals(text)).isEmpty()) {
           terminal.print(text + (output == Output.text ? "\n" : ""));
         }
       }
-      last = text;
+      last = Optional.of(reply);
       if (page.view().state().ended()) {
         if (redraws) {
           printAllOutputOrHint(page);
@@ -125,10 +129,14 @@ final class RunWatch {
     return api.get("runs/" + Api.encoded(run), RunPage.class);
   }
 
-  private String text(RunPage page) {
+  private String text(Api.Reply<RunPage> reply, Instant now) {
+    if (output == Output.json) {
+      return reply.json() + "\n";
+    }
+    RunPage page = reply.value();
     RunText text = new RunText(terminal.runStyle(details));
     return terminal.fitted(
-        text.render(page.view(), page.yours(), terminal.clock().instant())
+        text.render(page.view(), page.yours(), now)
             + "\n"
             + Text.of("cli.links", page.links().temporal()).in(language)
             + "\n");
