@@ -1,6 +1,6 @@
 package dev.tasuki.testing;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -56,7 +56,10 @@ public final class ReferencePage {
     if (Boolean.getBoolean("tasuki.write-docs")) {
       Files.writeString(file, expected);
     }
-    assertEquals(expected, Files.readString(file), file.getFileName() + " is stale; run " + how);
+    assertIterableEquals(
+        expected.lines().toList(),
+        Files.readAllLines(file),
+        file.getFileName() + " is stale; run " + how);
   }
 
   public static String code(String text) {
