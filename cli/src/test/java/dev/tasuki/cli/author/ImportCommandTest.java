@@ -123,7 +123,9 @@ class ImportCommandTest {
             .results()
             .map(one -> one.group(1))
             .toList();
-    run(Files.writeString(folder.resolve("restart.md"), blocks.getFirst()));
-    assertThat(draft()).contains(blocks.get(1));
+    Path file = Files.writeString(folder.resolve("restart.md"), blocks.getFirst());
+    CommandRun.of(
+        Map.of(), "import", file.toString(), "--owner=platform-sre", "--folder=" + folder);
+    assertThat(folder.resolve("restart.yaml")).content().contains(blocks.get(1));
   }
 }

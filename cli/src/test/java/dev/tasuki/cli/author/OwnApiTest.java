@@ -13,18 +13,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The system and the steps of {@code docs/write/http.md}, and mistakes in them. */
+/** The system and the runbook of {@code docs/write/http.md}, and mistakes in them. */
 class OwnApiTest {
-  private static final String HEAD =
-      """
-      runbook: flag-off
-      title: Switch the checkout off
-      category: release
-      owner: "@dba"
-      target: none
-      steps:
-      """;
-
   @TempDir private Path folder;
 
   private static String block(int number) throws IOException {
@@ -34,7 +24,7 @@ class OwnApiTest {
 
   private void write(String old, String instead) throws IOException {
     Path own = Files.createDirectories(folder.resolve("own"));
-    Files.writeString(own.resolve("flag-off.yaml"), (HEAD + block(2)).replace(old, instead));
+    Files.writeString(own.resolve("flag-off.yaml"), block(2).replace(old, instead));
     Files.writeString(
         folder.resolve("tasuki.yml"),
         "runbooks: [own]\nshipped: []\n"
@@ -76,7 +66,7 @@ class OwnApiTest {
 
   @Test
   void aGateWithoutATargetIsWarnedOfUntilThePolicyNamesAGroup() throws IOException {
-    write("- id: switchOff\n", "- id: switchOff\n  gate: Switch it off?\n");
+    write("- id: switchOff\n", "- id: switchOff\n    gate: Switch it off?\n");
     assertThat(check("C").out).contains("a run without a target has no owner");
     assertThat(check("ja_JP.UTF-8").out).contains("対象のない実行には所有者がいません");
     Files.writeString(

@@ -19,7 +19,9 @@ final class AlertFailureTest {
 
       [Manual](../README.md) · [how alerts start runs](../operate/alerts.md)
 
-      `alert.failure` has one word for each kind of failure, whichever source reports it. Tasuki recognizes it by the metric of a CloudWatch alarm, the query of a Datadog monitor, the label `reason`, or the words of a rule's name. For a rule of your own, set the label `tasuki_failure` to one of these words. The [index of runbooks](../runbooks/README.md) says what each example starts.
+      Use this page when you write a trigger that should match one kind of failure, whichever monitoring system reports it. For example, `when: alert.failure == "pod-crash-loop"` matches both Prometheus's alert KubePodCrashLooping and a Datadog monitor of CrashLoopBackOff.
+
+      Tasuki recognizes the failure by the metric of a CloudWatch alarm, the query of a Datadog monitor, the label `reason`, or the words in an alerting rule's name. If it does not recognize a rule of your own, give the rule the label `tasuki_failure` with a value from the first column. The [index of runbooks](../runbooks/README.md) says which runbook each example starts.
 
       | `alert.failure` | meaning | for example |
       | --- | --- | --- |

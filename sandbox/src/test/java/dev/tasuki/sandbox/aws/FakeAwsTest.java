@@ -43,7 +43,7 @@ class FakeAwsTest {
     String page =
         Files.readString(
             Path.of(System.getProperty("tasuki.home", ".."), "docs/write/fake-aws.md"));
-    return Pattern.compile("(?s)```yaml\n(.*?)```")
+    return Pattern.compile("(?s)```yaml\n(?!runbook:)(.*?)```")
         .matcher(page)
         .results()
         .toList()

@@ -6,6 +6,7 @@ import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.runbook.library.Library;
 import dev.tasuki.sandbox.testing.result.CaseResult;
 import dev.tasuki.sandbox.testing.result.RunbookTestText;
+import dev.tasuki.testing.MarkdownPage;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,15 +30,24 @@ final class DocumentedRunbookTestsTest {
   }
 
   @Test
+  void theShellProcedurePassesItsTest(@TempDir Path folder) throws Exception {
+    saveFilesOf("write/shell-procedure.md", folder);
+    assertPasses(folder.resolve("site-switch.test.yaml"));
+
+    List<String> blocks = MarkdownPage.of("docs/write/shell-procedure.md").blocks("yaml");
+    String withEarlyEndAndCleanup =
+        blocks
+            .getFirst()
+            .replace("  - id: publish", blocks.get(2) + "  - id: publish")
+            .replace("  - id: served", blocks.get(3) + "  - id: served");
+    assertThat(withEarlyEndAndCleanup).contains("finish:", "finally:");
+    Files.writeString(folder.resolve("site-switch.yaml"), withEarlyEndAndCleanup);
+    assertPasses(folder.resolve("site-switch.test.yaml"));
+  }
+
+  @Test
   void theRunbooksWithScriptsRunAsThePageSays(@TempDir Path folder) throws Exception {
-    Matcher block =
-        Pattern.compile("(?s)```yaml\n((runbook|test): (\\S+).*?)```")
-            .matcher(Files.readString(DOCS.resolve("write/scripts.md")));
-    while (block.find()) {
-      Files.writeString(
-          folder.resolve(block.group(3) + (block.group(2).equals("test") ? ".test.yaml" : ".yaml")),
-          block.group(1));
-    }
+    saveFilesOf("write/scripts.md", folder);
     assertPasses(folder.resolve("free-disk.test.yaml"));
     assertPasses(
         Files.writeString(
@@ -87,6 +97,17 @@ final class DocumentedRunbookTestsTest {
                 settings.configuration()))
         .hasSize(10)
         .allSatisfy(DocumentedRunbookTestsTest::assertCasesPass);
+  }
+
+  private static void saveFilesOf(String page, Path folder) throws Exception {
+    Matcher block =
+        Pattern.compile("(?s)```yaml\n((runbook|test): (\\S+).*?)```")
+            .matcher(Files.readString(DOCS.resolve(page)));
+    while (block.find()) {
+      Files.writeString(
+          folder.resolve(block.group(3) + (block.group(2).equals("test") ? ".test.yaml" : ".yaml")),
+          block.group(1));
+    }
   }
 
   private static void assertPasses(Path example) throws Exception {

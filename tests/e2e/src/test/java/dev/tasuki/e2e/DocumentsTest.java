@@ -3,9 +3,12 @@ package dev.tasuki.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.configuration.ConfigurationReader;
+import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.runbook.library.Library;
 import dev.tasuki.runbook.library.SingleFiles;
+import dev.tasuki.testing.MarkdownPage;
 import dev.tasuki.values.yaml.SourceText;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,12 +16,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the documents show is what works. */
 final class DocumentsTest {
   private static final Path EXAMPLES = SharedSandbox.home().resolve("docs/examples");
+  private static final Pattern RUNBOOK = Pattern.compile("(?ms)^runbook: (\\S+).*");
 
   @Test
   void theExamplesCheckWithoutAnyProblem() {
@@ -34,18 +39,45 @@ final class DocumentsTest {
     assertThat(library.find("node-drain")).isPresent();
   }
 
+  /** A runbook is checked with the systems that its page declares first, if any. */
   @ParameterizedTest
-  @ValueSource(strings = {"docs/reference/language.md", "docs/write/git.md"})
-  void theFilesThatAPageShowsCheckWithoutAnyProblem(String path) throws Exception {
-    String page = Files.readString(SharedSandbox.home().resolve(path));
+  @ValueSource(
+      strings = {
+        "docs/reference/language.md",
+        "docs/write/aws.md",
+        "docs/write/aws-actions.md",
+        "docs/write/fake-aws.md",
+        "docs/write/git.md",
+        "docs/write/http.md",
+        "docs/write/import.md",
+        "docs/write/kubernetes.md",
+        "docs/write/probes.md",
+        "docs/write/rings.md",
+        "docs/write/schedules.md",
+        "docs/write/testing-runbooks.md"
+      })
+  void theRunbooksThatAPageShowsCheckWithoutAnyProblem(String path, @TempDir Path folder)
+      throws Exception {
+    List<String> blocks = MarkdownPage.of(path).blocks("yaml");
     List<SourceText> files =
-        Pattern.compile("```yaml\\n(runbook: (\\S+)\\n.*?)```", Pattern.DOTALL)
-            .matcher(page)
-            .results()
-            .map(file -> new SourceText(file.group(2) + ".yaml", file.group(1)))
+        blocks.stream()
+            .flatMap(block -> RUNBOOK.matcher(block).results())
+            .map(file -> new SourceText(file.group(1) + ".yaml", file.group()))
             .toList();
     assertThat(files).isNotEmpty();
-    assertThat(SingleFiles.check(files, List.of(), Optional.empty())).isEmpty();
+    assertThat(SingleFiles.check(files, List.of(), systemsIn(blocks.getFirst(), folder))).isEmpty();
+  }
+
+  private static Optional<TasukiConfiguration> systemsIn(String block, Path folder)
+      throws IOException {
+    if (!block.startsWith("systems:")) {
+      return Optional.empty();
+    }
+    var settings =
+        ConfigurationReader.read(
+            Files.writeString(folder.resolve("tasuki.yml"), block), new TreeMap<>());
+    assertThat(settings.problems()).isEmpty();
+    return settings.configuration();
   }
 
   @ParameterizedTest
@@ -67,8 +99,8 @@ final class DocumentsTest {
   }
 
   @Test
-  void theReadmeShowsTheExampleAsItIs() throws Exception {
-    String example = Files.readString(EXAMPLES.resolve("node-drain.yaml"));
+  void theReadmeShowsTheRunbookOfItsRecording() throws Exception {
+    String example = Files.readString(SharedSandbox.home().resolve("tools/recording/refund.yaml"));
     assertThat(Files.readString(SharedSandbox.home().resolve("README.md"))).contains(example);
   }
 }

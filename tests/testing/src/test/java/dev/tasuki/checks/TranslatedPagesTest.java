@@ -95,6 +95,6 @@ final class TranslatedPagesTest {
   }
 
   private static String inEnglish(String file) {
-    return file.replace(".ja.md", ".md").replace("-ja.png", "-en.png");
+    return file.replace(".ja.md", ".md").replaceFirst("-ja(\\.\\w+)$", "-en$1");
   }
 }

@@ -34,7 +34,8 @@ final class ShownConfigurationTest {
 
   /** How a runbook, a part of one, its test and a drill begin. */
   private static final Pattern OWN_FILE =
-      Pattern.compile("(#.*\n)* *(- id|runbook|parameters|triggers|steps|test|drill):");
+      Pattern.compile(
+          "(#.*\n)* *(- id|- when|finally|runbook|parameters|triggers|steps|test|drill):");
 
   /** How Tasuki's answers and stored values begin. */
   private static final Pattern OWN_JSON = Pattern.compile("\\{\\s*\"(runs?|stored)\"");
