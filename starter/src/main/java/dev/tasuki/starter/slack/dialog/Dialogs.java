@@ -11,6 +11,7 @@ import dev.tasuki.slack.app.SlackApp;
 import dev.tasuki.slack.blockkit.StartOffer;
 import dev.tasuki.slack.incident.IncidentButtons;
 import dev.tasuki.slack.run.RunButtons;
+import dev.tasuki.starter.slack.help.SlackHelp;
 import dev.tasuki.starter.status.StatusService;
 import dev.tasuki.values.problem.NearestName;
 import java.time.InstantSource;
@@ -28,7 +29,7 @@ import java.util.stream.Stream;
 
 /**
  * The tables of words, buttons and forms, by the commands that they stand for. A new one is a line
- * here, and a word also one in help and in docs/reference/slack-commands.md.
+ * here, and a word also one in {@link SlackHelp}.
  */
 public final class Dialogs {
   private static final Set<String> WORDS_WITHOUT_WINDOW =
@@ -77,7 +78,10 @@ public final class Dialogs {
     PauseDialog pause = new PauseDialog(service);
 
     alias((visit, _) -> home.home(visit), "");
-    alias((visit, _) -> SlackReply.Said.of(visit.text("dialog.help")), "help", "--help");
+    alias(
+        (visit, typed) -> SlackReply.Said.of(SlackHelp.about(typed.words(), visit.language())),
+        "help",
+        "--help");
     alias((visit, _) -> home.mine(visit), "mine");
     word(UserCommand.LIST_FAILURES, (visit, _) -> home.home(visit));
     word(UserCommand.LIST_TEMPORARY, (visit, _) -> home.home(visit));
