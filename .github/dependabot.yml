@@ -8,7 +8,7 @@ updates:
       aws: { patterns: ["software.amazon.awssdk:*"] }   # the models must then be generated again
       others: { update-types: [minor, patch] }
   - package-ecosystem: pip
-    directories: [/tools, /tools/mcp, /tools/aws-models, /tests/bench/diagnose, /tests/bench/peers]
+    directories: [/tools, /tools/mcp, /tools/aws-models, /tools/site, /tools/recording, /tests/bench/diagnose, /tests/bench/peers]
     schedule: { interval: monthly }
   - package-ecosystem: github-actions
     directories: [/, /.github/actions/tools]
