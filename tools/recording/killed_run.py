@@ -56,7 +56,7 @@ def play(terminals: Terminals, folder: Path, language: str) -> None:
 def record(language: str, tasuki: Path, picture: Path) -> None:
     with tempfile.TemporaryDirectory(prefix="shop-") as name:
         folder = Path(name)
-        for file in "refund.yaml", "refund.ja.yaml", "refund.sh":
+        for file in "refund.yaml", "refund.ja.yaml":
             shutil.copy(Path(__file__).with_name(file), folder)
         environment = {
             "PATH": f"{tasuki.resolve().parent}:{os.environ['PATH']}",

@@ -39,8 +39,8 @@ class TextOfArgumentsTest {
 
   @Test
   void theLanguageStaysThatOfTheLocaleThatIsNotThere() throws Exception {
-    assertThat(launched(Map.of("LC_ALL", "ja_JP.UTF-8"))).containsExactly("UTF-8", "ja_JP.UTF-8");
-    assertThat(launched(Map.of("LANG", "ja_JP.UTF-8"))).containsExactly("UTF-8", "ja_JP.UTF-8");
+    assertThat(launched(Map.of("LC_ALL", "ja_XX.UTF-8"))).containsExactly("UTF-8", "ja_XX.UTF-8");
+    assertThat(launched(Map.of("LANG", "ja_XX.UTF-8"))).containsExactly("UTF-8", "ja_XX.UTF-8");
   }
 
   @Test

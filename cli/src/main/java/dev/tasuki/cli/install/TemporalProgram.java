@@ -8,6 +8,7 @@ import dev.tasuki.configuration.installation.UserFolder;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.sandbox.tools.SearchPath;
+import dev.tasuki.sandbox.tools.ToolsCache;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;
@@ -33,7 +34,10 @@ public record TemporalProgram(Path path, String server) {
   private static final String PINNED = "1.7.0";
   private static final Pattern SERVER = Pattern.compile("(?i)\\(server v?(\\d+\\.\\d+)");
 
-  /** The installation's program, the pinned one in the user's cache, and those on the PATH. */
+  /**
+   * The installation's program, the pinned one in the user's cache, those on the PATH, and the
+   * demo's.
+   */
   public static List<Path> candidates(Path home, TerminalCommand command)
       throws IOException, InterruptedException {
     Map<String, String> environment = command.terminal().environment();
@@ -52,9 +56,12 @@ public record TemporalProgram(Path path, String server) {
       var _ = new ProcessBuilder(fetch.toString(), folder.toString()).inheritIO().start().waitFor();
     }
     List<Path> found =
-        Stream.concat(
+        Stream.of(
                 Stream.of(shipped, cached).filter(Files::isExecutable),
-                SearchPath.all(path, "temporal").stream())
+                SearchPath.all(path, "temporal").stream(),
+                new ToolsCache(home, environment, _ -> {}, command.terminal().language())
+                    .installedTemporal().stream())
+            .flatMap(programs -> programs)
             .toList();
     if (found.isEmpty()) {
       throw new CliException(ExitCode.CANNOT_REACH, command.text("cli.server.no-temporal", PINNED));

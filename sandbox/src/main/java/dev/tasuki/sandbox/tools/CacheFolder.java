@@ -15,6 +15,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
@@ -77,6 +78,12 @@ final class CacheFolder {
     } finally {
       IN_THIS_JVM.unlock();
     }
+  }
+
+  /** The same folder, if somebody has filled it. */
+  Optional<Path> filled(String tool, List<Path> pins) {
+    return Optional.of(folder.resolve(tool + "-" + version(pins)))
+        .filter(ready -> Files.exists(marker(ready)));
   }
 
   private FileLock lock(FileChannel channel) throws IOException {

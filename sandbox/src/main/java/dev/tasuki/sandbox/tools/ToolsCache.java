@@ -4,6 +4,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -83,6 +84,15 @@ public final class ToolsCache {
     Path temporal = onPath.orElse(bin.resolve("temporal"));
     boolean postgresql = environment.getOrDefault(SERVER, "").equals("postgresql");
     return new Tools(postgresql ? onPostgresql(temporal) : temporal, bin.resolve("python"));
+  }
+
+  /** Temporal's command line, if {@link #fetch} has installed it. This fetches nothing. */
+  public Optional<Path> installedTemporal() {
+    return Files.exists(requirements)
+        ? cache
+            .filled("python", List.of(requirements))
+            .map(folder -> folder.resolve("bin/temporal"))
+        : Optional.empty();
   }
 
   /** The same command, whose development server is the released one on PostgreSQL. */
@@ -231,7 +241,7 @@ public final class ToolsCache {
   }
 
   private void install(Path pinned, Path ready) throws IOException {
-    Path python = onPath("python3").orElseThrow(() -> Missing.because(Text.of("tools.python")));
+    Path python = PythonProgram.on(environment.getOrDefault("PATH", ""));
     // A virtual environment holds its own absolute path, so it is made in place and its marker is
     // what appears atomically.
     progress.accept(Text.of("tools.fetching", ready).in(language));

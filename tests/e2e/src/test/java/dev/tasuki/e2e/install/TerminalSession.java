@@ -51,6 +51,12 @@ final class TerminalSession implements AutoCloseable {
         .isTrue();
   }
 
+  /** Kills the command, and does not wait for a script that it has started. */
+  void killDuringScript() {
+    process.children().forEach(ProcessHandle::destroyForcibly);
+    process.onExit().join();
+  }
+
   /** A process that nobody has reaped has no command. */
   private static boolean isRunning(ProcessHandle one) {
     return one.isAlive() && one.info().command().isPresent();

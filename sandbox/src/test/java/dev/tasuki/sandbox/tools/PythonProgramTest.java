@@ -1,0 +1,62 @@
+package dev.tasuki.sandbox.tools;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class PythonProgramTest {
+  private static final Path CHECKOUT = Path.of("..");
+
+  @TempDir Path folder;
+
+  private Path python(String version) throws IOException {
+    Path file = Files.writeString(folder.resolve("python3"), "#!/bin/sh\necho Python " + version);
+    assertThat(file.toFile().setExecutable(true)).isTrue();
+    return file;
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"3.9.6", "3.10.12"})
+  void anOldPythonIsNamedBeforeAnythingIsInstalled(String version) throws IOException {
+    Path python = python(version);
+    ToolsCache cache =
+        new ToolsCache(
+            CHECKOUT,
+            Map.of("PATH", folder.toString(), "XDG_CACHE_HOME", folder.toString()),
+            _ -> {},
+            Locale.ENGLISH);
+
+    assertThatThrownBy(cache::fetch)
+        .hasMessageContainingAll(python + " is Python " + version, "3.11 or newer");
+    assertThat(cache.installedTemporal()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"3.11.0", "3.14.0rc1"})
+  void aRecentPythonIsUsed(String version) throws IOException {
+    assertThat(python(version)).isEqualTo(PythonProgram.on(folder.toString()));
+  }
+
+  @Test
+  void thePagesNameTheVersionForWhichThePackagesArePinned() {
+    for (String file :
+        List.of(
+            "tools/requirements.txt",
+            "README.md",
+            "README.ja.md",
+            "docs/start/scenarios.md",
+            "dist/src/main/archive/README.md")) {
+      assertThat(CHECKOUT.resolve(file)).content().contains("Python " + PythonProgram.OLDEST);
+    }
+  }
+}
