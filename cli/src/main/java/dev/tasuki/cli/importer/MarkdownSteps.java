@@ -78,6 +78,7 @@ final class MarkdownSteps {
   }
 
   private DraftBody body() {
+    draft.head().requireReview();
     endSections(1);
     return new DraftBody(title, summary, steps.sections.steps(), List.of(), steps.comments);
   }

@@ -10,6 +10,7 @@ import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.protocol.api.PlanAnswer;
 import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.protocol.plan.ChangeList;
+import dev.tasuki.protocol.start.StartRules;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.library.RunbookFile;
 import dev.tasuki.runbook.library.SingleFiles;
@@ -47,6 +48,7 @@ record FirstStart(
             .orElseThrow(
                 () ->
                     new CliException(ExitCode.NO, command.text("local.no-runbook", command.file)));
+    StartRules.checkReviewed(runbook.pin(), invocation.mode());
     // This spares a start in vain. Defaults that depend on the target are left to the starter.
     if (runbook.variants().size() == 1) {
       var _ = ParameterValues.check(runbook.definition(), invocation.parameters()).valid();

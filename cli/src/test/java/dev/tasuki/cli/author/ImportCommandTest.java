@@ -46,7 +46,9 @@ class ImportCommandTest {
       Files.writeString(expected(sample), draft());
     }
     assertThat(draft()).isEqualTo(Files.readString(expected(sample)));
-    assertThat(CommandRun.of(Map.of(), "check", folder.toString()).out).doesNotContain("TSK");
+    String checked = CommandRun.of(Map.of(), "check", folder.toString()).out;
+    assertThat(checked.contains("TSK309")).isEqualTo(sample.endsWith(".md"));
+    assertThat(checked.replace("warning[TSK309]", "")).doesNotContain("TSK");
     assertThat(CommandRun.of(Map.of(), "fmt", "--check", folder.toString()).code).isZero();
     assertThat(run.out.lines().filter(line -> line.matches(".*draft\\.yaml:\\d+: .*")))
         .hasSameSizeAs(draft().lines().filter(line -> line.contains("# TODO: ")).toList());

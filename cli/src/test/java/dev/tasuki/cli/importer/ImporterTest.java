@@ -32,6 +32,14 @@ class ImporterTest {
     List<Importer.Imported> drafts =
         new Importer(document, name, "@sre", "local", Locale.ENGLISH).drafts("draft", false);
     drafts.forEach(one -> assertThat(one.errors()).as(one.draft().text()).isEmpty());
+    if (name.endsWith(".md")) {
+      // Until its review, a draft must run no script, and a dry run would run a script.read.
+      drafts.forEach(
+          one ->
+              assertThat(one.draft().text())
+                  .contains("\ndraft: true\n")
+                  .doesNotContain("action: script.read"));
+    }
     return drafts;
   }
 

@@ -130,6 +130,18 @@ final class RunFileCommandTest {
   }
 
   @Test
+  void aDraftStartsOnlyAsADryRun() throws IOException {
+    Files.writeString(
+        folder.resolve("restart.yaml"), RunbookSkeleton.runbook("restart") + "draft: true\n");
+
+    CommandRun refused = execute("api", "--yes");
+
+    assertThat(refused.code).isOne();
+    assertThat(refused.err).contains("delete its line \"draft: true\"");
+    assertThat(run("-p", "namespace=shop", "-p", "name=api").code).isEqualTo(NO_TEMPORAL);
+  }
+
+  @Test
   void inCiOnlyAnExecutionNeedsANamedStateFolder() {
     environment.put("CI", "true");
     assertThat(execute("api").code).isEqualTo(2);

@@ -90,6 +90,7 @@ public enum RunbookError {
       AUTHOR,
       "An identity for a cluster can escalate its permissions or impersonate others."),
   OWN_ACTION_INVALID("TSK234", AUTHOR, "A plug-in or a declared workflow cannot be used."),
+  FILE_UNPINNED("TSK239", AUTHOR, "A script runs a file whose content no approval covers."),
   // Requests and decisions.
   USAGE_WRONG("TSK301", USAGE, "A command or request is malformed."),
   RUNBOOK_UNKNOWN("TSK302", USAGE, "No runbook of this name is loaded."),
@@ -98,6 +99,8 @@ public enum RunbookError {
   RUNBOOK_CHANGED("TSK305", REFUSED, "The runbook has changed since it was shown."),
   RUNBOOKS_REFUSED(
       "TSK306", REFUSED, "The runbooks cannot be loaded again; the last good ones stay in force."),
+  DRAFT_UNREVIEWED(
+      "TSK309", REFUSED, "A draft cannot be executed until its author has reviewed it."),
   UNAUTHENTICATED(
       "TSK310", REFUSED, "The caller is not known, or the signature or token is wrong or too old."),
   NOT_ALLOWED("TSK311", REFUSED, "The caller may not do this."),

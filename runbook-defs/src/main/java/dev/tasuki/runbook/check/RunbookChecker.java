@@ -11,8 +11,10 @@ import dev.tasuki.runbook.check.input.RunsFit;
 import dev.tasuki.runbook.check.input.ScriptsFit;
 import dev.tasuki.runbook.check.input.TriggersFill;
 import dev.tasuki.runbook.check.safety.BranchesApart;
+import dev.tasuki.runbook.check.safety.CalledFilesPinned;
 import dev.tasuki.runbook.check.safety.CleanupItemsSeen;
 import dev.tasuki.runbook.check.safety.CoversUsed;
+import dev.tasuki.runbook.check.safety.DraftReviewed;
 import dev.tasuki.runbook.check.safety.DrainsCordoned;
 import dev.tasuki.runbook.check.safety.EvidenceBeforeIrreversible;
 import dev.tasuki.runbook.check.safety.GapsSeen;
@@ -30,6 +32,7 @@ import dev.tasuki.runbook.link.Linked;
 import dev.tasuki.runbook.parse.FileKind;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.Problems;
+import dev.tasuki.values.yaml.FilesBeside;
 import dev.tasuki.values.yaml.SourceText;
 import java.util.List;
 import java.util.Optional;
@@ -108,6 +111,7 @@ public final class RunbookChecker {
   /** Adds all that is wrong with the meaning of a file, whatever it is. */
   static void check(
       Linked linked,
+      FilesBeside beside,
       Catalogue catalogue,
       Optional<TasukiConfiguration> configuration,
       Problems problems) {
@@ -117,6 +121,10 @@ public final class RunbookChecker {
         applied.rule().check(subject);
       }
     }
+    if (linked.kind() == FileKind.RUNBOOK) {
+      new DraftReviewed(NamedFiles.of(linked)).check(subject);
+    }
+    new CalledFilesPinned(beside).check(subject);
     configuration.ifPresent(known -> new NamesConfigured(known).check(subject));
     new GitEditsFit(configuration, linked.kind() == FileKind.RUNBOOK).check(subject);
     configuration.ifPresent(known -> new RunnersAllow(known, NamedFiles.of(linked)).check(subject));

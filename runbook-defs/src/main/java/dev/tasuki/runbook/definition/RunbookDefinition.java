@@ -14,6 +14,8 @@ import java.util.TreeMap;
  *
  * @param id kebab-case; also the Temporal workflow type
  * @param owner group that answers for it, with {@code @}
+ * @param draft present only while it awaits its author's review, so other runbooks keep their
+ *     digests
  * @param symptoms what users see, in their words; the search reads them
  * @param maxDuration running time without waits, users and holds
  * @param cover locks, guards and {@code finally} of the whole body; it has no gate and no target
@@ -31,6 +33,7 @@ public record RunbookDefinition(
     String category,
     String owner,
     Optional<String> summary,
+    Optional<Boolean> draft,
     List<String> symptoms,
     TargetKind target,
     Duration maxDuration,
@@ -42,6 +45,7 @@ public record RunbookDefinition(
     SortedMap<String, Expression> outputs,
     List<Phase> body) {
   public RunbookDefinition {
+    draft = draft.filter(Boolean::booleanValue);
     symptoms = List.copyOf(symptoms);
     parameters = List.copyOf(parameters);
     triggers = List.copyOf(triggers);
@@ -58,6 +62,7 @@ public record RunbookDefinition(
         category,
         owner,
         summary,
+        draft,
         symptoms,
         target,
         maxDuration,
@@ -90,6 +95,7 @@ public record RunbookDefinition(
         category,
         owner,
         summary,
+        Optional.empty(),
         List.of(),
         target,
         maxDuration,

@@ -106,6 +106,7 @@ public final class Translation {
           d.category(),
           d.owner(),
           d.summary().map(summary -> text("summary", summary)),
+          d.draft(),
           IntStream.range(0, d.symptoms().size())
               .mapToObj(i -> text("symptoms." + (i + 1), d.symptoms().get(i)))
               .toList(),

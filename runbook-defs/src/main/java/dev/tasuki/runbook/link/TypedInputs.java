@@ -73,6 +73,7 @@ final class TypedInputs extends Rewriting {
             before.category(),
             before.owner(),
             before.summary(),
+            before.draft(),
             before.symptoms(),
             before.target(),
             before.maxDuration(),

@@ -49,6 +49,7 @@ public final class Words {
         d.category(),
         d.owner(),
         d.summary(),
+        d.draft(),
         d.symptoms(),
         d.target(),
         d.maxDuration(),

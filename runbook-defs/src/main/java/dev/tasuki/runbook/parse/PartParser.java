@@ -30,6 +30,7 @@ final class PartParser {
       List.of(
           "category",
           "owner",
+          "draft",
           "target",
           "max-duration",
           "triggers",

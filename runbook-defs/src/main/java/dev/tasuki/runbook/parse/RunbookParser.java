@@ -58,6 +58,7 @@ final class RunbookParser {
     top.skip(Skeletons.FILL);
     var _ = top.text(DefaultRegion.KEY);
     Optional<String> summary = top.text("summary");
+    Optional<Boolean> draft = top.bool("draft");
     List<String> symptoms = top.texts("symptoms").stream().map(Scalar::text).toList();
     TargetKind target =
         top.require("target")
@@ -83,6 +84,7 @@ final class RunbookParser {
             category,
             owner,
             summary,
+            draft,
             symptoms,
             target,
             maxDuration,

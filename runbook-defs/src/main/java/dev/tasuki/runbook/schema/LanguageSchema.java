@@ -96,6 +96,9 @@ public final class LanguageSchema {
     keys.put("parameters", parameters());
     keys.put("limits", limits());
     keys.put("triggers", list("What starts it without a person.", ref("trigger")));
+    keys.put(
+        "draft",
+        bool("While it is true, the runbook cannot be executed. Delete it after your review."));
     keys.put("lock", ref("lock", StepKey.LOCK.meaning()));
     keys.put("guards", list(StepKey.GUARDS.meaning(), ref("guardUse")));
     keys.put(

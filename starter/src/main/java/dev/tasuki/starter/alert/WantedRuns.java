@@ -160,7 +160,7 @@ final class WantedRuns {
       outcome = "not-allowed";
       WantedRun run = wanted(integration, runbook, match, target, fitted, alert);
       outcome = "refused";
-      targets.checkSystems(runbook.pin(), target, run.start().mode());
+      targets.checkStart(runbook.pin(), target, run.start().mode());
       return new Found(List.of(run), List.of());
     } catch (RunbookException e) {
       return new Found(

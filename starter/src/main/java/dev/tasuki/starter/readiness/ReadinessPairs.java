@@ -145,7 +145,7 @@ final class ReadinessPairs {
         .filter(group -> group.members().isEmpty() && named.contains(Json.write(group.name())))
         .forEach(group -> found.add(Text.of("readiness.group.empty", group.name()).in(language)));
     try {
-      targets.checkSystems(runbook, target, Mode.EXECUTE);
+      targets.checkStart(runbook, target, Mode.EXECUTE);
     } catch (RunbookException e) {
       found.add(words(e));
     }

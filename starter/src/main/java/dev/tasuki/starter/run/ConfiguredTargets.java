@@ -80,9 +80,9 @@ public final class ConfiguredTargets {
                     runbook, ring, lookup::find, request.parameters(), mode, configuration, units));
   }
 
-  /** See {@link StartRules#checkSystems}. */
-  public void checkSystems(PinnedRunbook runbook, Target target, Mode mode) {
-    new StartRules(configuration).checkSystems(runbook, target, mode);
+  /** See {@link StartRules#checkStart}. */
+  public void checkStart(PinnedRunbook runbook, Target target, Mode mode) {
+    new StartRules(configuration).checkStart(runbook, target, mode);
   }
 
   /**

@@ -33,7 +33,7 @@ record StartChecks(
   void check(StartableRunbook runbook, Mode mode, Target target, String named) {
     allowances.check(person, Verb.ofMode(mode.word()), runbook.definition().id(), target);
     allowances.checkTarget(person, named);
-    targets.checkSystems(runbook.pin(), target, mode);
+    targets.checkStart(runbook.on(target).pin(), target, mode);
   }
 
   /**

@@ -248,7 +248,7 @@ final class AskedCardLayoutsTest {
             "each.0/restart/undo/back",
             "undo",
             "script.run",
-            new TreeMap<>(Map.of("runner", "hosts", "script", "start-the-old-one")));
+            new TreeMap<>(Map.of("runner", "hosts", "script", "./start-the-old-one")));
     return waitingFor(
         "questions",
         new SampleRequest("gate-id", 1, REQUEST.digest(), "Restart?", "@sre", ASKED)
@@ -278,6 +278,23 @@ final class AskedCardLayoutsTest {
                     "app-49:22",
                     "deploy (sudo root)",
                     "start-the-old-one"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"en", "ja"})
+  void everyFrontEndNamesTheFilesThatAScriptOrItsUndoRuns(Locale language) {
+    RunView run = askingForScript("sh pay; grep paid ./ledger", 2);
+    String label = Text.of("asked.row.unpinned").in(language);
+    String files = Text.of("asked.unpinned", "pay, start-the-old-one").in(language);
+    Map<String, String> shown = new TreeMap<>(forUsers(run, language));
+    shown.put(
+        "channel",
+        Json.write(
+            new ApprovalRequestMessage(language, SLACK)
+                .brief(run, run.open().approvals().getFirst())));
+
+    shown.forEach((name, text) -> assertThat(text).as(name).contains(label, files));
+    assertThat(rowsOf(waitingFor("questions", REQUEST), language)).doesNotContain(label);
   }
 
   @Test

@@ -64,7 +64,7 @@ final class NeededSystemsTest {
             """);
     new ConfiguredTargets(
             ConfigurationReader.read(file, new TreeMap<>()).configuration().orElseThrow())
-        .checkSystems(runbook, target, mode);
+        .checkStart(runbook, target, mode);
   }
 
   @Test

@@ -142,9 +142,9 @@ final class PluginRunbooksTest {
     ConfiguredTargets targets = new ConfiguredTargets(configuration());
     PinnedRunbook runbook = Library.load(configuration()).find(id).orElseThrow().pin();
 
-    targets.checkSystems(runbook, targets.named("a").orElseThrow(), Mode.EXECUTE);
+    targets.checkStart(runbook, targets.named("a").orElseThrow(), Mode.EXECUTE);
     assertThatThrownBy(
-            () -> targets.checkSystems(runbook, targets.named("b").orElseThrow(), Mode.EXECUTE))
+            () -> targets.checkStart(runbook, targets.named("b").orElseThrow(), Mode.EXECUTE))
         .hasMessageContainingAll("nothing was started", key);
   }
 }

@@ -39,7 +39,7 @@ final class DocumentsTest {
     assertThat(library.find("node-drain")).isPresent();
   }
 
-  /** A runbook is checked with the systems that its page declares first, if any. */
+  /** A runbook is checked as reviewed, with the systems that its page declares first, if any. */
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -61,6 +61,7 @@ final class DocumentsTest {
     List<String> blocks = MarkdownPage.of(path).blocks("yaml");
     List<SourceText> files =
         blocks.stream()
+            .map(block -> block.replace("\ndraft: true\n", "\n"))
             .flatMap(block -> RUNBOOK.matcher(block).results())
             .map(file -> new SourceText(file.group(1) + ".yaml", file.group()))
             .toList();

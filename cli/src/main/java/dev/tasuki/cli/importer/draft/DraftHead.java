@@ -11,12 +11,22 @@ public final class DraftHead {
   private final List<Map<String, Object>> triggers = new ArrayList<>();
   private final Map<String, SourceText> children = new LinkedHashMap<>();
   private String maxDuration = "";
+  private boolean needsReview;
   private String id = "";
   private String target = "none";
 
   /** Adds a trigger, which gets a placeholder as its target if it needs one. */
   public void trigger(Map<String, Object> trigger) {
     triggers.add(new LinkedHashMap<>(trigger));
+  }
+
+  /** Keeps the draft from being executed, because its source leaves the meaning to a reader. */
+  public void requireReview() {
+    needsReview = true;
+  }
+
+  boolean needsReview() {
+    return needsReview;
   }
 
   public void maxDuration(String duration) {

@@ -59,6 +59,10 @@ public final class WrittenDraft {
           local ? draft.text("draft.note.local") : draft.text("draft.note.runner", draft.runner()));
     }
     yaml.entry("", "runbook", id);
+    if (draft.head().needsReview()) {
+      yaml.decision("", draft.text("draft.todo.review"));
+      yaml.entry("", "draft", true);
+    }
     yaml.entry("", "title", body.title().isBlank() ? id : prose(body.title(), 100));
     yaml.entry("", "category", "imported");
     yaml.entry("", "owner", draft.owner());

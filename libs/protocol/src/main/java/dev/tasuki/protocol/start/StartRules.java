@@ -10,8 +10,10 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.policy.Allowances;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
+import dev.tasuki.runbook.check.safety.DraftReviewed;
 import dev.tasuki.runbook.definition.Schedule;
 import dev.tasuki.runbook.definition.TriggerStart;
+import dev.tasuki.runbook.outline.ExecutedDrafts;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runbook.runner.RunnerCall;
 import dev.tasuki.runbook.runner.RunnerCalls;
@@ -26,12 +28,33 @@ import java.util.SortedMap;
 
 /** The rules of a start that depend only on the runbook, its target and tasuki.yml. */
 public record StartRules(TasukiConfiguration configuration) {
+  /** Checks a start that a user or an alert asks for. */
+  public void checkStart(PinnedRunbook runbook, Target target, Mode mode) {
+    checkReviewed(runbook, mode);
+    checkSystems(runbook, target, mode);
+  }
+
+  /**
+   * Checks that a run which may change something executes no draft, not even as a child run.
+   *
+   * @throws RunbookException {@code DRAFT_UNREVIEWED}
+   */
+  public static void checkReviewed(PinnedRunbook runbook, Mode mode) {
+    Optional<String> draft = ExecutedDrafts.first(runbook.definition(), runbook.runbooks());
+    if (mode == Mode.EXECUTE && draft.isPresent()) {
+      throw new RunbookException(
+          RunbookError.DRAFT_UNREVIEWED,
+          DraftReviewed.problem(runbook.definition(), draft.get())
+              .then(Text.of("unreviewed.hint")));
+    }
+  }
+
   /**
    * Checks that a run which may change something has the systems and runners that its steps need.
    *
    * @throws RunbookException {@code SYSTEM_MISSING}
    */
-  public void checkSystems(PinnedRunbook runbook, Target target, Mode mode) {
+  void checkSystems(PinnedRunbook runbook, Target target, Mode mode) {
     if (mode == Mode.EXECUTE) {
       TargetLookup lookup = new TargetLookup(configuration);
       new NeededSystems(configuration, runbook, lookup::find).check(target);
@@ -63,6 +86,7 @@ public record StartRules(TasukiConfiguration configuration) {
   public void checkScheduled(PinnedRunbook runbook, Target target, TriggerStart start) {
     String id = runbook.definition().id();
     Mode mode = modeOf(start);
+    checkReviewed(runbook, mode);
     Allowances.of(configuration).check(scheduler(id), Verb.ofMode(mode.word()), id, target);
     checkSystems(runbook, target, mode);
   }

@@ -104,7 +104,7 @@ final class CheckAgreesWithServerIT {
   private static boolean starts(
       CheckedRunbook runbook, ConfiguredTargets targets, Optional<String> name) {
     try {
-      targets.checkSystems(runbook.pin(), targets.choose(runbook.definition(), name), Mode.EXECUTE);
+      targets.checkStart(runbook.pin(), targets.choose(runbook.definition(), name), Mode.EXECUTE);
       return true;
     } catch (RunbookException _) {
       return false;

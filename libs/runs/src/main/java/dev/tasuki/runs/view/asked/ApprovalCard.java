@@ -5,6 +5,7 @@ import static dev.tasuki.runs.view.asked.CardRow.Place.DETAIL;
 import static dev.tasuki.runs.view.asked.CardRow.Place.SUBJECT;
 import static dev.tasuki.runs.view.asked.CardRow.Place.WARNING;
 
+import dev.tasuki.catalogue.script.CalledFiles;
 import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepHeading;
@@ -14,6 +15,7 @@ import dev.tasuki.runs.view.parts.ExcludedApprover;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.run.StepTitles;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.type.VisibleText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -40,6 +42,7 @@ public record ApprovalCard(
     List<CardRow> rows)
     implements AskedCard {
   private static final int CHIEF_EFFECTS = 3;
+  private static final int NAMED_FILES = 10;
 
   /**
    * A step that the approval covers too.
@@ -62,6 +65,7 @@ public record ApprovalCard(
   public static ApprovalCard of(
       RunView run, OpenApproval request, Locale language, UnaryOperator<String> times) {
     boolean sameDryRun = dryRuns(request, language).size() == 1;
+    List<ShownScript> scripts = scripts(run, request, language);
     return new ApprovalCard(
         request.ask(),
         Text.of(request.steps().isEmpty() ? "asked.lead.none" : "asked.lead").in(language),
@@ -76,11 +80,11 @@ public record ApprovalCard(
                         times))
             .toList(),
         request.asides().stream().map(aside -> cleanup(run, aside, language)).toList(),
-        scripts(run, request, language),
-        rowsOf(run, request, language, times));
+        ScriptCard.of(scripts, language),
+        rowsOf(run, request, scripts, language, times));
   }
 
-  private static List<ScriptCard> scripts(RunView run, OpenApproval request, Locale language) {
+  private static List<ShownScript> scripts(RunView run, OpenApproval request, Locale language) {
     List<ShownScript> steps = new ArrayList<>();
     for (CoveredStep step : request.steps()) {
       if (ScriptRules.applyTo(step.action())) {
@@ -102,12 +106,34 @@ public record ApprovalCard(
                 new TreeMap<>()));
       }
     }
-    return ScriptCard.of(steps, language);
+    return steps;
+  }
+
+  /** Empty unless a script runs a file whose content the request cannot show. */
+  private static String unpinned(List<ShownScript> scripts, Locale language) {
+    List<String> files =
+        scripts.stream()
+            .map(ScriptCard::code)
+            .distinct()
+            .flatMap(code -> CalledFiles.of(code).stream())
+            .distinct()
+            .toList();
+    if (files.isEmpty()) {
+      return "";
+    }
+    String named = String.join(", ", files.stream().limit(NAMED_FILES).toList());
+    return Text.of(
+            "asked.unpinned", VisibleText.of(named) + (files.size() > NAMED_FILES ? ", …" : ""))
+        .in(language);
   }
 
   /** A new field of an approval request gets its row here. */
   private static List<CardRow> rowsOf(
-      RunView run, OpenApproval request, Locale language, UnaryOperator<String> times) {
+      RunView run,
+      OpenApproval request,
+      List<ShownScript> scripts,
+      Locale language,
+      UnaryOperator<String> times) {
     CardRows rows = new CardRows(language, times);
     rows.add(
         WARNING,
@@ -116,6 +142,7 @@ public record ApprovalCard(
             .map(StepTitles.of(run)::in)
             .map(it -> it.in(language, times))
             .toList());
+    rows.add(WARNING, "unpinned", unpinned(scripts, language));
     rows.add(SUBJECT, "target", run.target().name() + " · " + run.target().environment());
     rows.add(SUBJECT, "risk", ChangeWords.risk(request.risk(), language));
     List<String> dryRuns = dryRuns(request, language);

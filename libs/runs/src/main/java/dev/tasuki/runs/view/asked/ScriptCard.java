@@ -59,7 +59,7 @@ public record ScriptCard(String title, List<Listing> listings) {
     return lines;
   }
 
-  private static ScriptCode code(ShownScript step) {
+  static ScriptCode code(ShownScript step) {
     Function<String, Optional<String>> text =
         name -> Optional.ofNullable(step.input().get(name)).map(Object::toString);
     return new ScriptCode(

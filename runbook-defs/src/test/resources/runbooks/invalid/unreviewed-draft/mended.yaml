@@ -1,0 +1,7 @@
+runbook: pause
+title: Pause the queue
+category: queue
+owner: "@sre"
+target: none
+steps:
+  - { id: settle, wait: 1m }
