@@ -97,7 +97,8 @@ record JournalledRun(String id, List<JournalRow> rows) {
    * A step that changed its target, or may have.
    *
    * @param intent the entry that has its input
-   * @param certain false if the journal has no outcome, or an unknown one
+   * @param certain false if the journal has no outcome or an unknown one, or if the step failed
+   *     after it had begun
    */
   record Change(JournalRow intent, boolean certain) {}
 
@@ -117,7 +118,7 @@ record JournalledRun(String id, List<JournalRow> rows) {
         Object result = row.details(store).get("result");
         if ("changed".equals(result)) {
           changes.put(step, new Change(intent, true));
-        } else if ("unknown".equals(result)) {
+        } else if ("unknown".equals(result) || "failed".equals(result)) {
           changes.putIfAbsent(step, new Change(intent, false));
         }
       }
