@@ -70,7 +70,10 @@ public final class PlannedChanges {
     if (step instanceof Step.Action action) {
       return written
           .or(action::awsOperation)
-          .orElseGet(() -> StepHeading.untitled(action.kind(), action.action(), known.language()));
+          .orElseGet(
+              () ->
+                  StepHeading.untitled(
+                      action.kind(), action.action(), action.name(), known.language()));
     }
     return written.orElseGet(() -> StepHeading.untitled(step.kind(), "", known.language()));
   }

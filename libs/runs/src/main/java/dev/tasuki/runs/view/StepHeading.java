@@ -1,5 +1,6 @@
 package dev.tasuki.runs.view;
 
+import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.runs.view.run.StepTitles;
 import dev.tasuki.values.message.Text;
@@ -38,8 +39,18 @@ public record StepHeading(StepView step, int depth, String text) {
         TerminalText.line(
                 step.title().substring(Math.min(step.path().length(), step.title().length())))
             .strip();
-    return untitled(step.kind(), step.action(), language)
+    return untitled(step.kind(), step.action(), step.path(), language)
         + (subject.isEmpty() ? "" : ": " + subject);
+  }
+
+  /**
+   * All scripts share two actions, so the id that its author gave a script tells it from the
+   * others.
+   */
+  public static String untitled(String kind, String action, String path, Locale language) {
+    String id = path.substring(path.lastIndexOf('/') + 1);
+    boolean named = ScriptRules.applyTo(action) && !id.matches("action-\\d+");
+    return untitled(kind, action, language) + (named ? " (" + TerminalText.line(id) + ")" : "");
   }
 
   /** What a step is called by its action, or by its kind if {@code action} is empty. */

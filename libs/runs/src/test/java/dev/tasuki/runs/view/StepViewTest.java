@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class StepViewTest {
   private static StepView step(String path, String kind, StepState state) {
@@ -60,5 +63,28 @@ final class StepViewTest {
             step("d", "finish", StepState.PENDING));
 
     assertThat(StepView.folded(steps)).extracting(StepView::path).containsExactly("a", "c");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "all/refund, script.run, Run a script (refund): local",
+    "refund/undo/action-1, script.run, Run a script: local",
+    "all/hosts, script.hosts, List the hosts: local"
+  })
+  void anUntitledScriptIsToldFromTheOthersByItsId(String path, String action, String heading) {
+    StepView step =
+        new StepView(
+            path,
+            1,
+            "action",
+            path + " local",
+            action,
+            StepState.DONE,
+            "",
+            1,
+            Optional.empty(),
+            Optional.empty(),
+            Text.EMPTY);
+    assertThat(StepHeading.text(step, Locale.ENGLISH)).isEqualTo(heading);
   }
 }

@@ -253,7 +253,7 @@ public record ApprovalCard(
   private static String title(RunView run, String path, String action, Locale language) {
     return hasStep(run, path)
         ? StepHeading.named(run, path, language)
-        : StepHeading.untitled("other", action, language);
+        : StepHeading.untitled("other", action, path, language);
   }
 
   private static boolean hasStep(RunView run, String path) {
