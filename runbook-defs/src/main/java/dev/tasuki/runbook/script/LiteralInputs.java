@@ -118,8 +118,7 @@ public final class LiteralInputs {
           written.place(),
           Text.of("script-step.file.unreadable", path, problem.text()).then(problem.hintText()));
     }
-    // YAML does the same to an inline script, so a checkout on Windows gives the same digest.
-    return text.map(content -> content.replace("\r\n", "\n"));
+    return text.map(LineEnds::ofFile);
   }
 
   private static Scalar replaced(Scalar scalar, String text) {

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ScriptFilesTest {
   private final Path folder;
@@ -54,6 +55,58 @@ class ScriptFilesTest {
     write("scripts/a.sh", "\uFEFF#!/bin/sh\r\necho ${A} 日本語\r\n");
     assertThat(pinned(load()).digest())
         .isEqualTo(pinned(check(reading("script: \"#!/bin/sh\\necho ${A} 日本語\\n\""))).digest());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"\r", "\r\n"})
+  void theLineEndsOfAFileAndOfAnInlineScriptBecomeLf(String end) throws IOException {
+    String script = "# it's one\necho 'a' \\\n  b\n";
+    String inline =
+        "  - id: inline\n    action: script.read\n    with:\n      runner: hosts\n      script: |\n";
+    write("a.yaml", (reading("file: a.sh") + inline + script.indent(8)).replace("\n", end));
+    write("a.sh", script.replace("\n", end));
+    assertThat(scripts(load())).containsExactly(script, script);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "#!/bin/sh\rdate\r\n",
+        "date\n# it's\recho 'a'\n",
+        "echo 'a'\recho 'b'\n",
+        "date\r\r\n"
+      })
+  void aFileWithMixedLineEndsIsRefused(String script) throws IOException {
+    write("a.yaml", reading("file: a.sh"));
+    write("a.sh", script);
+    assertThat(errors(load())).singleElement().asString().contains("carriage return");
+  }
+
+  @Test
+  void escapedLineEndsAreRefusedUnlessTheInterpreterTakesThem() {
+    assertThat(errors(check(reading("script: \"date\\n# a\\rdate\""))))
+        .singleElement()
+        .asString()
+        .contains("line 2 of");
+    assertThat(errors(check(reading("script: \"\\uFEFFdate\""))))
+        .singleElement()
+        .asString()
+        .contains("byte order mark");
+    assertThat(
+            errors(
+                check(
+                    reading("script: date, probe: \"# a\\rfalse\"")
+                        .replace("script.read", "script.run"))))
+        .anyMatch(error -> error.contains("line 1 of \"probe\""));
+    assertThat(errors(check(reading("interpreter: python3, script: \"pass\\r\\n\"")))).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"tr -d '\r'", "# it's data\necho $# | sed \"s/\r//\"\n"})
+  void aCarriageReturnInQuotesIsKept(String script) throws IOException {
+    write("a.yaml", reading("file: a.sh"));
+    write("a.sh", script);
+    assertThat(scripts(load())).containsExactly(script);
   }
 
   @Test

@@ -1,6 +1,7 @@
 package dev.tasuki.runbook.check.input;
 
 import dev.tasuki.catalogue.script.RunScript;
+import dev.tasuki.catalogue.script.ScriptCode;
 import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.check.Rule;
@@ -9,6 +10,8 @@ import dev.tasuki.runbook.definition.Probe;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.runbook.parse.ValueParser;
+import dev.tasuki.runbook.script.LineEnds;
+import dev.tasuki.runbook.script.WrittenScript;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import java.util.List;
@@ -50,6 +53,17 @@ public final class ScriptsFit implements Rule {
     }
   }
 
+  private static void lineEnds(
+      Subject subject, ScriptCode code, Function<List<String>, Place> place) {
+    LineEnds.refusal("script", code.script(), code.command())
+        .ifPresent(
+            why -> subject.error(RunbookError.INPUT_INVALID, place.apply(List.of("script")), why));
+    code.probe()
+        .flatMap(probe -> LineEnds.refusal("probe", probe, code.probeCommand()))
+        .ifPresent(
+            why -> subject.error(RunbookError.INPUT_INVALID, place.apply(List.of("probe")), why));
+  }
+
   private static void inputs(Subject subject, Step.Action step, Map<String, Object> with) {
     Function<List<String>, Place> place =
         path ->
@@ -60,6 +74,7 @@ public final class ScriptsFit implements Rule {
     for (ScriptRules.Violation violation : ScriptRules.violations(with)) {
       subject.error(RunbookError.INPUT_INVALID, place.apply(violation.path()), violation.message());
     }
+    WrittenScript.of(step.action(), with).ifPresent(code -> lineEnds(subject, code, place));
     for (String input : List.of("env", "secrets")) {
       if (with.get(input) instanceof String text && ValueParser.isTemplate(text)) {
         subject.error(
