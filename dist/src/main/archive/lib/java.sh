@@ -1,9 +1,20 @@
 # Finds a Java and starts the command line with it; for bin/tasuki, and for the launcher of a checkout. For any sh.
 
+# Local scripts get the user's own values of the variables that are assigned on the way to them.
+# LauncherVariables reads these copies: "=VALUE", or nothing for a variable that was not set.
+keep_for_scripts() {
+  eval "export _TASUKI_WAS_$1=\"\${$1+=\$$1}\""
+}
+for _name in all aot_cache archive built called class_path classes code command home jar jars java_home line main me \
+  modules on_path options own target user version wanted; do
+  eval "[ -z \"\${$_name+set}\" ]" || keep_for_scripts "$_name"
+done
+
 # Java takes the encoding of paths and texts from the locale, and knows only ASCII where none is set.
 # A locale that this machine has not is the same to it as none. The language of the messages stays.
 case $(locale charmap 2>/dev/null || echo unknown),${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in
 ANSI_X3.4-1968,* | US-ASCII,* | unknown,C | unknown,POSIX)
+  for _name in LC_ALL LC_CTYPE LC_MESSAGES; do keep_for_scripts "$_name"; done
   [ -z "${LC_ALL:-}" ] || export LC_MESSAGES="$LC_ALL"
   unset LC_ALL
   export LC_CTYPE=C.UTF-8

@@ -1,6 +1,7 @@
 package dev.tasuki.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.cli.settings.SettingNames;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.yaml.YamlSettings;
@@ -31,6 +32,7 @@ public record KubeContexts(List<Path> files, List<KubeContext> all, Optional<Str
    * @param entry those names, under {@code cluster} and {@code user}
    * @param server the address of the API server
    * @param authority the digest of the certificate authority that its cluster names
+   * @param cluster the fields of its cluster, which are valid in any folder
    */
   public record KubeContext(
       String name,
@@ -39,7 +41,8 @@ public record KubeContexts(List<Path> files, List<KubeContext> all, Optional<Str
       List<String> undefined,
       Map<String, String> entry,
       String server,
-      String authority) {
+      String authority,
+      JsonNode cluster) {
 
     /** What to call its cluster, without the account, region or user that EKS puts around it. */
     public String clusterName() {
@@ -118,7 +121,15 @@ public record KubeContexts(List<Path> files, List<KubeContext> all, Optional<Str
         undefined,
         names,
         cluster.path("server").asText("").replaceFirst("/$", ""),
-        file.map(path -> authority(cluster, path)).orElse(""));
+        file.map(path -> authority(cluster, path)).orElse(""),
+        file.map(path -> withAbsolutePath(cluster, path)).orElse(cluster));
+  }
+
+  private static JsonNode withAbsolutePath(JsonNode cluster, Path kubeconfig) {
+    String file = cluster.path("certificate-authority").asText("");
+    return !file.isEmpty() && cluster instanceof ObjectNode fields
+        ? fields.deepCopy().put("certificate-authority", kubeconfig.resolveSibling(file).toString())
+        : cluster;
   }
 
   /** The same whether the certificate is embedded or in a file; empty if that cannot be read. */

@@ -1,9 +1,11 @@
 package dev.tasuki.activities.shipped;
 
+import dev.tasuki.activities.aws.OwnCaller;
 import dev.tasuki.activities.aws.call.AwsCalls;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.outbound.Systems;
 import dev.tasuki.activities.script.host.ListHostsHandler;
+import dev.tasuki.activities.script.local.LocalPlaces;
 import dev.tasuki.activities.script.output.ScriptRecorder;
 import dev.tasuki.activities.script.run.RunnerPlaces;
 import dev.tasuki.activities.script.run.ScriptServices;
@@ -12,6 +14,7 @@ import dev.tasuki.activities.script.secret.ScriptSecrets;
 import dev.tasuki.activities.trust.RunnerAccess;
 import dev.tasuki.activity.ActionHandler;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.runs.payload.PayloadStore;
@@ -38,10 +41,14 @@ public final class ScriptHandlers {
             store.map(PayloadStore.class::cast),
             configuration.keys().history().map(keys -> keys.resolve(secrets)));
     RunnerAccess access = new RunnerAccess(configuration);
+    LocalPlaces machine =
+        new LocalPlaces(
+            System.getenv(),
+            () -> OwnCaller.of(Outbound.of(configuration.outbound(), secrets), secrets));
     ScriptServices services =
         new ScriptServices(
             access,
-            new RunnerPlaces(clusters, aws, systems, secrets),
+            new RunnerPlaces(clusters, aws, systems, secrets, machine),
             new ScriptSecrets(secrets, aws, clusters, handed),
             new ScriptRecorder(store, journal, handed, InstantSource.system()));
     List<ActionHandler<?, ?>> handlers = new ArrayList<>(services.handlers());

@@ -6,6 +6,7 @@ import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.values.time.LoadAwareDeadline;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -22,6 +23,7 @@ final class Attendant {
   private final RunFileCommand command;
   private final RunReport report;
   private final LocalServices services;
+  private final RunFolder folder;
   private final ReplyOptions options;
   private final Set<String> aborted = new HashSet<>();
   private Optional<String> unusedDigits;
@@ -34,16 +36,16 @@ final class Attendant {
    */
   record Stop(List<RunView> runs, List<OpenItem> waiting) {}
 
-  Attendant(
-      RunFileCommand command, RunReport report, LocalServices services, ReplyOptions options) {
+  Attendant(RunFileCommand command, RunReport report, LocalServices services, RunFolder folder) {
     this.command = command;
     this.report = report;
     this.services = services;
-    this.options = options;
+    this.folder = folder;
+    this.options = command.reply;
     this.unusedDigits = options.digits();
   }
 
-  Stop attend(String id) throws InterruptedException {
+  Stop attend(String id) throws IOException, InterruptedException {
     RunFamily family = new RunFamily(services.api(), id);
     StepNews progress = new StepNews(report.screen(), services.api());
     // It begins at the first failure, because the machine may have slept since the last answer.
@@ -72,7 +74,7 @@ final class Attendant {
     }
   }
 
-  private Optional<Stop> next(List<RunView> runs) {
+  private Optional<Stop> next(List<RunView> runs) throws IOException {
     List<RunView> open = runs.stream().filter(run -> !run.state().ended()).toList();
     if (open.isEmpty()) {
       return Optional.of(new Stop(runs, List.of()));
@@ -103,13 +105,14 @@ final class Attendant {
     return Optional.of(new Stop(runs, items));
   }
 
-  private boolean answeredByOption(List<OpenItem> items) {
+  private boolean answeredByOption(List<OpenItem> items) throws IOException {
     Optional<OpenItem> named =
         unusedDigits.flatMap(
             digits -> items.stream().filter(it -> it.digest().startsWith(digits)).findFirst());
     if (named.isPresent()) {
       report.ask(named.get());
       report.answered(options.to(named.get(), command).sendTo(services.api(), named.get()));
+      folder.saveAnswer(named.get().digest(), options.word());
       unusedDigits = Optional.empty();
     }
     return named.isPresent();

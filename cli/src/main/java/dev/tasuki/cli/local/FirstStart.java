@@ -36,7 +36,10 @@ import java.util.TreeMap;
 record FirstStart(
     RunFileCommand command, RunReport report, RunFolder folder, LocalServices services) {
 
-  SavedRun of(Invocation invocation, RunFolders state) throws IOException, InterruptedException {
+  SavedRun of(TypedProject project, RunFolders state) throws IOException, InterruptedException {
+    Invocation invocation = project.invocation();
+    Optional<FinishedRun> earlier = state.lastFinished(project);
+    earlier.ifPresent(report::startsAnew);
     Terminal terminal = command.terminal();
     Optional<String> settings = command.found().map(Path::toString);
     TasukiConfiguration team =
@@ -72,7 +75,9 @@ record FirstStart(
                 new TreeMap<>(invocation.parameters()),
                 Optional.of(invocation.mode().word()),
                 command.reply.reason,
-                Optional.empty()));
+                Optional.empty()),
+            Optional.of(project.marks()),
+            Optional.of(SavedEnvironment.of(LocalScripts.of(runbook, team))));
     List<SavedRun> beside = state.beside(run);
     folder.copyIn(file.copy());
     TasukiConfiguration local = services.launch(run, false);
@@ -82,10 +87,15 @@ record FirstStart(
     services.awaitReady();
     PlanAnswer plan = services.api().post("plans", run.start(), PlanAnswer.class).value();
     report.plan(run, plan, beside, slackActions(runbook));
+    if (terminal.interactive()) {
+      // The plan may have pushed the first notice off the screen.
+      earlier.ifPresent(report::startsAnew);
+    }
     if (invocation.executes() && terminal.interactive() && changesWithoutGate(plan)) {
       command.confirm(command.yes, "local.confirm");
     }
-    SavedRun shown = run.showing(plan);
+    SavedRun shown =
+        run.showing(plan).withVariables(terminal.environment(), folder.environmentKey());
     state.commit(folder, shown);
     return shown;
   }

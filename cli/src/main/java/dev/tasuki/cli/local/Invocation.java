@@ -30,7 +30,9 @@ record Invocation(
     return mode == Mode.EXECUTE;
   }
 
-  /** With a named state folder, the checkout may lie elsewhere, as it does in another CI job. */
+  /**
+   * With a named state folder, the file may lie elsewhere. {@link TypedProject} says whose it is.
+   */
   boolean repeats(Invocation earlier) {
     boolean sameFile =
         file.equals(earlier.file) || (state.isPresent() && typedFile.equals(earlier.typedFile));
@@ -52,7 +54,7 @@ record Invocation(
         + words.stream().map(Invocation::quoted).collect(Collectors.joining(" "));
   }
 
-  private static String quoted(String word) {
+  static String quoted(String word) {
     String shown = VisibleText.of(word);
     return shown.matches("[-\\w./:=@,+]+") ? shown : "'" + shown.replace("'", "'\\''") + "'";
   }

@@ -177,7 +177,9 @@ final class LocalServices implements AutoCloseable {
 
   /** It quotes the log, since the folder of a run that has not started is removed. */
   private CliException failed(String key, String part) {
+    String advice = folder.isCommitted() ? "\n" + command.text("local.part.repeat") : "";
     return new CliException(
-        ExitCode.CANNOT_REACH, command.text(key, part) + "\n" + ChildProcess.endOf(log(part)));
+        ExitCode.CANNOT_REACH,
+        command.text(key, part) + "\n" + ChildProcess.endOf(log(part)) + advice);
   }
 }

@@ -39,6 +39,13 @@ record PinnedTarget(
     return clusters.stream().filter(one -> name.equals(Optional.of(one.name()))).findFirst();
   }
 
+  /** Whether the run sets this variable itself, or checks where it leads. */
+  boolean settles(String variable) {
+    return UserAws.PINNED.contains(variable)
+        || (account.isPresent() && UserAws.holdsCredentials(variable))
+        || (cluster().isPresent() && variable.equals("KUBECONFIG"));
+  }
+
   /** Equal for two runs that act on the same cluster or in the same region of an account. */
   List<String> identity() {
     return cluster()

@@ -45,6 +45,14 @@ final class Prompts {
     }
   }
 
+  boolean agrees(String question) {
+    try {
+      return choice(question, List.of("yes", "no")).equals("yes");
+    } catch (LeftException e) {
+      return false;
+    }
+  }
+
   private UserReply decision(OpenApproval request) throws LeftException {
     if (!choice("local.ask.approve", List.of("yes", "no")).equals("yes")) {
       return UserReply.of(OpenItem.DENY, required(text("local.ask.reason")));

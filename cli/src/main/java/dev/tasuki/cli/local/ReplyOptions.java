@@ -96,10 +96,13 @@ final class ReplyOptions {
         .map(digits -> digits.group(1));
   }
 
+  String word() {
+    return answer.map(typed -> typed.substring(typed.indexOf('=') + 1)).orElse(UserReply.APPROVE);
+  }
+
   /** The answer to the item that has that digest. */
   UserReply to(OpenItem item, TerminalCommand command) {
-    String word =
-        answer.map(typed -> typed.substring(typed.indexOf('=') + 1)).orElse(UserReply.APPROVE);
+    String word = word();
     boolean approves = approve.isPresent() && item instanceof OpenItem.Gate;
     if (!approves && !item.words().contains(word)) {
       throw command.wrongUsage("local.reply.word", word, String.join(", ", item.words()));

@@ -11,6 +11,7 @@ import dev.tasuki.record.Mode;
 import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,6 +69,14 @@ public final class RunFileCommand extends ConfiguredCommand {
   boolean yes;
 
   @Option(
+      names = "--accept-changed",
+      paramLabel = "NAME",
+      split = ",",
+      description =
+          "Continues the run although these environment variables differ. The name \"project\" accepts another checkout.")
+  List<String> accepted = new ArrayList<>();
+
+  @Option(
       names = {"-o", "--output"},
       paramLabel = "text|json",
       description = "With json, the result goes to standard output and all else to standard error.")
@@ -117,18 +126,25 @@ public final class RunFileCommand extends ConfiguredCommand {
       throws IOException, InterruptedException {
     // A run that changes nothing is worth continuing only to answer it.
     boolean continues = invocation.executes() || reply.isGiven();
-    Optional<RunFolder> unfinished = state.takeUnfinished(invocation, continues);
+    TypedProject project = new TypedProject(this, invocation);
+    Optional<RunFolder> unfinished = state.takeUnfinished(project, continues);
     if (unfinished.isEmpty() && reply.isGiven()) {
-      throw new CliException(ExitCode.NO, text("local.nothing-waits", state.path()));
+      FinishedRun finished =
+          state
+              .lastFinished(project)
+              .orElseThrow(
+                  () -> new CliException(ExitCode.NO, text("local.nothing-waits", state.path())));
+      report.alreadyEnded(finished);
+      return finished.hasFulfilled(reply) ? ExitCode.DONE : ExitCode.NO;
     }
     try (RunFolder folder = unfinished.isPresent() ? unfinished.get() : state.create();
         LocalServices services = new LocalServices(this, folder)) {
       SavedRun run =
           unfinished.isPresent()
-              ? new Continuation(this, report, folder, services).of(invocation)
-              : new FirstStart(this, report, folder, services).of(invocation, state);
+              ? new Continuation(this, report, folder, services).of(project)
+              : new FirstStart(this, report, folder, services).of(project, state);
       try (var _ = report.onInterruption(run)) {
-        Attendant attendant = new Attendant(this, report, services, reply);
+        Attendant attendant = new Attendant(this, report, services, folder);
         return report.stopped(folder, run, attendant.attend(services.runId(run)));
       }
     }
@@ -141,7 +157,7 @@ public final class RunFileCommand extends ConfiguredCommand {
         .orElseThrow(() -> wrongUsage("cli.start.mode", mode));
   }
 
-  private boolean isInCi() {
+  boolean isInCi() {
     return CI_VARIABLES.stream()
         .flatMap(name -> terminal().variable(name).stream())
         .anyMatch(value -> !value.matches("(?i)false|0"));

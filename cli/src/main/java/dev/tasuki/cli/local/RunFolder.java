@@ -5,6 +5,7 @@ import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.SecretFile;
 import dev.tasuki.cli.TerminalCommand;
+import dev.tasuki.cli.install.FirstSecrets;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -31,6 +32,7 @@ final class RunFolder implements AutoCloseable {
   private static final String SAVED = "run.json";
   private static final String RUN_ID = "run-id";
   private static final String RESULT = "result.json";
+  private static final String ANSWERS = "answers";
 
   private final Path path;
   private final FileChannel lock;
@@ -45,8 +47,7 @@ final class RunFolder implements AutoCloseable {
 
   /** Empty if another command holds it. */
   static Optional<RunFolder> take(Path path, TerminalCommand command) throws IOException {
-    FileChannel lock =
-        FileChannel.open(path.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    FileChannel lock = lockFile(path);
     if (lock.tryLock() == null) {
       lock.close();
       return Optional.empty();
@@ -76,6 +77,43 @@ final class RunFolder implements AutoCloseable {
 
   static boolean hasEnded(Path path) {
     return Files.exists(path.resolve(RESULT));
+  }
+
+  static FinishedRun finished(Path path) throws IOException {
+    return FinishedRun.of(path, Files.readString(path.resolve(RESULT)), answers(path));
+  }
+
+  /** Whether another command holds it. */
+  static boolean isInUse(Path path) throws IOException {
+    try (FileChannel lock = lockFile(path)) {
+      return lock.tryLock() == null;
+    }
+  }
+
+  private static FileChannel lockFile(Path path) throws IOException {
+    return FileChannel.open(
+        path.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+  }
+
+  private static List<String> answers(Path path) throws IOException {
+    Path file = path.resolve(ANSWERS);
+    return Files.exists(file) ? Files.readAllLines(file) : List.of();
+  }
+
+  void saveAnswer(String digest, String word) throws IOException {
+    List<String> all = new ArrayList<>(answers(path));
+    all.add(digest + "=" + word);
+    write(ANSWERS, String.join("\n", all) + "\n");
+  }
+
+  /** The key of the run's {@link SavedEnvironment}, which is made on first use. */
+  String environmentKey() throws IOException {
+    return Files.readString(
+        FirstSecrets.beside(path.resolve(SAVED), command.terminal()).token("environment"));
+  }
+
+  boolean isCommitted() {
+    return Files.exists(path.resolve(SAVED));
   }
 
   Path resolve(String name) {
@@ -132,7 +170,7 @@ final class RunFolder implements AutoCloseable {
   @Override
   public void close() throws IOException {
     try (lock) {
-      if (discarded || !Files.exists(path.resolve(SAVED))) {
+      if (discarded || !isCommitted()) {
         // What a kill leaves of it is then removed by the next command.
         Files.deleteIfExists(path.resolve(SAVED));
         for (Path file : files().reversed()) {

@@ -5,6 +5,7 @@ import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.SecretFile;
 import dev.tasuki.cli.Terminal;
 import dev.tasuki.cli.TerminalCommand;
+import dev.tasuki.runs.terminal.TerminalText;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -14,6 +15,9 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -40,26 +44,50 @@ final class RunFolders {
    *
    * @param continues if not, that run is removed
    */
-  Optional<RunFolder> takeUnfinished(Invocation invocation, boolean continues) throws IOException {
+  Optional<RunFolder> takeUnfinished(TypedProject project, boolean continues) throws IOException {
     try (FileChannel _ = locked()) {
+      SortedMap<TypedProject.Match, Path> candidates = new TreeMap<>();
       for (Path folder : unfinished()) {
-        Optional<SavedRun> saved = RunFolder.saved(folder, command);
-        if (saved.isPresent() && !invocation.repeats(saved.get().invocation())) {
-          continue;
-        }
-        Optional<RunFolder> taken = RunFolder.take(folder, command);
-        if (saved.isPresent() && continues) {
-          return Optional.of(
-              taken.orElseThrow(
-                  () -> new CliException(ExitCode.NO, command.text("local.in-use", folder))));
-        }
-        if (taken.isPresent()) {
-          taken.get().discard();
-          taken.get().close();
+        Optional<TypedProject.Match> match = RunFolder.saved(folder, command).map(project::match);
+        if (match.isEmpty() || (!continues && match.get() == TypedProject.Match.SAME)) {
+          removeUnlessInUse(folder);
+        } else if (continues && match.get() != TypedProject.Match.OTHER) {
+          candidates.putIfAbsent(match.get(), folder);
         }
       }
+      if (candidates.isEmpty()) {
+        return Optional.empty();
+      }
+      Path closest = candidates.firstEntry().getValue();
+      return Optional.of(RunFolder.take(closest, command).orElseThrow(() -> inUse(closest)));
+    }
+  }
+
+  private void removeUnlessInUse(Path folder) throws IOException {
+    Optional<RunFolder> taken = RunFolder.take(folder, command);
+    if (taken.isPresent()) {
+      taken.get().discard();
+      taken.get().close();
+    }
+  }
+
+  /** The last run of this command that has ended. A damaged record prevents no new run. */
+  Optional<FinishedRun> lastFinished(TypedProject project) throws IOException {
+    if (!project.invocation().executes()) {
       return Optional.empty();
     }
+    for (Path folder : folders(RunFolder::hasEnded).reversed()) {
+      try {
+        if (RunFolder.saved(folder, command)
+            .map(project::match)
+            .equals(Optional.of(TypedProject.Match.SAME))) {
+          return Optional.of(RunFolder.finished(folder));
+        }
+      } catch (CliException | IllegalArgumentException | IOException e) {
+        command.terminal().complain(command.text("local.ended.unreadable", folder));
+      }
+    }
+    return Optional.empty();
   }
 
   RunFolder create() throws IOException {
@@ -76,38 +104,59 @@ final class RunFolders {
    * @throws CliException if one is of the same runbook, since its last change may be unknown
    */
   List<SavedRun> beside(SavedRun run) throws IOException {
+    try (FileChannel _ = locked()) {
+      return othersOnTarget(run);
+    }
+  }
+
+  private List<SavedRun> othersOnTarget(SavedRun run) throws IOException {
     List<SavedRun> others = new ArrayList<>();
     for (Path folder : run.invocation().executes() ? unfinished() : List.<Path>of()) {
-      RunFolder.saved(folder, command)
-          .filter(other -> other.invocation().executes())
-          .filter(other -> other.target().identity().equals(run.target().identity()))
-          .ifPresent(others::add);
-    }
-    for (SavedRun other : others) {
-      if (other.runbook().equals(run.runbook())) {
-        throw new CliException(
-            ExitCode.NO,
-            command.text(
-                "local.unfinished",
-                other.runbook(),
-                other.invocation().commandLine(Path.of(run.directory()))));
+      Optional<SavedRun> other =
+          RunFolder.saved(folder, command)
+              .filter(it -> it.invocation().executes())
+              .filter(it -> it.target().identity().equals(run.target().identity()));
+      if (other.isPresent() && other.get().runbook().equals(run.runbook())) {
+        throw RunFolder.isInUse(folder) ? inUse(folder) : blocked(run, other.get());
       }
+      other.ifPresent(others::add);
     }
     return others;
+  }
+
+  private CliException inUse(Path folder) {
+    return new CliException(ExitCode.NO, command.text("local.in-use", folder));
+  }
+
+  private CliException blocked(SavedRun run, SavedRun other) {
+    String line = other.invocation().commandLine(Path.of(run.directory()));
+    return new CliException(
+        ExitCode.NO,
+        other.invocation().file().equals(run.invocation().file())
+            ? command.text("local.unfinished", other.runbook(), line)
+            : command.text(
+                "local.unfinished.elsewhere",
+                other.runbook(),
+                TerminalText.line(other.directory()),
+                other.invocation().commandLine(Path.of(other.directory()))));
   }
 
   /** From here on, the same command finds the run. */
   void commit(RunFolder folder, SavedRun run) throws IOException {
     try (FileChannel _ = locked()) {
-      var _ = beside(run);
+      var _ = othersOnTarget(run);
       folder.save(run);
     }
   }
 
   private List<Path> unfinished() throws IOException {
+    return folders(one -> !RunFolder.hasEnded(one));
+  }
+
+  private List<Path> folders(Predicate<Path> wanted) throws IOException {
     try (Stream<Path> all = Files.list(path)) {
       return all.filter(one -> RUN_FOLDER.matcher(String.valueOf(one.getFileName())).matches())
-          .filter(one -> !RunFolder.hasEnded(one))
+          .filter(wanted)
           .sorted()
           .toList();
     }

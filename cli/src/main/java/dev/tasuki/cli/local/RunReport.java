@@ -18,6 +18,7 @@ import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
@@ -70,16 +71,43 @@ record RunReport(Terminal screen, Terminal result, Output output) {
   }
 
   void continuing(SavedRun run, boolean edited) {
-    line(
-        "local.continuing",
-        run.runbook(),
-        LocalTimes.in(run.started().truncatedTo(ChronoUnit.SECONDS).toString(), screen.zone()));
+    line("local.continuing", run.runbook(), time(run.started()));
     target(run);
     if (edited) {
       line("local.edited", TerminalText.line(run.invocation().typedFile()));
     }
+    if (run.environment().isEmpty()) {
+      line("local.differs.unknown");
+    }
     line("local.alone");
     screen.print("\n");
+  }
+
+  void differences(SavedRun run, List<Text> differences) {
+    line("local.differs", run.runbook(), time(run.started()));
+    differences.forEach(one -> screen.show("  " + one.in(screen.language()) + "\n"));
+  }
+
+  void startsAnew(FinishedRun earlier) {
+    finished("local.ended.anew", earlier);
+    screen.print("\n");
+  }
+
+  void alreadyEnded(FinishedRun run) {
+    finished("local.ended.already", run);
+    if (output == Output.json) {
+      result.out().print(run.result());
+      result.out().flush();
+    }
+  }
+
+  private void finished(String key, FinishedRun run) {
+    line(key, text("view.run." + run.state().word()), time(run.ended()));
+    screen.print(text("local.ended.record", run.folder().resolve(RunFolder.RECORD)) + "\n");
+  }
+
+  private String time(Instant instant) {
+    return LocalTimes.in(instant.truncatedTo(ChronoUnit.SECONDS).toString(), screen.zone());
   }
 
   void ask(OpenItem item) {

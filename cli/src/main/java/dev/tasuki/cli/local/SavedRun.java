@@ -2,9 +2,9 @@ package dev.tasuki.cli.local;
 
 import dev.tasuki.protocol.api.PlanAnswer;
 import dev.tasuki.protocol.api.StartRequest;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param runbooks the id of the runbook, and then those of its child runbooks
  * @param sources the digest of the files that it was copied from
  * @param start the request, which is sent again under the same key until its answer is saved
+ * @param project absent, like {@code environment}, if release 0.5.0 started the run
  */
 record SavedRun(
     int format,
@@ -28,7 +29,9 @@ record SavedRun(
     List<String> groups,
     String sources,
     PinnedTarget target,
-    StartRequest start) {
+    StartRequest start,
+    Optional<ProjectMarks> project,
+    Optional<SavedEnvironment> environment) {
   static final int FORMAT = 1;
 
   String runbook() {
@@ -49,22 +52,45 @@ record SavedRun(
         groups,
         sources,
         target,
-        bound);
+        bound,
+        project,
+        environment);
   }
 
   /** The same run in a checkout that has been moved. */
-  SavedRun movedTo(Path otherDirectory, Optional<Path> otherSettings) {
+  SavedRun movedTo(
+      Invocation typed, String otherDirectory, Optional<String> otherSettings, ProjectMarks marks) {
+    return new SavedRun(
+        format,
+        typed,
+        started,
+        user,
+        otherSettings,
+        otherDirectory,
+        runbooks,
+        groups,
+        sources,
+        target,
+        start,
+        Optional.of(marks),
+        environment);
+  }
+
+  /** The same run, bound to these variables. */
+  SavedRun withVariables(Map<String, String> variables, String key) {
     return new SavedRun(
         format,
         invocation,
         started,
         user,
-        settings.flatMap(_ -> otherSettings).map(Path::toString),
-        otherDirectory.toString(),
+        settings,
+        directory,
         runbooks,
         groups,
         sources,
         target,
-        start);
+        start,
+        project,
+        environment.map(it -> it.with(variables, target, key)));
   }
 }

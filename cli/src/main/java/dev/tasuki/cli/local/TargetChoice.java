@@ -64,7 +64,7 @@ record TargetChoice(RunFileCommand command, TasukiConfiguration team, Optional<S
     Optional<LocalRun.AwsAccount> account =
         kind == TargetKind.ACCOUNT || usesAws(runbook)
             ? account(variables, declared, expected, required)
-            : Optional.empty();
+            : accountOfScripts(LocalScripts.of(runbook, team), variables);
     return new PinnedTarget(
         kind == TargetKind.ACCOUNT
             ? account.map(LocalRun.AwsAccount::name)
@@ -117,6 +117,29 @@ record TargetChoice(RunFileCommand command, TasukiConfiguration team, Optional<S
           ExitCode.NO,
           command.text("local.aws.other", TerminalText.line(caller.arn()), expected.get()));
     }
+    return Optional.of(pinned(caller, declared));
+  }
+
+  /** A script may log in by itself, or use another account than that of its cluster. */
+  private Optional<LocalRun.AwsAccount> accountOfScripts(
+      LocalScripts scripts, Map<String, String> variables)
+      throws IOException, InterruptedException {
+    boolean namedProfile = command.where.profile.isPresent();
+    if (!scripts.mentionAws() && !(scripts.exist() && namedProfile)) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(
+          pinned(UserAws.caller(command, variables, namedProfile, settings), Optional.empty()));
+    } catch (CliException e) {
+      command
+          .terminal()
+          .complain(command.text("local.aws.unpinned", String.valueOf(e.getMessage())));
+      return Optional.empty();
+    }
+  }
+
+  private LocalRun.AwsAccount pinned(AwsCaller caller, Optional<Account> declared) {
     String name =
         declared
             .or(
@@ -126,11 +149,7 @@ record TargetChoice(RunFileCommand command, TasukiConfiguration team, Optional<S
                         .findFirst())
             .map(Account::name)
             .orElse("aws-" + caller.account());
-    return Optional.of(
-        new LocalRun.AwsAccount(
-            name,
-            caller.account(),
-            caller.region(),
-            command.terminal().variable("AWS_ENDPOINT_URL")));
+    return new LocalRun.AwsAccount(
+        name, caller.account(), caller.region(), command.terminal().variable("AWS_ENDPOINT_URL"));
   }
 }

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** The user's AWS settings, and the account to which their credentials belong. */
 final class UserAws {
@@ -27,7 +28,18 @@ final class UserAws {
   private static final List<String> KEYS =
       List.of("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY", "AWS_SESSION_TOKEN");
 
+  private static final Pattern SESSION =
+      Pattern.compile(
+          "AWS_(SECURITY_TOKEN|.*_EXPIRATION|CONTAINER_.*|ROLE_SESSION_NAME|WEB_IDENTITY_TOKEN_FILE)");
+
+  static final List<String> PINNED = List.of(PROFILE, REGION, OLDER_REGION);
+
   private UserAws() {}
+
+  /** Whether the variable changes with each login. */
+  static boolean holdsCredentials(String variable) {
+    return KEYS.contains(variable) || SESSION.matcher(variable).matches();
+  }
 
   /**
    * The variables to pin.
@@ -56,7 +68,7 @@ final class UserAws {
    */
   static void apply(
       Map<String, String> pinned, boolean namedProfile, Map<String, String> environment) {
-    environment.keySet().removeAll(List.of(PROFILE, REGION, OLDER_REGION));
+    environment.keySet().removeAll(PINNED);
     if (namedProfile) {
       environment.keySet().removeAll(KEYS);
     }

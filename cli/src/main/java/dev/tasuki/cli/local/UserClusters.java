@@ -77,7 +77,8 @@ final class UserClusters {
 
   /**
    * Writes a kubeconfig without credentials, which makes the context the current one and keeps its
-   * namespace. Scripts then reach the same cluster as the actions, whatever the user switches to.
+   * namespace and address. Scripts then reach the same cluster as the actions, whatever the user
+   * switches to.
    */
   static LocalRun.Cluster open(
       PinnedTarget.Cluster cluster, KubeContexts.KubeContext context, RunFolder folder)
@@ -95,6 +96,8 @@ final class UserClusters {
                 "Config",
                 "current-context",
                 context.name(),
+                "clusters",
+                clusterEntries(context),
                 "contexts",
                 List.of(Map.of("name", context.name(), "context", entry)))));
     Optional<EksCluster> eks = EksCluster.of(context);
@@ -104,6 +107,16 @@ final class UserClusters {
         context.name(),
         eks.map(EksCluster::name),
         eks.map(EksCluster::region).orElse(""));
+  }
+
+  /** An entry with the password of a proxy stays in the user's file. */
+  private static List<Map<String, Object>> clusterEntries(KubeContexts.KubeContext context) {
+    if (!context.cluster().isObject()
+        || context.cluster().path("proxy-url").asText("").contains("@")) {
+      return List.of();
+    }
+    return List.of(
+        Map.of("name", context.entry().getOrDefault("cluster", ""), "cluster", context.cluster()));
   }
 
   private KubeContexts.KubeContext context() {

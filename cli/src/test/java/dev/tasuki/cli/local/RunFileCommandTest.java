@@ -117,7 +117,9 @@ final class RunFileCommandTest {
                     new TreeMap<>(parameters),
                     Optional.of("execute"),
                     Optional.empty(),
-                    Optional.empty()))));
+                    Optional.empty()),
+                Optional.empty(),
+                Optional.empty())));
     return run;
   }
 
@@ -191,7 +193,8 @@ final class RunFileCommandTest {
     assertThat(cluster.kubeconfig()).hasSize(2).endsWith(folder.resolve("moved").toString());
     assertThat(Path.of(cluster.kubeconfig().getFirst()))
         .content()
-        .contains("\"current-context\":\"prod\"", "\"namespace\":\"config\"")
+        .contains(
+            "\"current-context\":\"prod\"", "\"namespace\":\"config\"", "https://prod.invalid")
         .doesNotContain("secret-token");
   }
 

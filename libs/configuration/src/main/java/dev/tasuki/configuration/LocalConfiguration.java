@@ -281,6 +281,6 @@ public final class LocalConfiguration {
     run.clusters()
         .forEach(
             one -> kubeconfigs.put(one.name(), String.join(File.pathSeparator, one.kubeconfig())));
-    return new LocalRunner(Path.of(run.directory()), run.scriptState(), kubeconfigs);
+    return new LocalRunner(Path.of(run.directory()), run.scriptState(), kubeconfigs, run.account());
   }
 }

@@ -5,7 +5,7 @@ import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.outbound.Systems;
 import dev.tasuki.activities.script.ScriptPlace;
 import dev.tasuki.activities.script.kubernetes.PodPlace;
-import dev.tasuki.activities.script.local.MachineShell;
+import dev.tasuki.activities.script.local.LocalPlaces;
 import dev.tasuki.activities.script.ssh.SshPlaces;
 import dev.tasuki.activities.script.ssh.SshShells;
 import dev.tasuki.activities.script.ssm.SsmPlace;
@@ -24,11 +24,18 @@ public final class RunnerPlaces implements ScriptPlaces {
   private final KubernetesClients clusters;
   private final AwsCalls aws;
   private final SshPlaces hosts;
+  private final LocalPlaces machine;
 
-  public RunnerPlaces(KubernetesClients clusters, AwsCalls aws, Systems systems, Secrets secrets) {
+  public RunnerPlaces(
+      KubernetesClients clusters,
+      AwsCalls aws,
+      Systems systems,
+      Secrets secrets,
+      LocalPlaces machine) {
     this.clusters = clusters;
     this.aws = aws;
     this.hosts = new SshPlaces(new SshShells(systems.guard(), secrets::find), aws);
+    this.machine = machine;
   }
 
   @Override
@@ -36,7 +43,7 @@ public final class RunnerPlaces implements ScriptPlaces {
     return switch (grant.runner().place()) {
       case JobRunner runner -> PodPlace.inJob(clusters, runner, grant, attempt);
       case PodRunner runner -> PodPlace.inWorkload(clusters, runner, grant, input.pod(), attempt);
-      case LocalRunner runner -> MachineShell.place(runner, attempt.call().target());
+      case LocalRunner runner -> machine.open(runner, attempt.call().target());
       case SsmRunner runner -> new SsmPlace(aws, attempt, grant, runner);
       case SshRunner runner -> hosts.open(runner, grant, attempt);
     };

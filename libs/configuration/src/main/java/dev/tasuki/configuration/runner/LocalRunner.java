@@ -1,18 +1,25 @@
 package dev.tasuki.configuration.runner;
 
 import dev.tasuki.configuration.binding.SortedMaps;
+import dev.tasuki.configuration.local.LocalRun;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /**
  * The machine on which {@code tasuki run} was typed. No tasuki.yml can declare it.
  *
  * @param directory in which scripts run
- * @param kubeconfigs by the name of a cluster, the {@code KUBECONFIG} that leads to it
+ * @param kubeconfigs by the name of a cluster, the {@code KUBECONFIG} that leads to it. Its first
+ *     file is the run's own, and has no credentials
+ * @param account to which the run is pinned
  */
 public record LocalRunner(
-    Path directory, String stateDirectory, SortedMap<String, String> kubeconfigs)
+    Path directory,
+    String stateDirectory,
+    SortedMap<String, String> kubeconfigs,
+    Optional<LocalRun.AwsAccount> account)
     implements RunnerPlace {
   public static final String NAME = "local";
 

@@ -101,6 +101,8 @@ final class LocalScriptsIT {
     assertThat(result.at("/run/state").asText()).isEqualTo("done");
     assertThat(result.at("/run/requester/name").asText()).startsWith("local:");
     assertThat(lines()).containsExactly("hello", "second");
+    ProgramOutput repeated = job("--answer", found("--answer (\\w+)=skip", held) + "=skip");
+    assertThat(repeated.code()).as(repeated.text()).isZero();
     assertThat(shell("cat restored/run-*/data/journal/segments/*/*"))
         .containsSubsequence("\"kind\":\"decision\"", "\"person\":\"local:", "\"kind\":\"end\"");
   }
@@ -109,6 +111,10 @@ final class LocalScriptsIT {
   void anAbortLetsNoFurtherChangeBegin() throws IOException {
     approveAndKillDuringTheScript();
     letTheScriptEnd();
+
+    ProcessBuilder otherTerminal = command("--abort", "undo");
+    otherTerminal.environment().put("PGHOST", "prod-db");
+    assertThat(ProgramOutput.of(otherTerminal).text()).contains("--accept-changed PGHOST");
 
     ProgramOutput aborted = job("--abort", "undo");
 
@@ -130,6 +136,7 @@ final class LocalScriptsIT {
       var _ =
           Await.until(PATIENCE, () -> Files.exists(folder.resolve("lines")) || !approved.isAlive());
       assertThat(approved.isAlive()).as(Files.readString(log)).isTrue();
+      assertThat(job("-p", "word=other").text()).contains("is working on this run");
     } finally {
       approved.destroyForcibly().onExit().join();
     }
