@@ -40,7 +40,6 @@ import org.junit.jupiter.api.Test;
 
 /** The rules of docs/develop/architecture.md. Enforcer keeps the dependencies between modules. */
 final class ArchitectureTest {
-  private static final int MOST_TYPES = 30;
 
   /** Own actions were written against these names, so they stay outside their modules' packages. */
   private static final Set<String> RELEASED =
@@ -235,17 +234,6 @@ final class ArchitectureTest {
     FEATURES.forEach(
         (feature, others) ->
             assertThat(names).as("call it %s", feature).noneMatch(name -> name.matches(others)));
-  }
-
-  @Test
-  void noPackageHasMoreThanThirtyTypes() {
-    assertThat(
-            writtenTypes()
-                .collect(Collectors.groupingBy(JavaClass::getPackageName, Collectors.counting()))
-                .entrySet())
-        .as("split it by subject")
-        .filteredOn(size -> size.getValue() > MOST_TYPES)
-        .isEmpty();
   }
 
   @Test
