@@ -7,10 +7,11 @@ steps:
     action: kubernetes.events
     with: { warnings: true, since: 20m }  # a ReplicaSet tries again at least every 17 minutes
     keep:
+      names: result.events.map(e, e.?webhook.orValue("")).filter(name, name != "")
       errors: >-
         result.events.map(e, e.message).filter(m, m.contains('failed calling webhook "' + params.webhook))
         .map(m, m.split('failed calling webhook "')[1])
-  - set: { name: 'params.webhook != "" ? params.webhook : (steps.events.errors + [""])[0].split("\"")[0]' }
+  - set: { name: 'params.webhook != "" ? params.webhook : steps.events.names[?0].orValue("")' }
   - id: validating
     action: kubernetes.list
     with: { apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration }

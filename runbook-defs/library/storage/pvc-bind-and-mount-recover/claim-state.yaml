@@ -34,5 +34,6 @@ outputs:
   stuck: "!steps.claim.ready || size(steps.pods.waiting) > 0"
   warning: steps.events.warnings[?0].orValue("")
   silentDriver: 'steps.claim.ready || size(steps.events.warnings) > 0 ? "" : steps.events.silent[?0].orValue("")'
+  provisioner: steps.events.silent[?0].orValue("")  # the same name, which does not depend on having read all events
   stale: steps.nodes.gone                 # attachments to nodes that no longer exist
   deadNode: steps.nodes.dead[?0].orValue("")

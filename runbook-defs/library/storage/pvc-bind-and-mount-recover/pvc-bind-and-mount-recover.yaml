@@ -28,7 +28,7 @@ preflight:
   - { id: it, run: claim-state, with: { namespace: "${params.namespace}", claim: "${params.claim}" } }
 
 decide:
-  - set: { stale: size(steps.it.stale) > 0, controller: 'steps.it.silentDriver + "-csi-controller"' }
+  - set: { stale: size(steps.it.stale) > 0, controller: 'steps.it.provisioner + "-csi-controller"' }
   - id: well
     when: "!steps.it.stuck"
     finish: { outcome: no-action, message: "${params.claim} is bound, and no pod waits for it." }

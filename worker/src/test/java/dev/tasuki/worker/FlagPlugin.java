@@ -13,6 +13,7 @@ import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Timing;
+import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.catalogue.declared.ActionOrigin;
 import dev.tasuki.catalogue.declared.DeclaredAction;
 import dev.tasuki.catalogue.declared.DeclaredInput;
@@ -118,7 +119,7 @@ final class FlagPlugin {
             attempt.call().token(),
             _ -> {
               writes.add(version + " " + flag + "=" + value);
-              return Map.of("previous", String.valueOf(flags.put(flag, value)));
+              return Map.of("previous", Masks.over(String.valueOf(flags.put(flag, value))));
             });
     runNext(afterWrite);
     return answer;

@@ -77,6 +77,9 @@ final class PluginRun implements AutoCloseable {
   /** The steps of the runbooks that the run can call, by name. */
   final Map<String, String> children = new TreeMap<>();
 
+  /** The same for blocks. */
+  final Map<String, String> blocks = new TreeMap<>();
+
   /** Why the worker could not load the actions that are not installed. */
   volatile Optional<Text> whyUnusable = Optional.empty();
 
@@ -175,6 +178,11 @@ final class PluginRun implements AutoCloseable {
     }
     List<SourceText> files = new ArrayList<>(List.of(source("flip", steps)));
     children.forEach((name, theirs) -> files.add(source(name, theirs)));
+    blocks.forEach(
+        (name, theirs) ->
+            files.add(
+                new SourceText(
+                    name + ".yaml", "block: " + name + "\ntitle: Flip\nsteps:\n" + theirs)));
     FilesChecker.Checked checked = FilesChecker.check(List.of(files), catalogue);
     PinnedRunbook runbook =
         Optional.ofNullable(checked.runbooks().get("flip"))

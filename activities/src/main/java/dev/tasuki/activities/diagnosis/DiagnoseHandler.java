@@ -10,6 +10,7 @@ import dev.tasuki.activities.systems.monitoring.MonitoringApis;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.catalogue.Timing;
+import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Fix;
@@ -20,6 +21,7 @@ import dev.tasuki.diagnosis.FaultOrigin;
 import dev.tasuki.diagnosis.snapshot.Snapshot;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.altered.AlterationLog;
 import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
@@ -53,6 +55,8 @@ public record DiagnoseHandler(
                 clock,
                 MetricSources.configured(monitoring, attempt, client))
             .gather(input, extra);
+    // The snapshot was masked on other threads, whose reports do not reach this call.
+    var _ = AlterationLog.masked(Masks.MARK);
     Tracer tracer = new Tracer(renderings, attempt.call(), clock);
     // A run that has given this read more time decides by itself whether to repeat it.
     int number = extra.isZero() ? attempt.readAttempt() : MOST_ATTEMPTS;

@@ -5,7 +5,6 @@ import dev.tasuki.activities.trust.Credentials;
 import dev.tasuki.activity.ActionHandler;
 import dev.tasuki.activity.ApprovedFacts;
 import dev.tasuki.activity.DetachedHandler;
-import dev.tasuki.activity.Hand.Outcome;
 import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.Look;
@@ -32,7 +31,6 @@ import dev.tasuki.record.Mode;
 import dev.tasuki.runbook.input.Inputs;
 import dev.tasuki.runs.payload.PayloadStore;
 import dev.tasuki.trust.Proven;
-import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import io.temporal.activity.Activity;
 import io.temporal.activity.ActivityExecutionContext;
@@ -218,7 +216,10 @@ public final class ActionActivity implements DynamicActivity {
         }
         if (ActivityNames.isProbe(name)) {
           return offload.ready(
-              answers.reduced(record.probed(handler.probe(input, attempt)), handler, call));
+              answers.reduced(
+                  record.probed(Answers.recordedProbe(() -> handler.probe(input, attempt))),
+                  handler,
+                  call));
         }
         if (changes) {
           record.intend();
@@ -435,13 +436,14 @@ public final class ActionActivity implements DynamicActivity {
           Text.of("call.read-only", handler.contract().name(), call.mode().word()));
     }
     ApprovedFacts.checkBeforeOverriddenAct(handler, input, attempt);
-    Outcome<O> outcome =
-        ofTeam(handler)
-            ? attempt.interruptibly(() -> handler.act(input, attempt))
-            : handler.act(input, attempt);
-    ActionAnswer answer = new ActionAnswer(Json.tree(outcome.output()), outcome.changed());
+    ActionAnswer answer =
+        Answers.recorded(
+            () ->
+                ofTeam(handler)
+                    ? attempt.interruptibly(() -> handler.act(input, attempt))
+                    : handler.act(input, attempt));
     return answers
         .reduced(answer, facts, call)
-        .advising(outcome.changed() ? attempt.advice() : List.of());
+        .advising(answer.changed() ? attempt.advice() : List.of());
   }
 }

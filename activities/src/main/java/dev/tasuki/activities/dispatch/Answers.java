@@ -2,6 +2,7 @@ package dev.tasuki.activities.dispatch;
 
 import dev.tasuki.activities.evidence.StepEvidence;
 import dev.tasuki.activity.ActionHandler;
+import dev.tasuki.activity.Hand.Outcome;
 import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.ProbeAnswer;
@@ -12,11 +13,14 @@ import dev.tasuki.protocol.activity.EvidenceRequest;
 import dev.tasuki.protocol.activity.ExecutionReport;
 import dev.tasuki.protocol.activity.Keeping;
 import dev.tasuki.runs.payload.PayloadStore;
+import dev.tasuki.values.altered.AlterationLog;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.Supplier;
 
 /**
  * Reduces action results to the fields that the runbook keeps, before they are sent to Temporal.
@@ -39,6 +43,23 @@ final class Answers {
         store.isPresent()
             ? Text.of("answer.use-keep")
             : Text.of("answer.use-evidence", STORED_ANSWER_BYTES);
+  }
+
+  /** Runs a handler, and records in its answer what it has altered. */
+  static ActionAnswer recorded(Supplier<? extends Outcome<?>> handler) {
+    AlterationLog log = new AlterationLog();
+    Outcome<?> outcome = log.during(handler);
+    SortedMap<String, Object> output = Json.tree(outcome.output());
+    return new ActionAnswer(output, outcome.changed()).withAlterations(log.in(output));
+  }
+
+  /** The same for a probe, which can recover the answer of a lost attempt. */
+  static ProbeAnswer recordedProbe(Supplier<ProbeAnswer> probe) {
+    AlterationLog log = new AlterationLog();
+    ProbeAnswer probed = log.during(probe);
+    return probed instanceof ProbeAnswer.Happened(ActionAnswer answer)
+        ? new ProbeAnswer.Happened(answer.withAlterations(log.in(answer.output())))
+        : probed;
   }
 
   /** Of a probe that found out that the lost attempt happened. */
@@ -99,17 +120,7 @@ final class Answers {
   }
 
   private static ActionAnswer kept(ActionAnswer answer, ContractFacts facts, Keeping keeping) {
-    if (keeping.keep().isEmpty()) {
-      return answer;
-    }
-    try {
-      return ActionAnswer.kept(
-          keeping.reduce(answer.output(), facts.schema().output()), answer.changed());
-    } catch (RunbookException e) {
-      // What happened has happened, whatever becomes of its answer.
-      return ActionAnswer.flawed(
-          CauseText.message(e), keeping.essential(answer.output()), answer.changed());
-    }
+    return keeping.keep().isEmpty() ? answer : keeping.reduce(answer, facts.schema().output());
   }
 
   private ActionAnswer bounded(ActionAnswer answer, ContractFacts facts) {
@@ -119,6 +130,6 @@ final class Answers {
           facts.risk().changes() ? RunbookError.INTERNAL_ERROR : RunbookError.TARGET_INVALID,
           Text.of("answer.too-large", facts.action(), bytes, mostBytes, advice));
     }
-    return answer;
+    return answer.withAlterations(answer.alterations().bounded());
   }
 }

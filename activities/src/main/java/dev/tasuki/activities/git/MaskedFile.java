@@ -4,6 +4,7 @@ import dev.tasuki.activities.git.edit.SourceNode;
 import dev.tasuki.activities.outbound.OutsideText;
 import dev.tasuki.catalogue.answer.FieldPlace;
 import dev.tasuki.catalogue.answer.Masks;
+import dev.tasuki.values.altered.AlterationLog;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.util.List;
@@ -128,7 +129,9 @@ public final class MaskedFile {
       Map<String, @Nullable Object> map = new TreeMap<>();
       for (SourceNode.Child entry : node.mergedChildren()) {
         String key =
-            isHidden(entry.start(), entry.valueStart()) ? Masks.MARK : Masks.over(entry.key());
+            isHidden(entry.start(), entry.valueStart())
+                ? AlterationLog.masked(Masks.MARK)
+                : Masks.over(entry.key());
         map.put(OutsideText.line(key, 400), value(entry.node()));
       }
       map.values().removeIf(Objects::isNull);
@@ -139,13 +142,13 @@ public final class MaskedFile {
         node.scalar().matches("true|false|[0-9]{1,3}")
             && !hidden.isHiddenInFindings(node.start(), node.end());
     if (isHidden(node.start(), node.end()) && !harmless) {
-      return Masks.MARK;
+      return AlterationLog.masked(Masks.MARK);
     }
     // A pattern may need the key, both to find a credential and to tell an image from one.
     String source = hidden.text().substring(node.start(), node.end());
     String before = hidden.text().substring(Math.max(0, node.start() - 80), node.start());
     if (!Masks.over(before.substring(before.lastIndexOf('\n') + 1) + source).endsWith(source)) {
-      return Masks.MARK;
+      return AlterationLog.masked(Masks.MARK);
     }
     String unescaped = source.contains(node.scalar()) ? node.scalar() : Masks.over(node.scalar());
     String shown = OutsideText.lines(unescaped, Integer.MAX_VALUE);

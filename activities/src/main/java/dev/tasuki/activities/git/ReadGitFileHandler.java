@@ -9,16 +9,21 @@ import dev.tasuki.activities.git.edit.SourceNode;
 import dev.tasuki.activities.outbound.OutsideText;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHandler;
+import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.catalogue.git.ReadGitFile;
 import dev.tasuki.catalogue.git.ReadGitFile.Input;
 import dev.tasuki.catalogue.git.ReadGitFile.Output;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.altered.Alteration;
+import dev.tasuki.values.altered.AlterationLog;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -52,7 +57,9 @@ public record ReadGitFileHandler(GitRepositories repositories)
     }
     MaskedFile masked = MaskedFile.read(copy, head.getTree(), input.file());
     if (input.field().isEmpty()) {
-      return text(input, head, masked.text(), "");
+      Output output = text(input, head, masked.text(), "");
+      reportAlteredLines(content.get(), output.text());
+      return output;
     }
     FileContent source = new FileContent(input.file(), content.get());
     Optional<SourceNode> node = FieldLocation.valueOf(source, input.field());
@@ -69,6 +76,17 @@ public record ReadGitFileHandler(GitRepositories repositories)
       throw source.invalid(tooLarge);
     }
     return text(input, head, value instanceof String shown ? shown : node.get().scalar(), value);
+  }
+
+  /** It compares only the lines that are shown, so that a search says nothing about hidden ones. */
+  private static void reportAlteredLines(String real, String shown) {
+    List<String> altered = new ArrayList<>(List.of(shown.split("(?<=\n)", -1)));
+    altered.removeAll(new HashSet<>(List.of(real.split("(?<=\n)", -1))));
+    altered.remove("");
+    if (!altered.isEmpty()) {
+      boolean masked = altered.stream().anyMatch(line -> line.contains(Masks.MARK));
+      AlterationLog.field(masked ? Alteration.Kind.MASKED : Alteration.Kind.RE_ENCODED, "text");
+    }
   }
 
   private static long length(SourceNode node) {
@@ -90,6 +108,9 @@ public record ReadGitFileHandler(GitRepositories repositories)
             .newEncoder()
             .encode(fitting, ByteBuffer.allocate(ReadGitFile.MOST_BYTES), true)
             .isOverflow();
+    if (cut) {
+      AlterationLog.field(Alteration.Kind.SHORTENED, "text");
+    }
     return new Output(
         head.name(), true, kept.substring(0, fitting.position()), value, List.of(), cut);
   }
@@ -102,9 +123,8 @@ public record ReadGitFileHandler(GitRepositories repositories)
             .toList();
     List<String> shown =
         files.stream()
-            .limit(ReadGitFile.MOST_FILES)
             .map(file -> OutsideText.line(file, 400))
-            .toList();
+            .collect(AlterationLog.atMost(ReadGitFile.MOST_FILES));
     return new Output(head.name(), true, "", "", shown, shown.size() < files.size());
   }
 

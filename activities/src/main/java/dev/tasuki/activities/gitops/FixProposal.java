@@ -145,7 +145,8 @@ record FixProposal(FixPlan plan, RenderedState head, SmallestEdit search) {
         branch.name(),
         plan.blame().map(blame -> blame.named().commit().name()).orElse(""),
         first.file(),
-        OutsideText.line(Masks.over(field), 800),
+        // It only describes the splices, and git.commit takes no altered value.
+        OutsideText.line(Masks.over(field), 800).equals(field) ? field : "",
         sets ? first.removed() : "",
         sets ? first.splice().word() : "",
         plan.blame().map(FixProposal::subject).orElse(""),

@@ -3,6 +3,7 @@ package dev.tasuki.activities.knowledge;
 import dev.tasuki.activities.outbound.SystemAnswer;
 import dev.tasuki.catalogue.knowledge.DescribeService.Output;
 import dev.tasuki.configuration.incident.ServiceTier;
+import dev.tasuki.values.altered.AlterationLog;
 import dev.tasuki.values.message.ShortText;
 import java.util.List;
 import java.util.stream.Stream;
@@ -38,11 +39,14 @@ record ServiceEntity(SystemAnswer entity, List<EntityName> dependsOn, List<Entit
     return Stream.of(entity.line(NOTES + annotation, 4_000).split("[,、]", -1))
         .map(String::strip)
         .filter(item -> !item.isEmpty())
-        .limit(50)
-        .toList();
+        .collect(AlterationLog.atMost(50));
   }
 
   private static List<String> shown(List<EntityName> names) {
-    return names.stream().map(EntityName::shown).distinct().sorted().limit(100).toList();
+    return names.stream()
+        .map(EntityName::shown)
+        .distinct()
+        .sorted()
+        .collect(AlterationLog.atMost(100));
   }
 }

@@ -20,6 +20,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -72,7 +73,8 @@ public record EventsHandler(KubernetesClients clients, InstantSource clock)
         FlatFields.text(event.getReason(), WORD),
         FlatFields.message(event.getMessage()),
         Math.max(1, seen(event)),
-        lastSeen(event));
+        lastSeen(event),
+        Report.webhookIn(Objects.requireNonNullElse(event.getMessage(), "")));
   }
 
   private static long seen(Event event) {
@@ -119,6 +121,7 @@ public record EventsHandler(KubernetesClients clients, InstantSource clock)
         one.reason(),
         one.message(),
         one.count() + other.count(),
-        later.lastSeen());
+        later.lastSeen(),
+        later.webhook());
   }
 }

@@ -2,6 +2,7 @@ package dev.tasuki.activities.outbound;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.tasuki.values.altered.AlterationLog;
 import dev.tasuki.values.json.Json;
 import java.net.URLEncoder;
 import java.util.Base64;
@@ -53,8 +54,8 @@ public final class KnownSecrets {
   private String removed(String text, int shortest) {
     String rest = text;
     for (String spelling : spellings) {
-      if (spelling.length() >= shortest) {
-        rest = rest.replace(spelling, REMOVED);
+      if (spelling.length() >= shortest && rest.contains(spelling)) {
+        rest = rest.replace(spelling, AlterationLog.masked(REMOVED));
       }
     }
     return rest;

@@ -1,5 +1,7 @@
 package dev.tasuki.activities.outbound;
 
+import dev.tasuki.values.altered.Alteration;
+import dev.tasuki.values.altered.AlterationLog;
 import dev.tasuki.values.message.ShortText;
 import java.util.regex.Pattern;
 
@@ -13,7 +15,8 @@ public final class OutsideText {
 
   /** With its lines and tabs, and at most so long. */
   public static String lines(String text, int most) {
-    return ShortText.of(UNSEEN.matcher(text.replaceAll("\\R", "\n")).replaceAll(""), most);
+    String plain = UNSEEN.matcher(text.replaceAll("\\R", "\n")).replaceAll("");
+    return ShortText.of(AlterationLog.replaced(text, plain, Alteration.Kind.RE_ENCODED), most);
   }
 
   /** As one line that a spreadsheet does not take for a formula, should it be exported. */
@@ -23,6 +26,8 @@ public final class OutsideText {
 
   /** As one line. */
   public static String line(String text, int most) {
-    return ShortText.of(lines(text, Integer.MAX_VALUE).replaceAll("\\s+", " ").strip(), most);
+    String line = lines(text, Integer.MAX_VALUE).replaceAll("\\s+", " ").strip();
+    return ShortText.of(
+        AlterationLog.replaced(text.strip(), line, Alteration.Kind.RE_ENCODED), most);
   }
 }

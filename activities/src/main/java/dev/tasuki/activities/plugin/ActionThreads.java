@@ -2,6 +2,7 @@ package dev.tasuki.activities.plugin;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.altered.AlterationLog;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.values.type.DurationText;
@@ -44,11 +45,12 @@ final class ActionThreads {
       throw ActionFailures.broken(Text.of("plugin-code.stuck", action, abandoned.size()));
     }
     Map<String, String> logFields = Objects.requireNonNullElse(MDC.getCopyOfContextMap(), Map.of());
+    Supplier<T> reporting = AlterationLog.sharedWith(code);
     FutureTask<T> task =
         new FutureTask<>(
             () -> {
               MDC.setContextMap(logFields);
-              return code.get();
+              return reporting.get();
             });
     Thread thread = Thread.ofPlatform().daemon().name("action " + action).unstarted(task);
     thread.setContextClassLoader(loader);

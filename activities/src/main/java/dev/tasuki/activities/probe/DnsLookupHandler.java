@@ -10,6 +10,7 @@ import dev.tasuki.catalogue.probe.DnsLookup.Output;
 import dev.tasuki.configuration.systems.ProbeSettings;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.altered.AlterationLog;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -92,14 +93,12 @@ public record DnsLookupHandler(ProbeSettings settings) implements ReadingHandler
             .filter(one -> one.getType() == type)
             .map(DnsLookupHandler::text)
             .sorted()
-            .limit(MOST_RECORDS)
-            .toList();
+            .collect(AlterationLog.atMost(MOST_RECORDS));
     List<String> aliases =
         all.stream()
             .filter(CNAMERecord.class::isInstance)
             .map(DnsLookupHandler::text)
-            .limit(MOST_RECORDS)
-            .toList();
+            .collect(AlterationLog.atMost(MOST_RECORDS));
     String why = answer.getRcode() == Rcode.NOERROR ? "NODATA" : Rcode.string(answer.getRcode());
     return new Output(
         !records.isEmpty(),

@@ -8,6 +8,8 @@ import dev.tasuki.catalogue.probe.HttpProbe.Input;
 import dev.tasuki.catalogue.probe.HttpProbe.Output;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.altered.Alteration;
+import dev.tasuki.values.altered.AlterationLog;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.time.Duration;
@@ -65,6 +67,9 @@ public record HttpProbeHandler(ProbeHosts hosts, ProbeSecrets secrets)
 
   private static Output output(OutboundHttp.Received answer, String token, long millis) {
     String body = answer.text().indexOf(0) < 0 ? ProbeText.of(answer.text(), token, BODY) : "";
+    if (body.isEmpty() && !answer.text().isEmpty()) {
+      AlterationLog.field(Alteration.Kind.RE_ENCODED, "body");
+    }
     String location =
         Objects.requireNonNullElse(answer.headers().get("Location"), "").replaceFirst("[?#].*", "");
     return new Output(

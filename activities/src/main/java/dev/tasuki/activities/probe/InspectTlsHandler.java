@@ -7,6 +7,7 @@ import dev.tasuki.catalogue.probe.InspectTls.ChainCertificate;
 import dev.tasuki.catalogue.probe.InspectTls.Input;
 import dev.tasuki.catalogue.probe.InspectTls.Output;
 import dev.tasuki.configuration.outbound.Authorities;
+import dev.tasuki.values.altered.AlterationLog;
 import dev.tasuki.values.message.ShortText;
 import java.io.IOException;
 import java.net.Socket;
@@ -67,7 +68,7 @@ public record InspectTlsHandler(ProbeHosts hosts, InstantSource clock)
           false, Instant.EPOCH, "", "", List.of(), error, 0, words, List.of(), protocol);
     }
     List<ChainCertificate> chain =
-        shown.stream().limit(10).map(InspectTlsHandler::described).toList();
+        shown.stream().map(InspectTlsHandler::described).collect(AlterationLog.atMost(10));
     ChainCertificate own = chain.getFirst();
     String serial = shown.getFirst().getSerialNumber().toString(16);
     long days =
@@ -99,8 +100,7 @@ public record InspectTlsHandler(ProbeHosts hosts, InstantSource clock)
           .flatMap(Collection::stream)
           .filter(name -> HOST_NAMES.contains(name.getFirst()))
           .map(name -> ProbeText.line(String.valueOf(name.get(1))))
-          .limit(100)
-          .toList();
+          .collect(AlterationLog.atMost(100));
     } catch (CertificateParsingException e) {
       // A client finds no name in it either.
       return List.of();

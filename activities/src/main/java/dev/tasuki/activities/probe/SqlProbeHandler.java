@@ -10,6 +10,8 @@ import dev.tasuki.catalogue.probe.SqlProbe.Output;
 import dev.tasuki.configuration.outbound.Authorities;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.altered.Alteration;
+import dev.tasuki.values.altered.AlterationLog;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
@@ -119,9 +121,10 @@ public record SqlProbeHandler(ProbeHosts hosts, ProbeSecrets secrets)
         }
         characters += row.toString().length();
         if (rows.size() == MOST_ROWS || characters > MOST_CHARACTERS) {
+          AlterationLog.field(Alteration.Kind.INCOMPLETE, "rows");
           return true;
         }
-        rows.add(row);
+        rows.add(AlterationLog.incompleteIf(columns.getColumnCount() > MOST_COLUMNS, row));
       }
       return false;
     }

@@ -4,17 +4,27 @@ import static dev.tasuki.activities.dispatch.RefusedCalls.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.tasuki.activities.kubernetes.view.AnswerLimits;
+import dev.tasuki.activities.outbound.KnownSecrets;
+import dev.tasuki.activities.outbound.OutsideText;
+import dev.tasuki.activity.Hand;
 import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.activity.Keeping;
 import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.runs.payload.PayloadFolder;
+import dev.tasuki.values.altered.Alteration;
+import dev.tasuki.values.altered.Alterations;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.ShortText;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -56,6 +66,60 @@ final class AnswersTest {
         changed(none, keeping("size(result.cordonedBy) + params.extra", Optional.empty()), LONG);
     assertThat(answer.kept()).isTrue();
     assertThat(answer.output()).containsOnlyKeys("n").containsEntry("n", LONG.length() + 2L);
+  }
+
+  @Test
+  void whatTheSharedFunctionsAlterIsRecordedAndWhatTheyLeaveIsNot() {
+    ActionAnswer answer =
+        Answers.recorded(
+            () ->
+                new Hand.Outcome<>(
+                    Map.of(
+                        "masked", "It said: " + Masks.over("password=hunter2x"),
+                        "known", new KnownSecrets(List.of("tok-123")).removedFrom("a tok-123"),
+                        "cut", ShortText.of("a long sentence", 7),
+                        "lineEnds", OutsideText.lines("a\r\nb", 10),
+                        "items", AnswerLimits.some(Collections.nCopies(101, "a")),
+                        "allItems", AnswerLimits.some(Collections.nCopies(100, "b")),
+                        "whole", OutsideText.lines(Masks.over("Wait…\n"), 10)),
+                    false));
+
+    assertThat(answer.alterations().parts())
+        .containsOnlyKeys("masked", "known", "cut", "lineEnds", "items");
+  }
+
+  @Test
+  void aMarkThatTheTargetItselfWroteIsReal() {
+    assertThat(
+            Answers.recorded(
+                    () -> new Hand.Outcome<>(Map.of("text", Masks.over("*** [secret] ***")), false))
+                .altered())
+        .isEmpty();
+  }
+
+  @Test
+  void theRecordOfThousandsOfMaskedItemsStaysSmallAndKeepsTheirNamesUsable() {
+    List<?> items = Collections.nCopies(5_000, Map.of("name", "a", "env", List.of("(hidden)")));
+    Alterations altered =
+        Answers.recorded(() -> new Hand.Outcome<>(Map.of("items", items), false))
+            .alterations()
+            .bounded();
+
+    assertThat(Json.write(altered)).hasSizeLessThan(300);
+    assertThat(altered.part("items").part(4_999).parts()).containsOnlyKeys("env");
+  }
+
+  @Test
+  void aKeptValueIsAlteredOnlyIfItIsComputedFromAnAlteredField() {
+    ActionAnswer answer =
+        cordoned("***")
+            .withAlterations(Alterations.at(List.of("cordonedBy"), Alteration.Kind.MASKED));
+    ActionCall computed = keeping("size(result.cordonedBy)", Optional.empty());
+    ContractFacts facts = facts("kubernetes.cordon", computed);
+
+    assertThat(none.reduced(answer, facts, computed).alterations().parts()).containsOnlyKeys("n");
+    assertThat(none.reduced(answer, facts, keeping("result.changed", Optional.empty())).altered())
+        .isEmpty();
   }
 
   @Test

@@ -17,6 +17,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.sdk.Context;
 import dev.tasuki.sdk.Preview;
 import dev.tasuki.sdk.Refusal;
+import dev.tasuki.values.altered.AlterationLog;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.net.URI;
@@ -248,10 +249,12 @@ final class ActionContextTest {
 
     Look look = handler.look(INPUT, attempt);
     Files.writeString(file, "walrus-two");
-    Object output = handler.act(INPUT, attempt).output();
+    AlterationLog log = new AlterationLog();
+    Object output = log.during(() -> handler.act(INPUT, attempt)).output();
 
     assertThat(seen).containsExactly("walrus-one", "walrus-two");
     assertThat(output).isEqualTo(Map.of("previous", "password-reset=on [[secret], [secret]]"));
+    assertThat(log.in(Json.tree(output)).parts()).containsOnlyKeys("previous");
     assertThat(Json.write(List.of(look, attempt.lastProgress())))
         .contains("使用", "Using")
         .doesNotContain("walrus");

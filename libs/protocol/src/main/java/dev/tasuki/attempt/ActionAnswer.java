@@ -2,6 +2,7 @@ package dev.tasuki.attempt;
 
 import dev.tasuki.protocol.activity.Keeping;
 import dev.tasuki.protocol.activity.NextAnswer;
+import dev.tasuki.values.altered.Alterations;
 import dev.tasuki.values.json.LeavesOutEmpty;
 import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
@@ -23,6 +24,7 @@ import java.util.TreeMap;
  * @param auditIds the ids of its first 500 change requests in the target's audit log
  * @param next the results of those {@link ActionCall#next} reads that were done, in order
  * @param advice what users must do while the change is in place; for display only
+ * @param altered the parts of {@code output} that differ from what the target gave
  */
 @LeavesOutEmpty
 public record ActionAnswer(
@@ -34,13 +36,28 @@ public record ActionAnswer(
     List<String> auditIds,
     List<NextAnswer> next,
     List<Text> advice,
-    @Beside Text flawText) {
+    @Beside Text flawText,
+    Optional<Alterations> altered) {
   public ActionAnswer {
     advice = List.copyOf(advice);
     auditIds = List.copyOf(auditIds);
     next = List.copyOf(next);
     output = Collections.unmodifiableSortedMap(new TreeMap<>(output));
     flawText = Text.beside(flaw.orElse(""), flawText);
+  }
+
+  /** An answer in which nothing is altered. */
+  public ActionAnswer(
+      SortedMap<String, Object> output,
+      boolean changed,
+      boolean kept,
+      Optional<String> flaw,
+      Optional<String> evidence,
+      List<String> auditIds,
+      List<NextAnswer> next,
+      List<Text> advice,
+      Text flawText) {
+    this(output, changed, kept, flaw, evidence, auditIds, next, advice, flawText, Optional.empty());
   }
 
   /** With a flaw that has only English, as own actions give it. */
@@ -100,25 +117,55 @@ public record ActionAnswer(
     return flawed(Text.literal(flaw), changed);
   }
 
+  public Alterations alterations() {
+    return altered.orElse(Alterations.NONE);
+  }
+
+  /** Returns a copy that records which parts of its output are altered. */
+  public ActionAnswer withAlterations(Alterations alterations) {
+    return new ActionAnswer(
+        output,
+        changed,
+        kept,
+        flaw,
+        evidence,
+        auditIds,
+        next,
+        advice,
+        flawText,
+        alterations.ifAny());
+  }
+
   /** Returns a copy with the digest of the stored evidence. */
   public ActionAnswer sealed(String digest) {
     return new ActionAnswer(
-        output, changed, kept, flaw, Optional.of(digest), auditIds, next, advice, flawText);
+        output,
+        changed,
+        kept,
+        flaw,
+        Optional.of(digest),
+        auditIds,
+        next,
+        advice,
+        flawText,
+        altered);
   }
 
   /** Returns a copy with the audit ids of the requests that were sent. */
   public ActionAnswer audited(List<String> sent) {
-    return new ActionAnswer(output, changed, kept, flaw, evidence, sent, next, advice, flawText);
+    return new ActionAnswer(
+        output, changed, kept, flaw, evidence, sent, next, advice, flawText, altered);
   }
 
   /** The same, and what was read after it. */
   public ActionAnswer followedBy(List<NextAnswer> results) {
     return new ActionAnswer(
-        output, changed, kept, flaw, evidence, auditIds, results, advice, flawText);
+        output, changed, kept, flaw, evidence, auditIds, results, advice, flawText, altered);
   }
 
   /** The same, and what users have to do because of it. */
   public ActionAnswer advising(List<Text> lines) {
-    return new ActionAnswer(output, changed, kept, flaw, evidence, auditIds, next, lines, flawText);
+    return new ActionAnswer(
+        output, changed, kept, flaw, evidence, auditIds, next, lines, flawText, altered);
   }
 }

@@ -155,6 +155,10 @@ public enum RunbookError {
       "TSK345",
       REFUSED,
       "A step needs a system or runner that tasuki.yml does not provide; nothing was started."),
+  VALUE_ALTERED(
+      "TSK346",
+      REFUSED,
+      "A change or a loop would take a value that Tasuki has masked, shortened or re-encoded."),
   AGENT_RATE("TSK349", REFUSED, "An AI agent has made as many runs and notes as it may for now."),
   INCIDENT_UNKNOWN("TSK350", USAGE, "No incident has this id, or the caller may not know of it."),
   INCIDENT_REFUSED(

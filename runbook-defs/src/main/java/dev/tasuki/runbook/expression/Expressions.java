@@ -3,6 +3,7 @@ package dev.tasuki.runbook.expression;
 import dev.cel.common.CelAbstractSyntaxTree;
 import dev.cel.common.CelErrorCode;
 import dev.cel.common.CelValidationException;
+import dev.cel.common.ast.CelExpr;
 import dev.cel.common.types.CelType;
 import dev.cel.common.types.SimpleType;
 import dev.cel.runtime.CelEvaluationException;
@@ -52,7 +53,8 @@ public final class Expressions {
   private Expressions() {}
 
   /** The names are sorted; lists are much quicker to compare than sorted sets. */
-  private record Key(String text, List<String> names, boolean opensOptionals) {}
+  private record Key(
+      String text, Optional<Long> part, List<String> names, boolean opensOptionals) {}
 
   /** The value, of the kinds that {@link Bindings} names. */
   public static Object evaluate(Expression expression, Bindings bindings) {
@@ -63,7 +65,7 @@ public final class Expressions {
   public static void compile(Expression expression, List<String> variables) {
     SortedMap<String, Object> unknown = new TreeMap<>();
     variables.forEach(name -> unknown.put(name, ""));
-    var _ = program(expression.text(), new Bindings(unknown));
+    var _ = program(expression.text(), Optional.empty(), new Bindings(unknown));
   }
 
   /** The value where an optional is of no use: one that has a value is opened. */
@@ -212,7 +214,12 @@ public final class Expressions {
   }
 
   private static Object evaluate(String text, Bindings bindings) {
-    Program program = program(text, bindings);
+    return evaluate(text, Optional.empty(), bindings);
+  }
+
+  /** Evaluates the expression, or only one part of its syntax tree. */
+  static Object evaluate(String text, Optional<CelExpr> part, Bindings bindings) {
+    Program program = program(text, part, bindings);
     try {
       return Values.fromCel(program.eval(bindings.variables()))
           .orElseThrow(() -> invalid(text, Text.of("expression.unknown-type"), null));
@@ -221,10 +228,10 @@ public final class Expressions {
     }
   }
 
-  private static Program program(String text, Bindings bindings) {
+  private static Program program(String text, Optional<CelExpr> part, Bindings bindings) {
     List<String> names = new ArrayList<>(bindings.variables().keySet());
     names.removeAll(ROOTS);
-    Key key = new Key(text, names, bindings.opensOptionals());
+    Key key = new Key(text, part.map(CelExpr::id), names, bindings.opensOptionals());
     Program known = PROGRAMS.get(key);
     if (known != null) {
       return known;
@@ -234,7 +241,9 @@ public final class Expressions {
     ROOTS.forEach(name -> types.put(name, SimpleType.DYN));
     names.forEach(name -> types.put(name, SimpleType.DYN));
     try {
-      CelAbstractSyntaxTree written = parsed.result().getAst();
+      CelAbstractSyntaxTree whole = parsed.result().getAst();
+      CelAbstractSyntaxTree written =
+          part.map(it -> CelAbstractSyntaxTree.newParsedAst(it, whole.getSource())).orElse(whole);
       CelAbstractSyntaxTree tree =
           CHECKERS
               .of(parsed, types)

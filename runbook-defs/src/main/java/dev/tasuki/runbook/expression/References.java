@@ -1,5 +1,6 @@
 package dev.tasuki.runbook.expression;
 
+import dev.tasuki.runbook.definition.Expression;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -24,10 +25,11 @@ public final class References {
         .orElseGet(() -> CelEnvironment.parse(expression).references());
   }
 
-  /** Of all templates in a JSON tree. */
+  /** Of all templates and expressions in a JSON tree. */
   public static SortedSet<Reference> ofTemplates(Object jsonTree) {
     SortedSet<Reference> all = new TreeSet<>();
     switch (jsonTree) {
+      case Expression expression -> all.addAll(of(expression.text()));
       case String text -> {
         for (TemplateText.Part part : TemplateText.parse(text).parts()) {
           if (part instanceof TemplateText.Code code) {

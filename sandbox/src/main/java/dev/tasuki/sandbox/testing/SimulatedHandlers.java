@@ -238,7 +238,8 @@ final class SimulatedHandlers implements DynamicActivity {
     ledger.did(path, changes, call.input());
     return kept(
         new ActionAnswer(
-            new TreeMap<>(given), changes && !Boolean.FALSE.equals(output.get(CHANGED))),
+                new TreeMap<>(given), changes && !Boolean.FALSE.equals(output.get(CHANGED)))
+            .withAlterations(ScriptedAnswer.alterations(facts.name(), call.input(), given)),
         call,
         facts);
   }
@@ -278,12 +279,7 @@ final class SimulatedHandlers implements DynamicActivity {
     if (call.keeping().filter(k -> !k.keep().isEmpty() && k.evidence().isEmpty()).isEmpty()) {
       return whole;
     }
-    try {
-      return ActionAnswer.kept(
-          call.keeping().get().reduce(whole.output(), facts.output()), whole.changed());
-    } catch (RunbookException e) {
-      return ActionAnswer.flawed(CauseText.message(e), whole.changed());
-    }
+    return call.keeping().get().reduce(whole, facts.output());
   }
 
   private static Instant now() {

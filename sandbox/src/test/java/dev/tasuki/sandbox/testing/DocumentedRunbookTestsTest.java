@@ -46,6 +46,28 @@ final class DocumentedRunbookTestsTest {
   }
 
   @Test
+  void aFileIsPutBackFromItsCopyAndNotFromShortenedOutput(@TempDir Path folder) throws Exception {
+    saveFilesOf("write/scripts.md", folder);
+    String test =
+        """
+        test: raise-pool
+        cases:
+          - name: the service does not become healthy
+            answers:
+              save: { outputs: { copy: app.conf.Ab3 }, stdout: pool=5, truncated: true }
+              healthy: { exitCode: 1 }
+            responders: [{ at: edit, by: hanako, approve: true }]
+            expect:
+        """;
+    Path cases = folder.resolve("raise-pool.test.yaml");
+    assertPasses(Files.writeString(cases, test + "      { ran: [save, raise], undone: [raise] }"));
+
+    Path runbook = folder.resolve("raise-pool.yaml");
+    Files.writeString(runbook, Files.readString(runbook).replace("outputs.copy", "stdout"));
+    assertPasses(Files.writeString(cases, test + "      { ran: [save], undone: [] }"));
+  }
+
+  @Test
   void theRunbooksWithScriptsRunAsThePageSays(@TempDir Path folder) throws Exception {
     saveFilesOf("write/scripts.md", folder);
     assertPasses(folder.resolve("free-disk.test.yaml"));

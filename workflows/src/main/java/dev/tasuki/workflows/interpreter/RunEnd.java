@@ -97,7 +97,8 @@ final class RunEnd {
             ending.outcome(),
             run.memory.message(),
             StepBindings.byName(run.memory.outputs.orElse(null)),
-            unwinder.left()));
+            unwinder.left(),
+            run.step(run.tree.root()).alteredResult));
   }
 
   /**

@@ -6,6 +6,7 @@ import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.view.RunState;
+import dev.tasuki.values.altered.Alterations;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.workflows.interpreter.protocol.CallFailure;
@@ -53,7 +54,13 @@ final class ChildRuns {
                     .orElseGet(() -> RunAttributes.of(runbook, start, ""))));
     RunInput input =
         new RunInput(
-            Signed.unsigned(start), order.runbook(), announce, parent, Optional.empty(), own);
+            Signed.unsigned(start),
+            order.runbook(),
+            announce,
+            parent,
+            Optional.empty(),
+            own,
+            order.alteredParameters().ifAny());
     var _ =
         child
             .executeAsync(RunOutcome.class, input)
@@ -96,7 +103,8 @@ final class ChildRuns {
         outcome.outcome(),
         outcome.messageText(),
         new TreeMap<>(outcome.outputs()),
-        outcome.left());
+        outcome.left(),
+        outcome.altered().orElse(Alterations.NONE));
   }
 
   private static Event failed(RunOrder.StartChild order, RuntimeException failure) {

@@ -4,6 +4,10 @@ import dev.tasuki.protocol.activity.Lineage;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.StartRecord;
+import dev.tasuki.values.altered.Alterations;
+import dev.tasuki.workflows.interpreter.context.StepTree;
+import dev.tasuki.workflows.interpreter.state.RunMemory;
+import dev.tasuki.workflows.interpreter.state.StepMemory;
 import java.util.Optional;
 
 /**
@@ -13,6 +17,7 @@ import java.util.Optional;
  * @param parent of a child: where its parent comes from
  * @param carried of a run that goes on in a new execution: what it remembers
  * @param tags by what the run is found; absent where it has {@link RunAttributes} instead
+ * @param altered of a child: the parts of its parameters that come from altered results
  */
 public record RunInput(
     Signed<StartRecord> start,
@@ -20,15 +25,31 @@ public record RunInput(
     boolean announce,
     Optional<Lineage> parent,
     Optional<Carried> carried,
-    Optional<RunTags> tags) {
+    Optional<RunTags> tags,
+    Optional<Alterations> altered) {
   /** A run that no other one runs. */
   public RunInput(
       Signed<StartRecord> start, PinnedRunbook runbook, boolean announce, Optional<RunTags> tags) {
-    this(start, runbook, announce, Optional.empty(), Optional.empty(), tags);
+    this(start, runbook, announce, Optional.empty(), Optional.empty(), tags, Optional.empty());
   }
 
   /** The same run, in its next execution. */
   RunInput goingOn(Carried with) {
-    return new RunInput(start, runbook, announce, parent, Optional.of(with), tags);
+    return new RunInput(start, runbook, announce, parent, Optional.of(with), tags, altered);
+  }
+
+  /** What the run remembers when this execution begins. */
+  RunMemory memory() {
+    if (carried.isPresent()) {
+      return carried.get().memory();
+    }
+    RunMemory memory = new RunMemory();
+    if (altered.isPresent()) {
+      StepMemory root = new StepMemory();
+      root.alteredInput = altered.get();
+      memory.steps.put(StepTree.ROOT, root);
+      memory.hasAltered = true;
+    }
+    return memory;
   }
 }

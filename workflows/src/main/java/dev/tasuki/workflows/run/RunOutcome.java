@@ -1,10 +1,12 @@
 package dev.tasuki.workflows.run;
 
 import dev.tasuki.runs.view.RunState;
+import dev.tasuki.values.altered.Alterations;
 import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -13,13 +15,15 @@ import java.util.TreeMap;
  *
  * @param outputs name → value; empty unless the body reached its end
  * @param left paths of the changes that could be taken back and were not
+ * @param altered the parts of the outputs that come from altered results
  */
 public record RunOutcome(
     RunState outcome,
     String message,
     SortedMap<String, Object> outputs,
     List<String> left,
-    @Beside Text messageText) {
+    @Beside Text messageText,
+    Optional<Alterations> altered) {
   public RunOutcome {
     messageText = Text.beside(message, messageText);
     outputs = Collections.unmodifiableSortedMap(new TreeMap<>(outputs));
@@ -28,6 +32,6 @@ public record RunOutcome(
 
   /** An end without outputs that leaves nothing. */
   public RunOutcome(RunState outcome, Text message) {
-    this(outcome, message.english(), new TreeMap<>(), List.of(), message);
+    this(outcome, message.english(), new TreeMap<>(), List.of(), message, Optional.empty());
   }
 }

@@ -308,7 +308,8 @@ public final class RunbookWorkflow implements DynamicWorkflow {
                       finish.message().english(),
                       finish.outputs(),
                       finish.left(),
-                      finish.message()));
+                      finish.message(),
+                      finish.alteredOutputs().ifAny()));
     }
   }
 

@@ -9,7 +9,6 @@ import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.workflows.interpreter.Interpreter;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
-import dev.tasuki.workflows.interpreter.state.RunMemory;
 import dev.tasuki.workflows.run.memo.WaitingMemo;
 import io.temporal.common.converter.DataConverterException;
 import io.temporal.common.converter.EncodedValues;
@@ -71,7 +70,7 @@ sealed interface Started {
               input.start(),
               reference,
               Lineages.of(input),
-              input.carried().map(Carried::memory).orElseGet(RunMemory::new),
+              input.memory(),
               Instant.ofEpochMilli(Workflow.currentTimeMillis()));
       SortedMap<String, String> messages =
           input.carried().map(Carried::messages).orElseGet(TreeMap::new);

@@ -26,6 +26,7 @@ import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.values.altered.Alterations;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.protocol.CallFailure;
@@ -232,7 +233,8 @@ final class World extends Seen<World> {
             outcome,
             Text.literal("so"),
             outputs,
-            List.of(left)));
+            List.of(left),
+            Alterations.NONE));
   }
 
   RunOrder.Finish finish() {

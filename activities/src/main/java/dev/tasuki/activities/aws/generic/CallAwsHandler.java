@@ -22,6 +22,8 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
+import dev.tasuki.values.altered.AlterationLog;
+import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.MomentText;
 import java.time.Duration;
@@ -138,6 +140,9 @@ public final class CallAwsHandler implements PreparingHandler<Input, Object> {
       throw new RunbookException(
           RunbookError.TARGET_INVALID, AwsAnswers.cut(input.operation(), input.limit()));
     }
+    AlterationLog.fields(
+        AwsAnswers.incompleteLists(
+            Json.mapper().valueToTree(attempt.call().input()), Json.mapper().valueToTree(answer)));
     return RunbookAnswers.json(call, answer, requestIds);
   }
 

@@ -5,6 +5,7 @@ import dev.tasuki.activities.aws.call.AwsCall;
 import dev.tasuki.catalogue.answer.AwsAnswers;
 import dev.tasuki.catalogue.aws.CallAws;
 import dev.tasuki.catalogue.value.AnswerCompletion;
+import dev.tasuki.values.altered.AlterationLog;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.type.AbsentFields;
 import dev.tasuki.values.type.ValueType;
@@ -21,7 +22,7 @@ final class RunbookAnswers {
   static SortedMap<String, Object> json(
       AwsCall call, Map<String, Object> answer, List<String> requestIds) {
     ObjectNode tree = Json.mapper().valueToTree(answer);
-    AwsAnswers.show(call.service(), call.operation(), tree);
+    AlterationLog.fields(AwsAnswers.show(call.service(), call.operation(), tree));
     AwsAnswers.decodedField(call.service(), call.operation())
         .ifPresent(field -> tree.put(field, AwsAnswers.decoded(tree.path(field).asText())));
     SortedMap<String, Object> shown = new TreeMap<>(Json.tree(tree));
@@ -33,7 +34,9 @@ final class RunbookAnswers {
 
   /** As a value of expressions. */
   static Object value(AwsCall call, Map<String, Object> answer) {
-    return Values.fromJson(json(call, answer, List.of()), type(call));
+    // This answer is not the result of the step, so it must not report to the log of that result.
+    return Values.fromJson(
+        new AlterationLog().during(() -> json(call, answer, List.of())), type(call));
   }
 
   private static ValueType type(AwsCall call) {

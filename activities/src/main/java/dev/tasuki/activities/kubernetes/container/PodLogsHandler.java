@@ -10,6 +10,7 @@ import dev.tasuki.catalogue.kubernetes.PodLogs.Output;
 import dev.tasuki.catalogue.kubernetes.Written;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.altered.AlterationLog;
 import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EphemeralContainer;
@@ -55,7 +56,7 @@ public record PodLogsHandler(KubernetesClients clients, PodWorks works)
               written.stored(),
               written.missing()));
     }
-    return new Output(lines, cut);
+    return new Output(AlterationLog.incompleteIf(all.size() > MOST, lines), cut);
   }
 
   private List<Log> logs(KubernetesClient client, Input input) {

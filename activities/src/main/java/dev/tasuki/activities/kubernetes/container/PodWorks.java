@@ -8,6 +8,8 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.payload.PayloadStore;
 import dev.tasuki.runs.payload.PayloadStoreException;
+import dev.tasuki.values.altered.Alteration;
+import dev.tasuki.values.altered.AlterationLog;
 import dev.tasuki.values.message.Text;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
@@ -127,7 +129,13 @@ public record PodWorks(PodWork allowed, Optional<PayloadStore> store) {
             FlatFields.text("the whole could not be stored: " + e.getMessage(), FlatFields.TEXT);
       }
     }
-    return new Written(tail, bytes.length, cut, stored, missing);
+    boolean whole = !cut && bytes.length <= tailBytes;
+    return new Written(
+        whole ? tail : AlterationLog.altered(tail, Alteration.Kind.SHORTENED),
+        bytes.length,
+        cut,
+        stored,
+        missing);
   }
 
   /** Nothing was read, and why. */

@@ -9,6 +9,7 @@ import dev.tasuki.catalogue.kubernetes.node.DrainNode;
 import dev.tasuki.catalogue.kubernetes.node.DrainPlan;
 import dev.tasuki.catalogue.kubernetes.node.DrainPlan.Input;
 import dev.tasuki.catalogue.kubernetes.node.DrainPlan.Output;
+import dev.tasuki.values.altered.AlterationLog;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -33,9 +34,9 @@ public record DrainPlanHandler(KubernetesClients clients, InstantSource clock)
     List<DrainPlan.Obstacle> obstacles =
         evict.isEmpty() ? List.of() : new DrainObstacles(new Budgets(client).now()).of(sorted);
     return new Output(
-        evict.stream().map(PodFields::nameOf).limit(SHOWN).toList(),
-        sorted.leave().stream().limit(SHOWN).toList(),
-        obstacles.stream().limit(SHOWN).toList(),
+        evict.stream().map(PodFields::nameOf).collect(AlterationLog.atMost(SHOWN)),
+        sorted.leave().stream().collect(AlterationLog.atMost(SHOWN)),
+        obstacles.stream().collect(AlterationLog.atMost(SHOWN)),
         evict.size(),
         !sorted.lostForGood().isEmpty(),
         !sorted.localDataLost().isEmpty(),

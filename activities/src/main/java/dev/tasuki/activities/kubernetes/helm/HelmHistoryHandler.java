@@ -10,6 +10,7 @@ import dev.tasuki.catalogue.helm.HelmHistory.Input;
 import dev.tasuki.catalogue.helm.HelmHistory.Output;
 import dev.tasuki.catalogue.helm.HelmHistory.Revision;
 import dev.tasuki.catalogue.kubernetes.RunJob;
+import dev.tasuki.values.altered.AlterationLog;
 import dev.tasuki.values.message.Text;
 import java.util.Comparator;
 import java.util.List;
@@ -72,8 +73,7 @@ public record HelmHistoryHandler(ToolJob tool) implements PreparingHandler<Input
                     FlatFields.text(one.path("updated").asText(), 64),
                     FlatFields.message(one.path("description").asText())))
         .sorted(Comparator.comparingLong(Revision::revision).reversed())
-        .limit(MOST)
-        .toList();
+        .collect(AlterationLog.atMost(MOST));
   }
 
   static long previousGood(List<Revision> newestFirst) {

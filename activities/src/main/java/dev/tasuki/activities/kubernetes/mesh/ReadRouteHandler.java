@@ -17,6 +17,7 @@ import dev.tasuki.catalogue.mesh.ReadRoute.Input;
 import dev.tasuki.catalogue.mesh.ReadRoute.Output;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.altered.AlterationLog;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
@@ -57,7 +58,6 @@ public record ReadRouteHandler(KubernetesClients clients) implements ReadingHand
             .map(one -> one.kind().kind + "/" + one.route().getMetadata().getName())
             .toList(),
         first.kind().backends(first.route()).stream()
-            .limit(200)
             .map(
                 one -> {
                   Counted counted =
@@ -70,7 +70,7 @@ public record ReadRouteHandler(KubernetesClients clients) implements ReadingHand
                       counted.ready(),
                       counted.pods());
                 })
-            .toList(),
+            .collect(AlterationLog.atMost(200)),
         ManagingTools.of(first.route()));
   }
 

@@ -1,6 +1,7 @@
 package dev.tasuki.activities.kubernetes.view;
 
 import dev.tasuki.catalogue.answer.Masks;
+import dev.tasuki.values.altered.AlterationLog;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
@@ -26,7 +27,7 @@ public final class AnswerLimits {
       }
       shown.add(item);
     }
-    return shown;
+    return AlterationLog.incompleteIf(shown.size() < all.size(), shown);
   }
 
   /** At most 200 characters of it. */

@@ -4,6 +4,7 @@ import dev.tasuki.catalogue.kubernetes.object.FlatAccount;
 import dev.tasuki.catalogue.kubernetes.object.FlatBinding;
 import dev.tasuki.catalogue.kubernetes.object.FlatWebhooks;
 import dev.tasuki.catalogue.kubernetes.object.ObjectHead;
+import dev.tasuki.values.altered.AlterationLog;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhookConfiguration;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhookConfiguration;
@@ -47,14 +48,13 @@ final class FlatAccess {
 
   private static List<String> subjects(List<Subject> subjects) {
     return subjects.stream()
-        .limit(SUBJECTS)
         .map(
             one ->
                 one.getNamespace() == null
                     ? one.getKind() + "/" + one.getName()
                     : one.getKind() + "/" + one.getNamespace() + "/" + one.getName())
         .map(text -> FlatFields.text(text, FlatFields.TEXT))
-        .toList();
+        .collect(AlterationLog.atMost(SUBJECTS));
   }
 
   /** The fields that validating and mutating webhooks share. */

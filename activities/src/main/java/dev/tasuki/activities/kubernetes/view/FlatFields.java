@@ -2,6 +2,7 @@ package dev.tasuki.activities.kubernetes.view;
 
 import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.catalogue.kubernetes.object.ObjectHead;
+import dev.tasuki.values.altered.AlterationLog;
 import dev.tasuki.values.message.ShortText;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -41,6 +42,9 @@ public final class FlatFields {
               .filter(entry -> labelKeys.test(entry.getKey()))
               .limit(LABELS)
               .forEach(entry -> labels.put(entry.getKey(), text(entry.getValue(), LABEL_LENGTH)));
+      var _ =
+          AlterationLog.incompleteIf(
+              meta.getLabels().keySet().stream().filter(labelKeys).count() > LABELS, labels);
     }
     return new ObjectHead(
         kind,
@@ -118,7 +122,7 @@ public final class FlatFields {
 
   /** The first of them, each bounded. */
   static List<String> some(Stream<String> texts) {
-    return texts.limit(ENTRIES).map(text -> text(text, TEXT)).toList();
+    return texts.map(text -> text(text, TEXT)).collect(AlterationLog.atMost(ENTRIES));
   }
 
   static SortedMap<String, String> matchLabels(@Nullable LabelSelector selector) {
@@ -133,7 +137,7 @@ public final class FlatFields {
               .limit(ENTRIES)
               .forEach(entry -> bounded.put(entry.getKey(), text(entry.getValue(), TEXT)));
     }
-    return bounded;
+    return AlterationLog.incompleteIf(map != null && map.size() > ENTRIES, bounded);
   }
 
   /** Masks a message from a controller or program, and truncates it to {@link #TEXT} characters. */

@@ -3,6 +3,7 @@ package dev.tasuki.activities.kubernetes.view;
 import dev.tasuki.catalogue.kubernetes.object.FlatEndpoints;
 import dev.tasuki.catalogue.kubernetes.object.FlatService;
 import dev.tasuki.catalogue.kubernetes.object.ObjectHead;
+import dev.tasuki.values.altered.AlterationLog;
 import io.fabric8.kubernetes.api.model.LoadBalancerIngress;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceSpec;
@@ -34,9 +35,8 @@ final class FlatNetwork {
         FlatFields.text(spec.getClusterIP(), 64),
         address,
         spec.getPorts().stream()
-            .limit(PORTS)
             .map(port -> FlatFields.number(port.getPort()))
-            .toList(),
+            .collect(AlterationLog.atMost(PORTS)),
         FlatFields.bounded(spec.getSelector()));
   }
 

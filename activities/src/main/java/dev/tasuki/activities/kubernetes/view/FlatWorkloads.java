@@ -3,6 +3,7 @@ package dev.tasuki.activities.kubernetes.view;
 import dev.tasuki.catalogue.kubernetes.object.FlatContainer;
 import dev.tasuki.catalogue.kubernetes.object.FlatWorkload;
 import dev.tasuki.catalogue.kubernetes.object.ObjectHead;
+import dev.tasuki.values.altered.AlterationLog;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LabelSelector;
@@ -134,7 +135,7 @@ final class FlatWorkloads {
         FlatFields.matchLabels(selector),
         FlatFields.some(
             containers.stream().map(one -> FlatFields.text(one.getImage(), FlatFields.TEXT))),
-        containers.stream().limit(CONTAINERS).map(FlatWorkloads::container).toList(),
+        containers.stream().map(FlatWorkloads::container).collect(AlterationLog.atMost(CONTAINERS)),
         managed(object));
   }
 

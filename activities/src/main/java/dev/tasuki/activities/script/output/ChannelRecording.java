@@ -4,7 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.tasuki.activities.script.secret.SecretMask;
 import dev.tasuki.runs.output.OutputLine;
+import dev.tasuki.values.altered.Alteration;
+import dev.tasuki.values.altered.Alterations;
 import java.util.List;
+import java.util.Optional;
 
 /** Records one channel for the step's result, and passes its lines on for the log. */
 final class ChannelRecording {
@@ -34,6 +37,15 @@ final class ChannelRecording {
   String text() {
     String text = result.text("\n" + OutputLine.OMITTED + "\n");
     return offset < lines.offset() ? text + OutputLine.OMITTED : text;
+  }
+
+  /**
+   * How the text differs from what the script printed. A withheld channel lacks all or some of it.
+   */
+  Alterations alterations(String field, boolean withheld) {
+    Optional<Alteration.Kind> kind =
+        withheld || truncated() ? Optional.of(Alteration.Kind.SHORTENED) : lines.alteration();
+    return kind.map(it -> Alterations.at(List.of(field), it)).orElse(Alterations.NONE);
   }
 
   boolean truncated() {

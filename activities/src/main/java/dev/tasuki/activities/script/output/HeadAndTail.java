@@ -66,14 +66,22 @@ final class HeadAndTail {
     return bytes;
   }
 
-  /** Decodes what was kept, without the characters that the cuts have split. */
+  /**
+   * Decodes what was kept, without the lines that the cuts have split. Part of a line could pass
+   * for a whole one, such as another id. A line that fills its whole half is cut between
+   * characters.
+   */
   String text(String markOfOmission) {
     String first = new String(head(), UTF_8);
     if (omitted() == 0) {
       return first;
     }
-    return first.replaceFirst("[\uFFFD\n]\\z", "")
+    String last = new String(tail(), UTF_8);
+    int headEnd = first.lastIndexOf('\n');
+    int tailStart = ringBytes > tailLimit ? last.indexOf('\n') + 1 : 0;
+    return (headEnd < 0 ? first.replaceFirst("\uFFFD\\z", "") : first.substring(0, headEnd))
         + markOfOmission
-        + new String(tail(), UTF_8).replaceFirst("^\uFFFD{1,3}", "");
+        + last.substring(tailStart < last.length() ? tailStart : 0)
+            .replaceFirst("^\uFFFD{1,3}", "");
   }
 }

@@ -5,9 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.tasuki.activities.script.secret.SecretMask;
 import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.runs.output.OutputLine;
+import dev.tasuki.values.altered.Alteration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -28,6 +30,8 @@ final class MaskedLines {
   private long offset;
   private boolean afterCut;
   private String context = "";
+  private boolean masked;
+  private boolean reEncoded;
 
   /**
    * A line and its range in the channel.
@@ -39,6 +43,14 @@ final class MaskedLines {
   void accept(long skipped, byte[] bytes) {
     pending.skip(skipped);
     pending.add(bytes);
+  }
+
+  /** How the released lines differ from the bytes that they were made of. */
+  Optional<Alteration.Kind> alteration() {
+    if (masked) {
+      return Optional.of(Alteration.Kind.MASKED);
+    }
+    return reEncoded ? Optional.of(Alteration.Kind.RE_ENCODED) : Optional.empty();
   }
 
   /** How many bytes have been released or omitted. */
@@ -87,6 +99,8 @@ final class MaskedLines {
 
   private Line line(byte[] bytes, int start, int end, boolean terminated) {
     String text = OutputLine.printable(new String(bytes, start, end - start, UTF_8));
+    byte[] kept = (terminated ? text + "\n" : text).getBytes(UTF_8);
+    reEncoded |= !Arrays.equals(kept, 0, kept.length, bytes, start, end);
     return new Line(offset + start, offset + end, text, terminated);
   }
 
@@ -104,6 +118,7 @@ final class MaskedLines {
             .split("\n", -1);
     int at = texts.length - raw.size();
     for (Line line : raw) {
+      masked |= !texts[at].equals(line.text());
       lines.add(new Line(line.start(), line.end(), texts[at++], line.terminated()));
     }
     if (afterCut) {

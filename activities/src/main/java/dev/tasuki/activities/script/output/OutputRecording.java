@@ -5,6 +5,8 @@ import dev.tasuki.catalogue.script.DeclaredOutput;
 import dev.tasuki.runs.output.OutputChannel;
 import dev.tasuki.runs.output.ScriptLog;
 import dev.tasuki.runs.output.ScriptLog.Withheld;
+import dev.tasuki.values.altered.AlterationLog;
+import dev.tasuki.values.altered.Alterations;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -80,6 +82,16 @@ public final class OutputRecording implements AutoCloseable {
    */
   public SortedMap<String, Object> outputs() {
     return file.orElseThrow().values(mask, handOn);
+  }
+
+  /**
+   * The fields of the step's result that differ from what the script wrote, after {@link #finish}.
+   */
+  public Alterations alterations(SortedMap<String, Object> outputs) {
+    return new AlterationLog()
+        .in(Map.of("outputs", outputs))
+        .and(stdout.alterations("stdout", withheld.isPresent()))
+        .and(stderr.alterations("stderr", withheld.isPresent()));
   }
 
   /** Stores the output so far as evidence, for a script that was lost or stopped. */

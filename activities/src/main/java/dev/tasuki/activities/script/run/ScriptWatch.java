@@ -19,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.SortedMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -126,17 +127,19 @@ final class ScriptWatch implements AutoCloseable {
   /** The result after {@link #finish}, or a failure if the outputs are not as declared. */
   ExecutionReport result(long exitCode, RecordedOutput output) {
     try {
+      SortedMap<String, Object> outputs = recording.outputs();
       ScriptResult result =
           new ScriptResult(
               exitCode,
-              recording.outputs(),
+              outputs,
               output.stdout(),
               output.stderr(),
               output.truncated(),
               output.evidence(),
               handle.place());
       return new ExecutionReport.Succeeded(
-          new ActionAnswer(Json.tree(result), session.input instanceof RunScript.Input));
+          new ActionAnswer(Json.tree(result), session.input instanceof RunScript.Input)
+              .withAlterations(recording.alterations(outputs)));
     } catch (RunbookException e) {
       if (e.error() != RunbookError.TARGET_INVALID) {
         throw e;

@@ -11,6 +11,8 @@ import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.catalogue.http.HttpRequest.Output;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.altered.Alteration;
+import dev.tasuki.values.altered.AlterationLog;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.util.Map;
@@ -57,6 +59,9 @@ final class KeptAnswer {
 
   static Output ofChange(RawAnswer answer) {
     Optional<Object> body = body(answer, CHANGE_KIBIBYTES);
+    if (body.isEmpty()) {
+      AlterationLog.field(Alteration.Kind.SHORTENED, "body");
+    }
     return new Output(answer.status(), body.orElse(Map.of()), body.isEmpty());
   }
 

@@ -6,6 +6,7 @@ import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.catalogue.alert.ListSilences.Input;
 import dev.tasuki.catalogue.alert.ListSilences.Lasting;
 import dev.tasuki.catalogue.alert.ListSilences.Output;
+import dev.tasuki.values.altered.AlterationLog;
 import java.util.regex.Pattern;
 
 /** Knows the silences of runs by their comment. */
@@ -36,7 +37,6 @@ public record ListSilencesHandler(MonitoringApis apis) implements ReadingHandler
                     input.runs().isEmpty()
                         || input.runs().stream()
                             .anyMatch(run -> (silence.run() + ":").startsWith(run + ":")))
-            .limit(MOST)
-            .toList());
+            .collect(AlterationLog.atMost(MOST)));
   }
 }

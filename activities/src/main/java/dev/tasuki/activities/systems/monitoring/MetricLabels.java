@@ -1,6 +1,7 @@
 package dev.tasuki.activities.systems.monitoring;
 
 import dev.tasuki.activities.outbound.OutsideText;
+import dev.tasuki.values.altered.AlterationLog;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -37,6 +38,6 @@ public final class MetricLabels {
                 kept.put(
                     OutsideText.line(label.getKey(), LONGEST),
                     OutsideText.line(label.getValue(), LONGEST)));
-    return kept;
+    return AlterationLog.incompleteIf(labels.size() > MOST, kept);
   }
 }

@@ -7,6 +7,7 @@ import dev.tasuki.catalogue.alert.QueryAlerts.Alert;
 import dev.tasuki.catalogue.alert.QueryAlerts.Input;
 import dev.tasuki.catalogue.alert.QueryAlerts.Output;
 import dev.tasuki.record.Target;
+import dev.tasuki.values.altered.AlterationLog;
 import java.util.List;
 
 /** Reads the alerts that fire. */
@@ -21,9 +22,9 @@ public record QueryAlertsHandler(MonitoringApis apis) implements ReadingHandler<
             .filter(alert -> input.silenced() || !alert.silenced())
             .toList();
     return new Output(
-        all.stream().limit(100).toList(),
+        all.stream().collect(AlterationLog.atMost(100)),
         all.size(),
-        all.stream().map(Alert::name).distinct().sorted().limit(200).toList());
+        all.stream().map(Alert::name).distinct().sorted().collect(AlterationLog.atMost(200)));
   }
 
   /** Prometheus may know a cluster by its EKS name or ARN, or give no name at all. */

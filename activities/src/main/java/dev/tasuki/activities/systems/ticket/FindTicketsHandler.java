@@ -6,6 +6,7 @@ import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.catalogue.systems.FindTickets.FoundTicket;
 import dev.tasuki.catalogue.systems.FindTickets.Input;
 import dev.tasuki.catalogue.systems.FindTickets.Output;
+import dev.tasuki.values.altered.AlterationLog;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -23,7 +24,6 @@ public record FindTicketsHandler(Trackers trackers) implements ReadingHandler<In
     List<FoundTicket> found =
         fitting
             .filter(ticket -> input.closed() || !ticket.closed())
-            .limit(20)
             .map(
                 ticket ->
                     new FoundTicket(
@@ -32,7 +32,7 @@ public record FindTicketsHandler(Trackers trackers) implements ReadingHandler<In
                         ticket.status(),
                         ticket.closed(),
                         ticket.url()))
-            .toList();
+            .collect(AlterationLog.atMost(20));
     return new Output(!found.isEmpty(), found);
   }
 }

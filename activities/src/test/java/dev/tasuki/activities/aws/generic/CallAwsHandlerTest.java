@@ -25,6 +25,9 @@ import dev.tasuki.catalogue.aws.operation.AwsService;
 import dev.tasuki.catalogue.aws.operation.AwsServices;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.altered.Alteration;
+import dev.tasuki.values.altered.AlterationLog;
+import dev.tasuki.values.altered.Alterations;
 import dev.tasuki.values.json.Json;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -115,6 +118,44 @@ class CallAwsHandlerTest {
     ObjectNode shown = Json.mapper().valueToTree(whole.fields());
     AwsAnswers.show("ecs", describe.operation(), shown);
     assertThat(shown.toString()).contains("KEY").doesNotContain("hush");
+  }
+
+  private Alterations altered(Input input, Map<String, Object> written) {
+    AlterationLog log = new AlterationLog();
+    Map<String, Object> with = new TreeMap<>(written);
+    with.putAll(Map.of("service", input.service(), "operation", input.operation()));
+    var attempt =
+        new RecordingAttempt(Json.convert(withInput(call(input), with), ActionCall.class));
+    return log.in(Json.tree(log.during(() -> handler.act(input, attempt)).output()));
+  }
+
+  private static Map<String, Object> withInput(ActionCall call, Map<String, Object> input) {
+    Map<String, Object> fields = Json.tree(call);
+    fields.put("input", input);
+    return fields;
+  }
+
+  @Test
+  void aRemovedSecretIsReportedSoThatItsAbsenceIsNotWrittenBack() {
+    aws.then(
+        200,
+        "{'taskDefinition':{'containerDefinitions':[{'name':'a'},{'environment':[{'name':'KEY','value':'hush'}]}]}}");
+    assertThat(
+            altered(
+                input("ecs", "DescribeTaskDefinition", Map.of("taskDefinition", "a")), Map.of()))
+        .isEqualTo(
+            Alterations.at(
+                List.of("taskDefinition", "containerDefinitions", "1", "environment", "0", "value"),
+                Alteration.Kind.MASKED));
+  }
+
+  @Test
+  void aTruncatedListIsReportedUnlessItHasAsManyItemsAsTheStepAskedFor() {
+    Input list = input("ecs", "ListClusters", Map.of());
+    aws.then(200, "{'clusterArns':[" + "'a',".repeat(list.limit()) + "'b']}");
+    assertThat(altered(list, Map.of()))
+        .isEqualTo(Alterations.at(List.of("clusterArns"), Alteration.Kind.INCOMPLETE));
+    assertThat(altered(list, Map.of("limit", list.limit()))).isEqualTo(Alterations.NONE);
   }
 
   @Test

@@ -8,6 +8,8 @@ import dev.tasuki.configuration.targets.PodWork;
 import dev.tasuki.runs.payload.PayloadMemory;
 import dev.tasuki.runs.payload.PayloadStore;
 import dev.tasuki.runs.payload.PayloadStoreException;
+import dev.tasuki.values.altered.AlterationLog;
+import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -40,6 +42,22 @@ class PodWorksTest {
     assertThat(new String(store.get(written.stored()).orElseThrow(), StandardCharsets.UTF_8))
         .startsWith("token=***\n終")
         .hasSize(10_011);
+  }
+
+  @Test
+  void onlyATextThatLacksItsBeginningOrItsEndIsReportedAsAltered() {
+    AlterationLog log = new AlterationLog();
+    Object kept =
+        log.during(
+            () ->
+                Map.of(
+                    "whole",
+                    PodWorks.NONE.kept("***", false),
+                    "head",
+                    PodWorks.NONE.kept("a", true),
+                    "tail",
+                    PodWorks.NONE.kept("b ".repeat(10_000), false)));
+    assertThat(log.in(Json.tree(kept)).parts()).containsOnlyKeys("head", "tail");
   }
 
   @Test

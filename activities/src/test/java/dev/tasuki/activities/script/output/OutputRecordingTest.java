@@ -20,9 +20,12 @@ import dev.tasuki.runs.output.ScriptLogs;
 import dev.tasuki.runs.payload.PayloadFolder;
 import dev.tasuki.runs.signature.HistoryKey;
 import dev.tasuki.runs.signature.HistoryKeys;
+import dev.tasuki.values.altered.Alteration;
+import dev.tasuki.values.altered.Alterations;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -30,9 +33,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class OutputRecordingTest {
@@ -62,6 +68,47 @@ final class OutputRecordingTest {
     assertThat(result.stdout())
         .isEqualTo("a *** b\n-----BEGIN EC PRIVATE KEY-----\n***\n***\n***\n***\npassword=***\n完了");
     assertThat(result.truncated()).isFalse();
+  }
+
+  static Stream<Arguments> printed() {
+    return Stream.of(
+        Arguments.of(
+            "url=postgres://shop:hunter2x@db/shop\n".getBytes(UTF_8), Alteration.Kind.MASKED),
+        Arguments.of(SECRET.getBytes(UTF_8), Alteration.Kind.MASKED),
+        Arguments.of("order-10001\n".repeat(3000).getBytes(UTF_8), Alteration.Kind.SHORTENED),
+        Arguments.of("請求書.csv".getBytes(Charset.forName("Shift_JIS")), Alteration.Kind.RE_ENCODED),
+        Arguments.of("a=1\r\n".getBytes(UTF_8), Alteration.Kind.RE_ENCODED),
+        Arguments.of("a\0b\0".getBytes(UTF_8), Alteration.Kind.RE_ENCODED),
+        Arguments.of("\uFEFFa=1".getBytes(UTF_8), Alteration.Kind.RE_ENCODED));
+  }
+
+  @ParameterizedTest
+  @MethodSource("printed")
+  void onlyTheChannelThatDiffersFromWhatWasPrintedIsRecordedAsAltered(
+      byte[] bytes, Alteration.Kind kind) {
+    OutputRecording out = open(ScriptRecorder.NONE, SECRET, Map.of());
+    out.accept(STDOUT, 0, bytes);
+    out.accept(STDERR, 0, "*** 完了… ***\n\n[...]\n\tpassword: ***".getBytes(UTF_8));
+    var _ = out.finish("stars=***\n".getBytes(UTF_8));
+
+    assertThat(out.alterations(out.outputs())).isEqualTo(Alterations.at(List.of("stdout"), kind));
+  }
+
+  @Test
+  void aMaskedOutputIsRecordedAsAltered() {
+    OutputRecording out = open(ScriptRecorder.NONE, SECRET, Map.of());
+    var _ = out.finish(("count=3\nlogin=" + SECRET).getBytes(UTF_8));
+
+    assertThat(out.alterations(out.outputs()))
+        .isEqualTo(Alterations.at(List.of("outputs", "login"), Alteration.Kind.MASKED));
+  }
+
+  @Test
+  void aCutFallsBetweenLines() {
+    OutputRecording out = open(ScriptRecorder.NONE, SECRET, Map.of());
+    out.accept(STDOUT, 0, "order-10001\n".repeat(3000).getBytes(UTF_8));
+
+    assertThat(out.finish(NO_OUTPUTS).stdout().lines()).containsOnly("order-10001", "[...]");
   }
 
   @Test

@@ -6,12 +6,18 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.catalogue.aws.operation.AwsService;
 import dev.tasuki.catalogue.aws.operation.AwsServices;
 import dev.tasuki.catalogue.aws.operation.AwsShape;
+import dev.tasuki.values.altered.Alteration;
+import dev.tasuki.values.altered.AlterationLog;
+import dev.tasuki.values.altered.Alterations;
 import dev.tasuki.values.message.Text;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 
 /** What {@code aws.call} changes in an answer of AWS before a runbook sees it. */
@@ -21,15 +27,20 @@ public final class AwsAnswers {
 
   private AwsAnswers() {}
 
-  /** Removes secrets and sorts, in place. Doing it twice changes nothing more. */
-  public static void show(String service, String operation, ObjectNode answer) {
+  /**
+   * Removes secrets and sorts, in place. Doing it twice changes nothing more.
+   *
+   * @return the fields that were removed
+   */
+  public static Alterations show(String service, String operation, ObjectNode answer) {
     AwsService model = AwsServices.of(service);
-    removeSecrets(model, model.operation(operation).output(), answer);
+    Alterations removed = removeSecrets(model, model.operation(operation).output(), answer, "");
     switch (service + " " + operation) {
       case "wafv2 GetSampledRequests" -> maskLogins(answer);
       case "cloudwatch GetMetricStatistics" -> sortByTime(answer.path("datapoints"));
       default -> {}
     }
+    return removed;
   }
 
   /** The field that AWS gives in Base64 and a runbook gets as text: expressions cannot decode. */
@@ -48,19 +59,59 @@ public final class AwsAnswers {
     return new String(Base64.getMimeDecoder().decode(base64), StandardCharsets.UTF_8);
   }
 
-  private static void removeSecrets(AwsService model, String name, JsonNode value) {
+  private static Alterations removeSecrets(
+      AwsService model, String name, JsonNode value, String prefix) {
     AwsShape shape = model.shape(name);
+    Map<String, Alterations> removed = new TreeMap<>();
     if (shape.type() == AwsShape.Type.LIST || shape.type() == AwsShape.Type.MAP) {
-      value.forEach(item -> removeSecrets(model, shape.element().shape(), item));
+      BiConsumer<String, JsonNode> inItem =
+          (key, item) ->
+              removed.put(
+                  key, removeSecrets(model, shape.element().shape(), item, prefix + key + "."));
+      value.forEachEntry(inItem);
+      for (int i = 0; value.isArray() && i < value.size(); i++) {
+        inItem.accept(Integer.toString(i), value.get(i));
+      }
     } else if (shape.type() == AwsShape.Type.STRUCTURE && value instanceof ObjectNode fields) {
       for (AwsShape.Member member : shape.members()) {
+        String key = member.name();
+        JsonNode field = fields.path(key);
         if (member.secret()) {
-          fields.remove(member.name());
-        } else if (fields.has(member.name())) {
-          removeSecrets(model, member.shape(), fields.get(member.name()));
+          fields.remove(key);
+          if (!field.isEmpty() || !field.asText().isEmpty()) {
+            removed.put(key, Alterations.ofField(prefix + key, Alteration.Kind.MASKED));
+          }
+        } else if (fields.has(key)) {
+          removed.put(key, removeSecrets(model, member.shape(), field, prefix + key + "."));
         }
       }
     }
+    return Alterations.ofParts(removed);
+  }
+
+  /**
+   * The lists of a paginated answer that lack items. A step that sets its own {@code limit} and
+   * gets that many items has got what it asked for.
+   */
+  public static Alterations incompleteLists(JsonNode input, JsonNode answer) {
+    if (!answer.path("truncated").asBoolean()) {
+      return Alterations.NONE;
+    }
+    AwsService model = AwsServices.of(input.path("service").asText());
+    Alterations lists = Alterations.NONE;
+    for (String path :
+        model
+            .operation(input.path("operation").asText())
+            .paging()
+            .map(paging -> paging.results())
+            .orElse(List.of())) {
+      JsonNode result = answer.at("/" + path.replace('.', '/'));
+      if (result.size() >= input.path("limit").asLong(Long.MAX_VALUE)) {
+        return Alterations.NONE;
+      }
+      lists = lists.and(Alterations.at(List.of(path.split("\\.", -1)), Alteration.Kind.INCOMPLETE));
+    }
+    return lists;
   }
 
   /**
@@ -71,7 +122,7 @@ public final class AwsAnswers {
     if (value instanceof ObjectNode header
         && header.has("value")
         && LOGIN_HEADER.matcher(header.path("name").asText()).matches()) {
-      header.put("value", Masks.MARK);
+      header.put("value", AlterationLog.masked(Masks.MARK));
     }
     value.forEach(AwsAnswers::maskLogins);
   }

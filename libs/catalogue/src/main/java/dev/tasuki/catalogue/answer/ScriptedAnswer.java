@@ -5,8 +5,12 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.ContractSchema;
+import dev.tasuki.catalogue.kubernetes.Events;
 import dev.tasuki.catalogue.kubernetes.ReviewedKinds;
 import dev.tasuki.catalogue.script.ScriptRules;
+import dev.tasuki.values.altered.Alteration;
+import dev.tasuki.values.altered.AlterationLog;
+import dev.tasuki.values.altered.Alterations;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.util.Comparator;
@@ -48,6 +52,7 @@ public record ScriptedAnswer(
                   refusals)
               .adapt(answer);
       case "aws.metric" -> metric(answer);
+      case "kubernetes.events" -> answer.path("events").forEach(ScriptedAnswer::addWebhook);
       case "kubernetes.get" -> whole("", answer, call, refusals);
       case "kubernetes.list" -> list(answer.withArray("/items"), facts, call, refusals);
       default -> {}
@@ -75,6 +80,30 @@ public record ScriptedAnswer(
         cut
             ? Optional.of(AwsAnswers.cut(call.path("operation").asText(), limit(facts, call)))
             : Optional.empty());
+  }
+
+  /** What a worker would record as altered, as far as the answer itself shows it. */
+  public static Alterations alterations(
+      String action, Map<String, Object> input, Map<String, Object> output) {
+    Alterations masked = new AlterationLog().in(output);
+    if (!Boolean.TRUE.equals(output.get("truncated"))) {
+      return masked;
+    }
+    return masked.and(
+        switch (action) {
+          case "aws.call" ->
+              AwsAnswers.incompleteLists(
+                  Json.mapper().valueToTree(input), Json.mapper().valueToTree(output));
+          case "script.read", "script.run" ->
+              Alterations.at(List.of("stdout"), Alteration.Kind.SHORTENED);
+          default -> Alterations.NONE;
+        });
+  }
+
+  private static void addWebhook(JsonNode event) {
+    if (event instanceof ObjectNode fields && fields.path("webhook").asText().isEmpty()) {
+      fields.put("webhook", Events.Report.webhookIn(fields.path("message").asText()));
+    }
   }
 
   /**

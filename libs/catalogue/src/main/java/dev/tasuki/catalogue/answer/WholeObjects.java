@@ -3,6 +3,7 @@ package dev.tasuki.catalogue.answer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.tasuki.values.altered.AlterationLog;
 import dev.tasuki.values.message.ShortText;
 import java.util.Comparator;
 import java.util.Optional;
@@ -74,6 +75,8 @@ public final class WholeObjects {
   private static String cut(String text) {
     return text.length() <= ANNOTATION || CUT.matcher(text.substring(ANNOTATION)).matches()
         ? text
-        : text.substring(0, ANNOTATION) + "… (cut: it has %d characters)".formatted(text.length());
+        : AlterationLog.shortened(
+            text.substring(0, ANNOTATION)
+                + "… (cut: it has %d characters)".formatted(text.length()));
   }
 }

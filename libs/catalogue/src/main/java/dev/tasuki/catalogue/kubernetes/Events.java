@@ -9,6 +9,8 @@ import dev.tasuki.catalogue.TypeName;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * {@code kubernetes.events}: what the cluster has reported lately, the newest first; the same
@@ -74,5 +76,19 @@ public final class Events {
           String message,
       @Describe(value = "How often it was seen.", example = "12") long count,
       @Describe(value = "When it was last seen.", example = "2026-11-22T08:01:30Z")
-          Instant lastSeen) {}
+          Instant lastSeen,
+      @Describe(
+              value = "The admission webhook that could not be called; otherwise empty.",
+              example = "policy.example.com")
+          @Bounds(max = "253")
+          String webhook) {
+    private static final Pattern FAILED_CALL =
+        Pattern.compile("failed calling webhook \"([\\w.-]{1,253})\"");
+
+    /** Reads the name before the message is masked or shortened, so that a change may take it. */
+    public static String webhookIn(String message) {
+      Matcher call = FAILED_CALL.matcher(message);
+      return call.find() ? call.group(1) : "";
+    }
+  }
 }

@@ -1,5 +1,6 @@
 package dev.tasuki.catalogue.masking;
 
+import dev.tasuki.values.altered.AlterationLog;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -91,7 +92,9 @@ public final class SecretSpans {
     int start = secret.nextSetBit(at);
     while (start >= 0 && start < to && at < to) {
       int end = Math.min(secret.nextClearBit(start), to);
-      shown.append(text, at, start).append(mask.apply(text.substring(start, end)));
+      String found = text.substring(start, end);
+      String mark = mask.apply(found);
+      shown.append(text, at, start).append(mark.equals(found) ? mark : AlterationLog.masked(mark));
       at = end;
       start = secret.nextSetBit(at);
     }

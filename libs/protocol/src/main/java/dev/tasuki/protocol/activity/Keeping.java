@@ -1,9 +1,14 @@
 package dev.tasuki.protocol.activity;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.tasuki.attempt.ActionAnswer;
+import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.definition.Expression;
+import dev.tasuki.runbook.expression.AlterationTracer;
 import dev.tasuki.runbook.expression.Bindings;
 import dev.tasuki.runbook.expression.Expressions;
+import dev.tasuki.values.altered.Alterations;
+import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.values.type.Kept;
 import dev.tasuki.values.type.ValueType;
 import dev.tasuki.values.type.Values;
@@ -22,12 +27,14 @@ import java.util.TreeMap;
  *     {@link Kept}; {@code now} is the start of the attempt
  * @param evidence the title under which the input and the full result are stored as evidence
  * @param forUndo the fields that the step's undo takes, which are kept in any case
+ * @param altered the altered parts of {@code variables}
  */
 public record Keeping(
     SortedMap<String, Expression> keep,
     SortedMap<String, Object> variables,
     Optional<String> evidence,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> forUndo) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> forUndo,
+    Optional<Alterations> altered) {
   /** The key of the {@link #forUndo} fields in a reduced answer. They stay plain JSON. */
   public static final String FOR_UNDO = "$undo";
 
@@ -41,11 +48,11 @@ public record Keeping(
       SortedMap<String, Expression> keep,
       SortedMap<String, Object> variables,
       Optional<String> evidence) {
-    this(keep, variables, evidence, List.of());
+    this(keep, variables, evidence, List.of(), Optional.empty());
   }
 
   /** What is kept of an answer even if an expression fails. */
-  public SortedMap<String, Object> essential(SortedMap<String, Object> answer) {
+  private SortedMap<String, Object> essential(SortedMap<String, Object> answer) {
     SortedMap<String, Object> kept = new TreeMap<>();
     if (!forUndo.isEmpty()) {
       SortedMap<String, Object> fields = new TreeMap<>(answer);
@@ -56,20 +63,26 @@ public record Keeping(
   }
 
   /**
-   * What is kept of an answer, as {@link Kept} writes it.
-   *
-   * @param type of the answer
-   * @throws dev.tasuki.problem.RunbookException {@code EXPRESSION_INVALID} when an expression has
-   *     no value
+   * Reduces an answer to what is kept, as {@link Kept} writes it. If an expression fails, the
+   * answer has a flaw, because the action has happened all the same.
    */
-  public SortedMap<String, Object> reduce(SortedMap<String, Object> answer, ValueType type) {
-    SortedMap<String, Object> bound = new TreeMap<>();
-    variables.forEach((name, value) -> bound.put(name, Kept.read(value)));
-    bound.put("result", Values.fromJson(answer, type));
-    Bindings bindings = new Bindings(bound);
-    SortedMap<String, Object> kept = essential(answer);
-    keep.forEach(
-        (name, value) -> kept.put(name, Kept.write(Expressions.evaluate(value, bindings))));
-    return kept;
+  public ActionAnswer reduce(ActionAnswer answer, ValueType type) {
+    SortedMap<String, Object> kept = essential(answer.output());
+    Alterations ofUndo =
+        forUndo.isEmpty() ? Alterations.NONE : answer.alterations().under(FOR_UNDO);
+    try {
+      SortedMap<String, Object> bound = new TreeMap<>();
+      variables.forEach((name, value) -> bound.put(name, Kept.read(value)));
+      bound.put("result", Values.fromJson(answer.output(), type));
+      Bindings bindings = new Bindings(bound);
+      keep.forEach(
+          (name, value) -> kept.put(name, Kept.write(Expressions.evaluate(value, bindings))));
+      Alterations read = altered.orElse(Alterations.NONE).with("result", answer.alterations());
+      return ActionAnswer.kept(kept, answer.changed())
+          .withAlterations(new AlterationTracer(bindings, read, false).of(keep).and(ofUndo));
+    } catch (RunbookException e) {
+      return ActionAnswer.flawed(CauseText.message(e), essential(answer.output()), answer.changed())
+          .withAlterations(ofUndo);
+    }
   }
 }

@@ -1,5 +1,7 @@
 package dev.tasuki.values.message;
 
+import dev.tasuki.values.altered.AlterationLog;
+
 /** Cuts a text that is too long for where it is shown or stored. */
 public final class ShortText {
   private ShortText() {}
@@ -17,6 +19,6 @@ public final class ShortText {
     if (end > 0 && Character.isHighSurrogate(text.charAt(end - 1))) {
       end--;
     }
-    return text.substring(0, end) + "…";
+    return AlterationLog.shortened(text.substring(0, end) + "…");
   }
 }

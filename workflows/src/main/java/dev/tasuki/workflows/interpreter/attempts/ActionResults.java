@@ -144,6 +144,9 @@ final class ActionResults {
   /** What the runbook wants of the answer; the rest is forgotten. */
   private void keep(Node node, StepMemory step, ActionAnswer answer) {
     Step.Action action = node.action();
+    if (action.keep().isEmpty() || answer.kept()) {
+      run.altered.answered(node, answer.alterations());
+    }
     if (action.keep().isEmpty()) {
       return;
     }
@@ -153,10 +156,12 @@ final class ActionResults {
     }
     // Reduced here where a handler could not, such as a change whose evidence is still to be
     // stored.
-    step.value =
-        run.scope
-            .keeping(node)
-            .map(k -> named(k.reduce(answer.output(), run.facts(node).output())));
+    ActionAnswer kept =
+        run.scope.keeping(node).orElseThrow().reduce(answer, run.facts(node).output());
+    if (kept.flaw().isPresent()) {
+      throw new RunbookException(RunbookError.EXPRESSION_INVALID, kept.flawText());
+    }
+    keep(node, step, kept);
     if (action.evidence().isEmpty()) {
       step.output = Optional.of(new TreeMap<>());
     }

@@ -10,6 +10,7 @@ import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.definition.Until;
 import dev.tasuki.runbook.pinned.ActionFacts;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.context.AlteredInputs;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Outbox;
 import dev.tasuki.workflows.interpreter.context.Run;
@@ -58,6 +59,7 @@ final class Actions {
     run.begin(node);
     step.showRunning();
     try {
+      new AlteredInputs(run).checkAction(node);
       step.input = run.templates.inputs(node, node.action().with());
       if (run.tree.approvable(node) && !node.aside() && !run.dryRun.on()) {
         if (run.tree.changes(node) && outOfTime(node)) {

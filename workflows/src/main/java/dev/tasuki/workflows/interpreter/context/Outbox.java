@@ -2,6 +2,7 @@ package dev.tasuki.workflows.interpreter.context;
 
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.signed.StartRecord;
+import dev.tasuki.values.altered.Alterations;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.protocol.CallKind;
@@ -134,10 +135,16 @@ public class Outbox {
   }
 
   public String child(
-      String path, StartRecord start, PinnedRunbook runbook, boolean await, String summary) {
+      String path,
+      StartRecord start,
+      PinnedRunbook runbook,
+      boolean await,
+      String summary,
+      Alterations alteredParameters) {
     String id = enter(path, Purpose.CHILD, start.workflowId(), Optional.empty(), "");
     orders.add(
-        new RunOrder.StartChild(id, start, runbook, await, cut(summary, SUMMARY_CHARACTERS)));
+        new RunOrder.StartChild(
+            id, start, runbook, await, cut(summary, SUMMARY_CHARACTERS), alteredParameters));
     return id;
   }
 

@@ -51,6 +51,7 @@ public final class Run extends Outbox {
   public final DryRun dryRun;
   public final ActionCalls calls;
   public final UndoValues undoValues;
+  public final AlteredValues altered;
   public final StepEnds ends;
   public final ResultReaders readers;
   public final Clicks clicks;
@@ -81,6 +82,7 @@ public final class Run extends Outbox {
     this.calls = new ActionCalls(this);
     this.ends = new StepEnds(this);
     this.undoValues = new UndoValues(this);
+    this.altered = new AlteredValues(this, false);
     this.readers = new ResultReaders(this);
     this.clicks = new Clicks(this);
     this.receivers = new Receivers(this);
@@ -354,7 +356,12 @@ public final class Run extends Outbox {
 
   /** Another runbook is shown to users, with the exact command that starts it. */
   public void propose(Node node, String runbookId, SortedMap<String, Object> with) {
-    proposeRendered(node, runbookId, scope.render(node, with));
+    altered
+        .of(node, with)
+        .first()
+        .ifPresentOrElse(
+            alteration -> note(AlterationText.ofProposal(runbookId, alteration)),
+            () -> proposeRendered(node, runbookId, scope.render(node, with)));
   }
 
   /** Proposes a runbook with values that are data, and so are not evaluated. */

@@ -197,7 +197,8 @@ public final class StepBindings {
             action.keep(),
             read(node, action.keep().values()),
             evidence,
-            run.undoValues.outputs(node)));
+            run.undoValues.outputs(node),
+            run.altered.variables(node, action.keep()).ifAny()));
   }
 
   /** Under which the evidence of a step is sealed. */
@@ -283,9 +284,7 @@ public final class StepBindings {
 
   /** What a JSON tree with templates, or an expression, names. */
   public static SortedSet<Reference> read(Object tree) {
-    return tree instanceof Expression expression
-        ? References.of(expression.text())
-        : References.ofTemplates(tree);
+    return References.ofTemplates(tree);
   }
 
   /**

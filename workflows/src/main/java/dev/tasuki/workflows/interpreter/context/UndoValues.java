@@ -3,7 +3,9 @@ package dev.tasuki.workflows.interpreter.context;
 import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.protocol.activity.Keeping;
 import dev.tasuki.runbook.input.FilledAnswer;
+import dev.tasuki.values.altered.Alterations;
 import dev.tasuki.values.type.ValueType;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +14,7 @@ import java.util.TreeMap;
 
 /**
  * Remembers the outputs of a change that its undo takes as inputs. They are unknown if the change
- * gave no answer, which differs from an answer that lacks an optional field.
+ * gave no answer or Tasuki has altered them. An answer that lacks an optional field is known.
  */
 public final class UndoValues {
   private final Run run;
@@ -35,6 +37,12 @@ public final class UndoValues {
         || (answer.kept() && !answer.output().containsKey(Keeping.FOR_UNDO))) {
       return;
     }
+    Alterations altered =
+        answer.kept() ? answer.alterations().part(Keeping.FOR_UNDO) : answer.alterations();
+    if (run.memory.follows(RuleChange.ALTERED_VALUES_ARE_REFUSED)
+        && outputs(change).stream().anyMatch(name -> !altered.part(name).none())) {
+      return;
+    }
     FilledAnswer types = FilledAnswer.whole(run.facts(change).output());
     remember(
         change,
@@ -48,7 +56,10 @@ public final class UndoValues {
 
   /** Takes the values from an output that a responder has entered, if it has all of them. */
   public void entered(Node change, SortedMap<String, Object> output) {
-    remember(change, output, outputs(change));
+    if (outputs(change).stream()
+        .allMatch(name -> run.step(change).alteredResult.part(name).none())) {
+      remember(change, output, outputs(change));
+    }
   }
 
   private void remember(Node change, SortedMap<String, Object> output, List<String> required) {

@@ -14,6 +14,7 @@ import dev.tasuki.runbook.parameter.ParameterValues;
 import dev.tasuki.runs.signed.AnswerRecord;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.StepState;
+import dev.tasuki.values.altered.Alterations;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.Kept;
 import dev.tasuki.values.type.Values;
@@ -157,6 +158,38 @@ final class AskSteps {
       value.put("at", run.now);
     }
     run.step(node).value = Optional.of(Kept.write(value));
+    SortedMap<String, Alterations> altered = new TreeMap<>();
+    for (int i = 0; i < form.fields.size(); i++) {
+      Parameter shown = form.fields.get(i);
+      Object given = json.get(shown.name());
+      if (given != null) {
+        altered.put(shown.name(), alterations(node, ask.fields().get(i), shown, given));
+      }
+    }
+    run.step(node).alteredResult = Alterations.ofParts(altered);
+  }
+
+  /** An altered default or choice does not become real because a responder has accepted it. */
+  private Alterations alterations(Node node, FormField field, Parameter shown, Object given) {
+    Alterations altered = Alterations.NONE;
+    if (field.preset().isPresent()
+        && shown.defaultValue().filter(preset -> looksSame(preset, given)).isPresent()) {
+      altered = run.altered.of(node, field.preset().get().text());
+    }
+    Alterations choices = run.altered.of(node, field.choices().map(Template::text).orElse(""));
+    List<?> chosen = given instanceof List<?> several ? several : List.of(given);
+    for (int i = 0; i < shown.choices().size(); i++) {
+      Object choice = shown.choices().get(i);
+      if (chosen.stream().anyMatch(one -> looksSame(choice, one))) {
+        altered = altered.and(choices.part(i));
+      }
+    }
+    return altered.derived();
+  }
+
+  /** Forms change line ends, and trim what is entered. */
+  private static boolean looksSame(Object offered, Object given) {
+    return offered.toString().replaceAll("\\s", "").equals(given.toString().replaceAll("\\s", ""));
   }
 
   void expired(Node node) {

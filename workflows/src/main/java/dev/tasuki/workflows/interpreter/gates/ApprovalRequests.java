@@ -12,6 +12,7 @@ import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runs.signed.Occasion;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.context.AlteredInputs;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Receivers;
 import dev.tasuki.workflows.interpreter.context.Run;
@@ -140,6 +141,9 @@ final class ApprovalRequests {
     GateMemory gate = run.gate(node);
     Risk risk = Risk.REVERSIBLE;
     try {
+      if (holdsForAlteredInput(node)) {
+        return;
+      }
       gate.ask = Run.cut(run.templates.text(node, node.gate().orElseThrow().ask()), 1000);
       for (Node covered : approvals.covered(node)) {
         Step.Action action = covered.action();
@@ -176,6 +180,25 @@ final class ApprovalRequests {
             node.gate().orElseThrow().approvers(),
             run.start.body().occasion().flatMap(Occasion::severity)),
         "who may pass the gate of " + run.templates.label(node));
+  }
+
+  /**
+   * Holds the refused action itself where a responder can give it other inputs, and else the gate.
+   */
+  private boolean holdsForAlteredInput(Node node) {
+    Optional<AlteredInputs.Refused> refused = new AlteredInputs(run).among(approvals.inside(node));
+    if (refused.isEmpty()) {
+      return false;
+    }
+    close(node);
+    Node step = refused.get().step();
+    if (step != node && approvals.covered(node).contains(step)) {
+      run.sayOfWaiters(run.gate(node), Text.of("approval.blocked", step.path));
+      run.ends.hold(step, Hold.Kind.GATE, RunbookError.VALUE_ALTERED, refused.get().why(), false);
+    } else {
+      hold(node, RunbookError.VALUE_ALTERED, refused.get().why());
+    }
+    return true;
   }
 
   /** The facts of a script are its place and identity, which do not depend on its variables. */

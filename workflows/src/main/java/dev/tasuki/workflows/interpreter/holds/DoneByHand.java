@@ -6,6 +6,7 @@ import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.input.FilledAnswer;
 import dev.tasuki.runs.signed.CommandRecord;
 import dev.tasuki.runs.view.StepState;
+import dev.tasuki.values.altered.Alterations;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.AbsentFields;
 import dev.tasuki.values.type.Kept;
@@ -108,6 +109,12 @@ final class DoneByHand {
     }
     FilledAnswer answer = heldInputs.answer(node);
     SortedMap<String, Object> filled = before(node);
+    Alterations altered = step.alteredResult;
+    step.alteredResult =
+        filled.keySet().stream()
+            .filter(name -> !command.fields().containsKey(name))
+            .map(name -> altered.part(name).under(name))
+            .reduce(Alterations.NONE, Alterations::and);
     if (node.action().keep().isEmpty()) {
       filled.putAll(answer.typed(command.fields()));
       run.undoValues.entered(node, filled);

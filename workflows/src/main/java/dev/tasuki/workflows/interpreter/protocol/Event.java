@@ -8,6 +8,7 @@ import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.SwitchRecord;
 import dev.tasuki.runs.signed.TakeRecord;
 import dev.tasuki.runs.view.RunState;
+import dev.tasuki.values.altered.Alterations;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.List;
@@ -57,7 +58,8 @@ public sealed interface Event {
       RunState outcome,
       Text message,
       SortedMap<String, Object> outputs,
-      List<String> left)
+      List<String> left,
+      Alterations alteredOutputs)
       implements Event {}
 
   /** A lock tells how the run's request stands. */

@@ -5,6 +5,7 @@ import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.signed.SwitchRecord;
 import dev.tasuki.runs.view.RunState;
+import dev.tasuki.values.altered.Alterations;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.Kept;
 import java.time.Duration;
@@ -53,7 +54,12 @@ public sealed interface RunOrder {
    * @param await whether its end is awaited, or only its start
    */
   record StartChild(
-      String id, StartRecord start, PinnedRunbook runbook, boolean await, String summary)
+      String id,
+      StartRecord start,
+      PinnedRunbook runbook,
+      boolean await,
+      String summary,
+      Alterations alteredParameters)
       implements RunOrder {}
 
   /**
@@ -83,6 +89,10 @@ public sealed interface RunOrder {
    * @param left paths of the changes that could be taken back and were not
    */
   record Finish(
-      RunState outcome, Text message, SortedMap<String, Object> outputs, List<String> left)
+      RunState outcome,
+      Text message,
+      SortedMap<String, Object> outputs,
+      List<String> left,
+      Alterations alteredOutputs)
       implements RunOrder {}
 }

@@ -65,7 +65,9 @@ public enum RuleChange {
   /** A waiting run with a lock or a temporary measure keeps its line for lists in its memo. */
   MEMO_HAS_THE_LINE_FOR_LISTS(9),
   /** Before, a manual task was given out again after a reset or a restore, without a question. */
-  TASK_IS_HELD_AFTER_A_RESET(9);
+  TASK_IS_HELD_AFTER_A_RESET(9),
+  /** No change or loop takes a value that Tasuki has masked, shortened or re-encoded. */
+  ALTERED_VALUES_ARE_REFUSED(10);
 
   /** The rules of the first release, which have none of these changes. */
   public static final int FIRST = 1;

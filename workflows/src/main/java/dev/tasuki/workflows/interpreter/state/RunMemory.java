@@ -42,6 +42,9 @@ public final class RunMemory {
   public List<StoredEvidence> evidence = new ArrayList<>();
   public List<RunProposal> proposals = new ArrayList<>();
 
+  /** Whether any altered value has entered the run. Until then, none has to be traced. */
+  public boolean hasAltered;
+
   /** What the run gives, as {@link Kept} writes it. */
   public Optional<Object> outputs = Optional.empty();
 

@@ -9,6 +9,7 @@ import dev.tasuki.record.Target;
 import dev.tasuki.runs.signed.CommandRecord;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.view.StepState;
+import dev.tasuki.values.altered.Alterations;
 import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.Kept;
@@ -58,6 +59,14 @@ public final class StepMemory {
 
   /** What it gives, unless it is {@link #output}; as {@link Kept} writes it. */
   public Optional<Object> value = Optional.empty();
+
+  /** The parts of its result that Tasuki has altered, or that are computed from such parts. */
+  public Alterations alteredResult = Alterations.NONE;
+
+  /**
+   * The same for the inputs of a read, the items of a loop, or the parameters of a block or run.
+   */
+  public Alterations alteredInput = Alterations.NONE;
 
   /** The outputs that its undo takes; absent while they are unknown, or if it takes none. */
   public Optional<SortedMap<String, Object>> forUndo = Optional.empty();

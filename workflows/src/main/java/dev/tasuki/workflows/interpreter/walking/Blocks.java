@@ -22,6 +22,7 @@ final class Blocks {
     try {
       run.step(node).input =
           StepBindings.given(block.parameters(), block.with(), run.scope.of(node));
+      run.step(node).alteredInput = run.altered.of(node, block.with());
     } catch (RunbookException e) {
       run.ends.fail(node, e);
     }
@@ -35,6 +36,7 @@ final class Blocks {
           StepBindings.evaluate(block.outputs(), run.scope.atEnd(node, inside));
       outputs.put("outcome", "done");
       run.step(node).value = Optional.of(Kept.write(outputs));
+      run.step(node).alteredResult = run.altered.atEnd(node, inside, block.outputs());
       return true;
     } catch (RunbookException e) {
       run.ends.fail(node, e);

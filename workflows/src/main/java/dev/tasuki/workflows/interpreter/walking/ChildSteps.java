@@ -14,6 +14,7 @@ import dev.tasuki.runs.signed.WorkflowIds;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.UndoState;
+import dev.tasuki.values.altered.Alterations;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.Kept;
 import dev.tasuki.workflows.interpreter.context.Node;
@@ -108,7 +109,12 @@ final class ChildSteps {
     }
     memory.act(
         run.child(
-            node.path, start, child, step.await(), run.templates.label(node) + " · run " + id));
+            node.path,
+            start,
+            child,
+            step.await(),
+            run.templates.label(node) + " · run " + id,
+            run.altered.of(node, step.with())));
   }
 
   private Mode mode(Step.Run step) {
@@ -129,6 +135,7 @@ final class ChildSteps {
     }
     memory.simulated = run.dryRun.on() && !gave(step, end);
     memory.left = end.left();
+    run.altered.answered(node, end.alteredOutputs());
     memory.began = !end.left().isEmpty();
     memory.changed = memory.began;
     memory.value = Optional.of(Kept.write(value(step, end.outcome().word(), end.outputs())));
@@ -193,6 +200,7 @@ final class ChildSteps {
             RunState.FAILED,
             failure.message(),
             new TreeMap<>(),
-            List.of()));
+            List.of(),
+            Alterations.NONE));
   }
 }

@@ -36,6 +36,7 @@ final class ExpressionSteps {
     try {
       SortedMap<String, Object> values = StepBindings.evaluate(set.values(), run.scope.of(node));
       run.step(node).value = Optional.of(Kept.write(values));
+      run.step(node).alteredResult = run.altered.of(node, set.values());
       run.over(node, StepState.DONE, Text.EMPTY);
     } catch (RunbookException e) {
       run.ends.fail(node, e);

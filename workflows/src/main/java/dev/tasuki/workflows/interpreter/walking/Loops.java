@@ -5,6 +5,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.context.AlteredInputs;
 import dev.tasuki.workflows.interpreter.context.LoopItems;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;
@@ -33,6 +34,7 @@ final class Loops {
       if (begun) {
         return;
       }
+      new AlteredInputs(run).checkLoop(node, loop);
       List<Object> items = LoopItems.evaluate(run, node, loop);
       if (items.size() > loop.max()) {
         run.ends.fail(

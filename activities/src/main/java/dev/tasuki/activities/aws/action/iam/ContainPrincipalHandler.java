@@ -11,6 +11,7 @@ import dev.tasuki.catalogue.aws.ContainPrincipal.Input;
 import dev.tasuki.catalogue.aws.ContainPrincipal.Output;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.altered.AlterationLog;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.net.URLDecoder;
@@ -39,7 +40,7 @@ public final class ContainPrincipalHandler extends AwsHandler<Input, Output> {
       throw new RunbookException(
           RunbookError.INPUT_INVALID, Text.of("principal.no-sessions", input.principal()));
     }
-    List<String> others = principal.others().stream().limit(MOST_POLICIES).toList();
+    List<String> others = principal.others().stream().collect(AlterationLog.atMost(MOST_POLICIES));
     if (principal.contained() && suffices(step.read(principal.onPolicy("Get")), sessions)) {
       return Prepared.nothing(
           principal.facts(),

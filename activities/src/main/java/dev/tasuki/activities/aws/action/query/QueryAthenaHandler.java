@@ -10,6 +10,7 @@ import dev.tasuki.catalogue.aws.QueryAthena.Input;
 import dev.tasuki.catalogue.aws.QueryRows;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.altered.AlterationLog;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +64,9 @@ public final class QueryAthenaHandler implements ReadingHandler<Input, QueryRows
                 .number("queryRuntimeStatistics.rows.outputRows")
             : 0;
     return new QueryRows(
-        rows.stream().limit(MOST_ROWS).map(row -> row(columns, row.items("data"))).toList(),
+        AlterationLog.incompleteIf(
+            cut,
+            rows.stream().limit(MOST_ROWS).map(row -> row(columns, row.items("data"))).toList()),
         Math.max(counted, rows.size()),
         cut,
         end.number("queryExecution.statistics.dataScannedInBytes"),

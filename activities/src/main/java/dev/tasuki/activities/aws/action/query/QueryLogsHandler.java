@@ -8,6 +8,8 @@ import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.catalogue.aws.QueryLogs.Input;
 import dev.tasuki.catalogue.aws.QueryRows;
+import dev.tasuki.values.altered.Alteration;
+import dev.tasuki.values.altered.AlterationLog;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,6 +54,9 @@ public final class QueryLogsHandler implements ReadingHandler<Input, QueryRows> 
       throw StartedQueries.failed(id, end.text("status"));
     }
     List<Object> rows = end.values("results");
+    if (rows.size() > input.limit() && !attempt.call().input().containsKey("limit")) {
+      AlterationLog.field(Alteration.Kind.INCOMPLETE, "rows");
+    }
     return new QueryRows(
         rows.stream().limit(input.limit()).map(QueryLogsHandler::row).toList(),
         rows.size(),

@@ -12,6 +12,9 @@ import dev.tasuki.catalogue.git.ReadGitFile;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.sandbox.fake.Moment;
 import dev.tasuki.sandbox.git.FakeGitServer;
+import dev.tasuki.values.altered.AlterationLog;
+import dev.tasuki.values.altered.Alterations;
+import dev.tasuki.values.json.Json;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
@@ -137,6 +140,17 @@ final class GitFilesIT {
         .assertFails(RunbookError.TARGET_INVALID, "bytes");
     on.readFile("infra/main.tf", "active", "", true)
         .assertFails(RunbookError.TARGET_INVALID, "as text");
+
+    assertThat(altered("infra/main.tf", "", "説明").parts()).containsOnlyKeys("text");
+    assertThat(altered("infra/main.tf", "", "password").parts()).containsOnlyKeys("text");
+    assertThat(altered("infra/main.tf", "", "active")).isEqualTo(Alterations.NONE);
+    assertThat(altered("infra/values.yaml", "env", "").part("value").parts())
+        .containsOnlyKeys("MAIL");
+  }
+
+  private Alterations altered(String file, String field, String containing) {
+    AlterationLog log = new AlterationLog();
+    return log.in(Json.tree(log.during(() -> read(file, field, containing))));
   }
 
   private ReadGitFile.Output read(String file, String field, String containing) {

@@ -17,6 +17,7 @@ import dev.tasuki.sandbox.fake.Content;
 import dev.tasuki.sandbox.fake.LoopbackHttp;
 import dev.tasuki.sandbox.fake.LoopbackHttp.Request;
 import dev.tasuki.sandbox.fake.LoopbackHttp.Response;
+import dev.tasuki.values.altered.AlterationLog;
 import dev.tasuki.values.json.Json;
 import java.util.List;
 import java.util.Locale;
@@ -302,6 +303,17 @@ final class HttpRequestHandlerTest {
     assertThatThrownBy(() -> send("DELETE", Map.of())).hasMessageContaining("does not find it");
     assertThat(handler().act(input("DELETE", Map.of("allowNotFound", true)), on.attempt).changed())
         .isFalse();
+  }
+
+  @Test
+  void theFieldsOfAnAnswerThatAreNotTheRealOnesAreReported() {
+    answer(
+        200,
+        "{'echo':'%s','password':'hunter2','crlf':'a\\r\\nb','stars':'***'}"
+            .formatted(on.played.token()));
+    AlterationLog log = new AlterationLog();
+    assertThat(log.in(Json.tree(log.during(() -> send("GET", Map.of())))).part("body").parts())
+        .containsOnlyKeys("echo", "password", "crlf");
   }
 
   @Test

@@ -1,0 +1,25 @@
+package dev.tasuki.values.altered;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.Optional;
+
+/**
+ * What Tasuki did to one field of a result. Every value that is computed from the field keeps it.
+ *
+ * @param field the path of the field in the result, such as {@code stdout}
+ * @param step the step that gave the result; absent until its run has received it
+ */
+public record Alteration(Kind kind, String field, Optional<String> step) {
+  /** The ways in which a result can differ from what the target gave. */
+  public enum Kind {
+    @JsonProperty("masked")
+    MASKED,
+    @JsonProperty("shortened")
+    SHORTENED,
+    @JsonProperty("re-encoded")
+    RE_ENCODED,
+    /** A list or map lacks items, but those that it has are real. */
+    @JsonProperty("incomplete")
+    INCOMPLETE
+  }
+}

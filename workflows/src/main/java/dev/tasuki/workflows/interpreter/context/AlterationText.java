@@ -1,0 +1,43 @@
+package dev.tasuki.workflows.interpreter.context;
+
+import dev.tasuki.values.altered.Alteration;
+import dev.tasuki.values.message.Text;
+
+/** Says why an altered value is refused, and what to use instead. */
+final class AlterationText {
+  private AlterationText() {}
+
+  static Text ofInput(String step, String input, Alteration alteration) {
+    return Text.of("altered.input", step, input, cause(alteration), advice(alteration));
+  }
+
+  static Text ofLoop(String step, Alteration alteration) {
+    return Text.of("altered.loop", step, cause(alteration), advice(alteration));
+  }
+
+  static Text ofProposal(String runbook, Alteration alteration) {
+    return Text.of("altered.proposal", runbook, cause(alteration));
+  }
+
+  private static Text cause(Alteration alteration) {
+    String step = alteration.step().orElseThrow();
+    String field = Run.cut(alteration.field(), 100);
+    return switch (alteration.kind()) {
+      case MASKED -> Text.of("altered.masked", field, step);
+      case SHORTENED -> Text.of("altered.shortened", field, step);
+      case RE_ENCODED -> Text.of("altered.re-encoded", field, step);
+      case INCOMPLETE -> Text.of("altered.incomplete", field, step);
+    };
+  }
+
+  private static Text advice(Alteration alteration) {
+    if (alteration.field().matches("stdout|stderr")) {
+      return Text.of("altered.use-output");
+    }
+    return switch (alteration.kind()) {
+      case MASKED -> Text.of("altered.use-reference");
+      case SHORTENED, RE_ENCODED -> Text.of("altered.use-fields");
+      case INCOMPLETE -> Text.of("altered.use-limit");
+    };
+  }
+}
