@@ -31,7 +31,8 @@ public final class ApiAuthentication {
   /** The only routes that API clients may call. New routes are denied by default. */
   private static final Pattern OF_CLIENTS =
       Pattern.compile(
-          "POST /api/v1/(runs|plans)|GET (/api/v1/(runbooks|runs(/[^/]+)?)|/openapi\\.yml)");
+          "POST /api/v1/(runs|plans)"
+              + "|GET (/api/v1/(runbooks|runs(/[^/]+(/output(/[^/]+)?)?)?)|/openapi\\.yml)");
 
   private static final String CODEC = "/api/v1/codec/decode";
 
@@ -80,7 +81,7 @@ public final class ApiAuthentication {
     }
     if (!agent
         && Allowances.isClient(person)
-        && !OF_CLIENTS.matcher(request.getMethodName() + " " + request.getPath()).matches()) {
+        && !isForClients(request.getMethodName(), request.getPath())) {
       throw new RunbookException(RunbookError.NOT_ALLOWED, Text.of("client.route", person.name()));
     }
     return person;
@@ -104,6 +105,10 @@ public final class ApiAuthentication {
           .flatMap(identities::byWebUiToken)
           .orElseThrow(() -> e);
     }
+  }
+
+  static boolean isForClients(String method, String path) {
+    return OF_CLIENTS.matcher(method + " " + path).matches();
   }
 
   /** Whether the request was protected in transit, by TLS or by staying on loopback. */

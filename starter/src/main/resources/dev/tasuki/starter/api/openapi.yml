@@ -4,7 +4,9 @@ info:
   version: "1"
   description: >-
     Starts, shows and approves runs, as the command line does. Bodies are at most 1 MiB. Every
-    error is application/problem+json with a code.
+    error is application/problem+json with a code. An API client may call only listRunbooks,
+    planRun and the operations that start, list and show runs or read their output. All others
+    that take a token need that of a member, or for MCP that of an agent.
 security:
   - token: []
 paths:
