@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Whether a starter lets a set of files replace those in force. It takes all of them or none.
+ * Whether a set of files loads as a whole, which a starter requires before it takes any of them.
  *
  * @param errors why it takes none
  */
@@ -27,7 +27,12 @@ public record Acceptance(Library library, List<Problem> errors) {
   }
 
   public static Acceptance of(RunbookFiles files, TasukiConfiguration configuration) {
-    Library library = Library.load(files, configuration);
+    return of(Library.load(files, configuration), files, configuration);
+  }
+
+  /** The same for files that are loaded already. */
+  public static Acceptance of(
+      Library library, RunbookFiles files, TasukiConfiguration configuration) {
     Set<String> names = files.sources().stream().map(SourceText::file).collect(Collectors.toSet());
     Problems errors = new Problems();
     errors.addAll(files.problems());

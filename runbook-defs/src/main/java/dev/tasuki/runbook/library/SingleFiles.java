@@ -85,6 +85,17 @@ public final class SingleFiles {
     return problems.sorted();
   }
 
+  /** The errors in the tests among these files, which a {@link Library} does not read. */
+  public static List<Problem> errorsOfTests(
+      List<SourceText> files, TasukiConfiguration configuration) {
+    if (files.stream().noneMatch(file -> file.file().endsWith(TEST))) {
+      return List.of();
+    }
+    return check(files, List.of(), Optional.of(configuration)).stream()
+        .filter(one -> one.severity() == Severity.ERROR && one.place().file().endsWith(TEST))
+        .toList();
+  }
+
   private static List<Problem> problemsOf(
       List<SourceText> files,
       FilesChecker.Checked checked,

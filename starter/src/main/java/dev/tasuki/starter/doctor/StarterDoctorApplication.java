@@ -81,7 +81,7 @@ public final class StarterDoctorApplication {
     all.add(PluginsCheckup.ofStarter(configuration, language));
     if (configuration.branch().isPresent()) {
       RemoteBranch remote = new RemoteBranch(configuration, secrets);
-      all.add(ways.shown(new BranchCheckup(configuration, remote, language), remote::way));
+      all.add(ways.shown(new BranchCheckup(configuration, remote, secrets, language), remote::way));
     } else {
       all.add(new RunbooksCheckup(configuration, language));
     }

@@ -136,6 +136,7 @@ public final class Readiness implements AutoCloseable {
                 wrong(Condition.DEGRADED),
                 watched().stream(),
                 runbooks.leftOut().stream(),
+                source.faults(),
                 runbooks.unlistedFixes().stream())
             .flatMap(Function.identity())
             .map(Diagnosis::line)

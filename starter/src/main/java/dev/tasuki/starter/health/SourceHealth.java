@@ -11,10 +11,14 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What the health check and the metrics say about the source of the team's runbooks. */
 public final class SourceHealth implements MeterBinder {
+  private static final int MOST_FAULTS = 10;
+
   private final Runbooks runbooks;
+  private final boolean folders;
   private final Optional<FollowedBranch> followed;
 
   /**
@@ -33,6 +37,7 @@ public final class SourceHealth implements MeterBinder {
   public SourceHealth(Runbooks runbooks, TasukiConfiguration configuration) {
     this.runbooks = runbooks;
     this.followed = configuration.branch();
+    this.folders = followed.isEmpty() && !configuration.runbooks().isEmpty();
   }
 
   Optional<Branch> branch() {
@@ -48,7 +53,11 @@ public final class SourceHealth implements MeterBinder {
 
   /** Why the file of a bundle is not the one in force. */
   Optional<String> bundleRefused() {
-    return runbooks.state().problem().filter(_ -> followed.isEmpty()).map(Text::english);
+    return runbooks
+        .state()
+        .problem()
+        .filter(_ -> followed.isEmpty() && !folders)
+        .map(Text::english);
   }
 
   Optional<Diagnosis> problem() {
@@ -57,11 +66,26 @@ public final class SourceHealth implements MeterBinder {
         state
             .commit()
             .map(commit -> Text.of("branch.stays", commit.commit()))
-            .orElseGet(() -> Text.of("branch.stays.none"));
+            .orElseGet(
+                () ->
+                    followed.isPresent()
+                        ? Text.of("branch.stays.none")
+                        : Text.of("branch.stays.files"));
     return state
         .problem()
-        .filter(_ -> followed.isPresent())
+        .filter(_ -> followed.isPresent() || folders)
         .map(why -> Diagnosis.degraded("runbooks", why.english(), meanwhile.english()));
+  }
+
+  Stream<Diagnosis> faults() {
+    return runbooks.faults().stream()
+        .limit(MOST_FAULTS)
+        .map(
+            fault ->
+                Diagnosis.degraded(
+                    "runbooks",
+                    SourceState.Refusal.told(fault).english(),
+                    Text.of("branch.fault").english()));
   }
 
   @Override

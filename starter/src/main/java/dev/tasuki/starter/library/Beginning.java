@@ -8,6 +8,7 @@ import dev.tasuki.journal.store.KeptRunbooks;
 import dev.tasuki.runbook.library.RunbookFiles;
 import dev.tasuki.runs.payload.SharedStore;
 import dev.tasuki.starter.library.git.RemoteBranch;
+import java.nio.file.Files;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -16,17 +17,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The files that a library begins with, and where it gets others. */
-record Beginning(RunbookSource source, SharedCopy copy, Supplier<RunbookFiles> files) {
+record Beginning(
+    RunbookSource source, SharedCopy copy, SharedCopy lastGood, Supplier<RunbookFiles> files) {
   private static final Logger LOG = LoggerFactory.getLogger(LibraryRunbooks.class);
   private static final String PRODUCTION = "production";
 
   /** Begins with the last good commit, so that no Git server is needed for a restart. */
   static Beginning ofBranch(
       TasukiConfiguration configuration, Secrets secrets, Optional<SharedStore> store) {
-    SharedCopy copy = new SharedCopy(store, configuration, secrets, Instant.MIN);
+    SharedCopy copy =
+        new SharedCopy(
+            store.map(at -> new KeptRunbooks(at, configuration)),
+            configuration,
+            secrets,
+            Instant.MIN);
     return new Beginning(
         RunbookSource.branch(new RemoteBranch(configuration, secrets)),
         copy,
+        lastGood(configuration, secrets, Optional.empty()),
         () -> copy.newer().orElse(RunbookFiles.NONE));
   }
 
@@ -38,7 +46,12 @@ record Beginning(RunbookSource source, SharedCopy copy, Supplier<RunbookFiles> f
       Optional<Instant> keptSince) {
     warnUnreviewed(configuration);
     Instant now = Instant.now();
-    SharedCopy copy = new SharedCopy(store, configuration, secrets, keptSince.orElse(now));
+    SharedCopy copy =
+        new SharedCopy(
+            store.map(at -> new KeptRunbooks(at, configuration)),
+            configuration,
+            secrets,
+            keptSince.orElse(now));
     Supplier<RunbookFiles> read =
         () -> {
           RunbookFiles files = RunbookFiles.read(configuration);
@@ -46,22 +59,37 @@ record Beginning(RunbookSource source, SharedCopy copy, Supplier<RunbookFiles> f
           return files;
         };
     return new Beginning(
-        RunbookSource.folders(configuration), copy, () -> copy.newer().orElseGet(read));
+        RunbookSource.folders(configuration),
+        copy,
+        lastGood(configuration, secrets, store),
+        () -> copy.newer().orElseGet(read));
   }
 
-  /** Shares nothing. A bundle is verified at once, so that a damaged one stops the start. */
-  static Beginning local(TasukiConfiguration configuration) {
-    Secrets secrets = Secrets.ofThisProcess();
+  /** Shares no reload. A bundle is verified at once, so that a damaged one stops the start. */
+  static Beginning local(
+      TasukiConfiguration configuration, Secrets secrets, Optional<SharedStore> store) {
     SharedCopy none = new SharedCopy(Optional.empty(), configuration, secrets, Instant.MIN);
     if (configuration.bundle().isEmpty()) {
       return new Beginning(
           RunbookSource.folders(configuration),
           none,
+          none,
           () -> KeptRunbooks.orLocal(configuration, secrets));
     }
     RunbookSource source = RunbookSource.bundle(configuration.bundle().get(), configuration);
     RunbookFiles verified = source.look(true).orElseThrow();
-    return new Beginning(source, none, () -> verified);
+    return new Beginning(source, none, lastGood(configuration, secrets, store), () -> verified);
+  }
+
+  private static SharedCopy lastGood(
+      TasukiConfiguration configuration, Secrets secrets, Optional<SharedStore> store) {
+    // Writing would create a folder that is missing, and hide that its volume is not mounted.
+    boolean mounted = configuration.evidence().folder().map(Files::isDirectory).orElse(true);
+    return new SharedCopy(
+        store.filter(_ -> mounted).map(at -> KeptRunbooks.lastGood(at, configuration)),
+        configuration,
+        secrets,
+        Instant.MIN);
   }
 
   static void warnUnreviewed(TasukiConfiguration configuration) {

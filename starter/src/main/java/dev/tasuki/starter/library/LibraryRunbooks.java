@@ -81,14 +81,20 @@ public final class LibraryRunbooks implements Runbooks, AutoCloseable {
       Duration betweenLooks,
       Optional<Instant> keptSince) {
     Optional<FollowedBranch> branch = configuration.branch();
-    if (branch.isEmpty() && configuration.runbooks().isEmpty()) {
+    if (branch.isEmpty()
+        && configuration.runbooks().isEmpty()
+        && configuration.bundle().isEmpty()) {
       return load(configuration, betweenLooks);
     }
     PayloadStores stores = PayloadStores.of(configuration, secrets);
-    Beginning beginning =
-        branch.isPresent()
-            ? Beginning.ofBranch(configuration, secrets, stores.store())
-            : Beginning.ofFolders(configuration, secrets, stores.store(), keptSince);
+    Beginning beginning;
+    if (branch.isPresent()) {
+      beginning = Beginning.ofBranch(configuration, secrets, stores.store());
+    } else if (configuration.bundle().isPresent()) {
+      beginning = Beginning.local(configuration, secrets, stores.store());
+    } else {
+      beginning = Beginning.ofFolders(configuration, secrets, stores.store(), keptSince);
+    }
     return new LibraryRunbooks(
         configuration,
         beginning,
@@ -106,7 +112,7 @@ public final class LibraryRunbooks implements Runbooks, AutoCloseable {
     Beginning.warnUnreviewed(configuration);
     return new LibraryRunbooks(
         configuration,
-        Beginning.local(configuration),
+        Beginning.local(configuration, Secrets.ofThisProcess(), Optional.empty()),
         Optional.empty(),
         Optional.empty(),
         betweenLooks);
@@ -121,7 +127,7 @@ public final class LibraryRunbooks implements Runbooks, AutoCloseable {
       Optional<FileWatch> edits = Optional.of(new FileWatch(configuration.runbooks()));
       return new LibraryRunbooks(
           configuration,
-          Beginning.local(configuration),
+          Beginning.local(configuration, Secrets.ofThisProcess(), Optional.empty()),
           edits,
           Optional.empty(),
           Duration.ofDays(1));
@@ -131,14 +137,9 @@ public final class LibraryRunbooks implements Runbooks, AutoCloseable {
   }
 
   private SourceFollower begin(TasukiConfiguration configuration, Beginning beginning) {
-    RunbookFiles files = beginning.files().get();
-    SourceFollower begun =
-        new SourceFollower(
-            beginning.source(),
-            beginning.copy(),
-            new RunbooksInForce(files, configuration),
-            configuration,
-            listener);
+    SourceFollower begun = new SourceFollower(beginning, configuration, listener);
+    begun.preferLastGood();
+    RunbookFiles files = begun.inForce().snapshot().files();
     if (files.origin().isPresent()) {
       listener.accept(new RunbookChange(files, "", Optional.empty()));
     }
@@ -220,6 +221,11 @@ public final class LibraryRunbooks implements Runbooks, AutoCloseable {
   @Override
   public List<Diagnosis> leftOut() {
     return loaded() ? current().leftOut() : List.of();
+  }
+
+  @Override
+  public List<Problem> faults() {
+    return loaded() ? follower.join().inForce().checked().faults() : List.of();
   }
 
   @Override

@@ -70,6 +70,11 @@ public interface Runbooks {
     return Optional.empty();
   }
 
+  /** The errors that {@code tasuki check} finds in files that are in force all the same. */
+  default List<Problem> faults() {
+    return List.of();
+  }
+
   /** The error for which a runbook of this id is left out. */
   default Optional<Problem> errorOf(String id) {
     return Optional.empty();

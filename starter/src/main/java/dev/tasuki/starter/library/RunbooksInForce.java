@@ -4,7 +4,6 @@ import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.library.ReloadAnswer;
-import dev.tasuki.runbook.library.Acceptance;
 import dev.tasuki.runbook.library.FileWatch;
 import dev.tasuki.runbook.library.Library;
 import dev.tasuki.runbook.library.RunbookFiles;
@@ -28,13 +27,19 @@ final class RunbooksInForce {
 
   private final TasukiConfiguration configuration;
   private volatile RunbookSnapshot snapshot;
+  private volatile CheckedFiles checked;
   private List<Object> checkedAgainst;
 
   /** A runbook with errors is left out here: it must not keep the others from running. */
   RunbooksInForce(RunbookFiles files, TasukiConfiguration configuration) {
     this.configuration = configuration;
     this.checkedAgainst = Library.basis(configuration);
-    this.snapshot = snapshot(Library.load(files, configuration), files);
+    this.checked = CheckedFiles.of(files, configuration);
+    this.snapshot = snapshot(checked);
+  }
+
+  CheckedFiles checked() {
+    return checked;
   }
 
   RunbookSnapshot snapshot() {
@@ -45,7 +50,10 @@ final class RunbooksInForce {
   synchronized void followSettings() {
     if (!Library.basis(configuration).equals(checkedAgainst)) {
       checkedAgainst = Library.basis(configuration);
-      snapshot = snapshot(Library.load(snapshot.files(), configuration), snapshot.files());
+      checked = CheckedFiles.of(snapshot.files(), configuration);
+      snapshot = snapshot(checked);
+    } else if (!configuration.live().written().equals(checked.settings())) {
+      checked = checked.again(configuration);
     }
   }
 
@@ -53,15 +61,15 @@ final class RunbooksInForce {
   synchronized void followEdits(FileWatch folders) throws IOException {
     if (folders.changed().isPresent() || !Library.basis(configuration).equals(checkedAgainst)) {
       checkedAgainst = Library.basis(configuration);
-      RunbookFiles files = RunbookFiles.read(configuration);
-      snapshot = snapshot(Library.load(files, configuration), files).keepingBroken(snapshot);
+      checked = CheckedFiles.of(RunbookFiles.read(configuration), configuration);
+      snapshot = snapshot(checked).keepingBroken(snapshot);
     }
   }
 
   /** Takes files that a starter has accepted already. */
   synchronized ReloadAnswer load(RunbookFiles files) {
     checkedAgainst = Library.basis(configuration);
-    return replace(Library.load(files, configuration), files);
+    return replace(CheckedFiles.of(files, configuration));
   }
 
   /**
@@ -71,22 +79,27 @@ final class RunbooksInForce {
    */
   synchronized ReloadAnswer offer(RunbookFiles files) {
     List<Object> basis = Library.basis(configuration);
-    Acceptance acceptance = Acceptance.of(files, configuration);
-    if (!acceptance.accepted()) {
+    CheckedFiles offered = CheckedFiles.of(files, configuration);
+    List<Problem> errors =
+        offered.errorsInPlaceOf(() -> Library.load(checked.files(), configuration));
+    if (!errors.isEmpty()) {
       throw new RunbookException(
-          RunbookError.RUNBOOKS_REFUSED, SourceState.Refusal.of(files, acceptance.errors()).why());
+          RunbookError.RUNBOOKS_REFUSED, SourceState.Refusal.of(files, errors).why());
     }
     checkedAgainst = basis;
-    return replace(acceptance.library(), files);
+    return replace(offered);
   }
 
-  private ReloadAnswer replace(Library library, RunbookFiles files) {
+  private ReloadAnswer replace(CheckedFiles next) {
     RunbookSnapshot before = snapshot;
-    snapshot = snapshot(library, files);
+    snapshot = snapshot(next);
+    checked = next;
     return snapshot.changesSince(before);
   }
 
-  private RunbookSnapshot snapshot(Library library, RunbookFiles files) {
+  private RunbookSnapshot snapshot(CheckedFiles next) {
+    Library library = next.library();
+    RunbookFiles files = next.files();
     if (!library.problems().isEmpty()) {
       LOG.warn(
           library.problems().stream().anyMatch(it -> it.severity() == Severity.ERROR)

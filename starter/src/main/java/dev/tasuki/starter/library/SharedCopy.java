@@ -6,7 +6,6 @@ import dev.tasuki.journal.store.KeptRunbooks;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.library.Acceptance;
 import dev.tasuki.runbook.library.RunbookFiles;
-import dev.tasuki.runs.payload.SharedStore;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Optional;
@@ -30,15 +29,15 @@ final class SharedCopy {
   /**
    * Reads and writes nothing yet.
    *
-   * @param store absent where nothing is kept
+   * @param kept absent where nothing is kept
    * @param since an older copy is ignored
    */
   SharedCopy(
-      Optional<SharedStore> store,
+      Optional<KeptRunbooks> kept,
       TasukiConfiguration configuration,
       Secrets secrets,
       Instant since) {
-    this.kept = store.map(at -> new KeptRunbooks(at, configuration));
+    this.kept = kept;
     this.configuration = configuration;
     this.secrets = secrets;
     this.newest = since;

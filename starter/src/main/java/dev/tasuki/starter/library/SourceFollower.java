@@ -1,13 +1,14 @@
 package dev.tasuki.starter.library;
 
+import dev.tasuki.configuration.LiveSettings;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.library.ReloadAnswer;
 import dev.tasuki.runbook.library.BranchCommit;
-import dev.tasuki.runbook.library.Library;
 import dev.tasuki.runbook.library.RunbookFiles;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
+import dev.tasuki.values.problem.Problem;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,7 @@ final class SourceFollower {
 
   private final RunbookSource source;
   private final SharedCopy copy;
+  private final SharedCopy lastGood;
   private final RunbooksInForce inForce;
   private final TasukiConfiguration configuration;
   private final Consumer<RunbookChange> listener;
@@ -28,17 +30,21 @@ final class SourceFollower {
   private volatile Optional<SourceState.Outage> unreadable = Optional.empty();
 
   /** The settings under which files were refused; others may be what those files wait for. */
-  private List<Object> refusedUnder = List.of();
+  private LiveSettings.Sections refusedUnder;
+
+  /** The files that were offered last. Of folders, no others go live without a reload. */
+  private RunbookFiles offered = RunbookFiles.NONE;
+
+  /** The files that this starter has last stored as good. */
+  private RunbookFiles keptAsGood = RunbookFiles.NONE;
 
   SourceFollower(
-      RunbookSource source,
-      SharedCopy copy,
-      RunbooksInForce inForce,
-      TasukiConfiguration configuration,
-      Consumer<RunbookChange> listener) {
-    this.source = source;
-    this.copy = copy;
-    this.inForce = inForce;
+      Beginning beginning, TasukiConfiguration configuration, Consumer<RunbookChange> listener) {
+    this.source = beginning.source();
+    this.copy = beginning.copy();
+    this.lastGood = beginning.lastGood();
+    this.refusedUnder = configuration.live().written();
+    this.inForce = new RunbooksInForce(beginning.files().get(), configuration);
     this.configuration = configuration;
     this.listener = listener;
   }
@@ -52,11 +58,45 @@ final class SourceFollower {
     return new SourceState(files.bundle(), files.commit(), refused, unreadable);
   }
 
+  /**
+   * Keeps a restart from putting refused files into force. Without good files to go back to, as
+   * after an upgrade, those that load stay.
+   */
+  synchronized void preferLastGood() {
+    CheckedFiles found = inForce.checked();
+    if (found.hasAnyError()) {
+      lastGood
+          .newer()
+          .map(files -> CheckedFiles.of(files, configuration))
+          .filter(good -> good.errors().isEmpty())
+          .ifPresent(good -> goBack(found, good));
+    }
+    keepIfGood();
+  }
+
+  private void goBack(CheckedFiles found, CheckedFiles good) {
+    List<Problem> errors = found.errorsInPlaceOf(good::library);
+    if (!errors.isEmpty()) {
+      var _ = inForce.load(good.files());
+      offered = found.files();
+      refused = Optional.of(SourceState.Refusal.of(offered, errors));
+      LOG.error("the last good runbooks stay in force: {}", refused.get().why().english());
+    }
+  }
+
+  private void keepIfGood() {
+    CheckedFiles now = inForce.checked();
+    if (now.errors().isEmpty() && !now.files().equals(keptAsGood)) {
+      keptAsGood = now.files();
+      lastGood.keep(keptAsGood, Instant.now());
+    }
+  }
+
   /** One look of the starter's own. What goes wrong is logged once, and kept in the state. */
   synchronized void look() {
     Optional<Text> before = state().problem();
     try {
-      boolean again = refused.isPresent() && !refusedUnder.equals(Library.basis(configuration));
+      boolean again = refused.isPresent() && !refusedUnder.equals(configuration.live().written());
       Instant now = Instant.now();
       read(again).filter(this::isNew).ifPresent(files -> offer(files, now, ""));
     } catch (RunbookException e) {
@@ -75,6 +115,8 @@ final class SourceFollower {
   /** Takes over a reload of another starter, or a good commit that this one has missed. */
   synchronized void share() {
     copy.flush();
+    lastGood.flush();
+    keepIfGood();
     if (isFolders() || state().problem().isPresent()) {
       copy.newer().ifPresent(this::takeOver);
     }
@@ -107,6 +149,10 @@ final class SourceFollower {
   }
 
   private boolean isNew(RunbookFiles files) {
+    if (isFolders()) {
+      refusedUnder = configuration.live().written();
+      return files.texts().equals(offered.texts());
+    }
     if (files.origin().equals(inForce.snapshot().files().origin())) {
       refused = Optional.empty();
       return false;
@@ -115,7 +161,8 @@ final class SourceFollower {
   }
 
   private ReloadAnswer offer(RunbookFiles files, Instant read, String person) {
-    refusedUnder = Library.basis(configuration);
+    refusedUnder = configuration.live().written();
+    offered = files;
     ReloadAnswer changes;
     try {
       changes = inForce.offer(files);
@@ -124,19 +171,20 @@ final class SourceFollower {
       throw e;
     }
     copy.keep(files, read);
+    keepIfGood();
     refused = Optional.empty();
     tell(new RunbookChange(files, person, Optional.of(changes)));
     return changes;
   }
 
-  /** Whoever asks for a reload of folders gets the errors, and nothing waits to be loaded. */
   private void refuse(Optional<BranchCommit> commit, Text why) {
-    if (!isFolders()) {
-      refused = Optional.of(new SourceState.Refusal(commit, why));
-    }
+    refused = Optional.of(new SourceState.Refusal(commit, why));
   }
 
   private void takeOver(RunbookFiles files) {
+    if (isFolders()) {
+      refused = Optional.empty();
+    }
     if (isFolders() || !files.origin().equals(inForce.snapshot().files().origin())) {
       tell(new RunbookChange(files, "", Optional.of(inForce.load(files))));
     }

@@ -38,7 +38,8 @@ public record SourceState(
               .orElseGet(() -> Text.of("branch.refused.folders", errors.size(), first)));
     }
 
-    private static Text told(Problem error) {
+    /** An error in one line, with its place and its hint. */
+    public static Text told(Problem error) {
       Text what =
           error
               .hintText()
@@ -59,7 +60,9 @@ public record SourceState(
 
   /** Whether a branch is followed, and no commit of it could be loaded yet. */
   public boolean lacksFiles() {
-    return commit.isEmpty() && bundle.isEmpty() && problem().isPresent();
+    return commit.isEmpty()
+        && bundle.isEmpty()
+        && (unreadable.isPresent() || refused.flatMap(Refusal::commit).isPresent());
   }
 
   /** The worse of the two problems. */

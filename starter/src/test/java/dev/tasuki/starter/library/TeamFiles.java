@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 
 /** The runbooks and settings of the tests of sources. */
 final class TeamFiles {
@@ -51,6 +52,11 @@ final class TeamFiles {
 
   /** Writes tasuki.yml with these lines and all that a starter needs besides. */
   static TasukiConfiguration configuration(Path folder, String lines) throws IOException {
+    return configuration(folder, lines, text -> text);
+  }
+
+  static TasukiConfiguration configuration(Path folder, String lines, UnaryOperator<String> edit)
+      throws IOException {
     String reviewing =
         lines.contains("bundle:")
             ? ", reviewing: [{ id: reviewer-1, public: \"%s\" }]".formatted(REVIEWER.publicText())
@@ -65,11 +71,13 @@ final class TeamFiles {
             ssh: { hosts: [a.internal], known-hosts: known_hosts }
             identities: { look: { user: look, key: "env:SSH", reads: true } }
             runbooks: [scripted]
+            trust-runbook-authors: true
         """
             .formatted(STARTER.publicText(), reviewing);
     Loaded loaded =
         ConfigurationReader.read(
-            Files.writeString(folder.resolve("tasuki.yml"), usual + lines), new TreeMap<>());
+            Files.writeString(folder.resolve("tasuki.yml"), edit.apply(usual + lines)),
+            new TreeMap<>());
     return loaded.configuration().orElseThrow(() -> new AssertionError(loaded.text()));
   }
 

@@ -236,7 +236,9 @@ final class UnattendedIT {
     assertThat(sandbox.api().get("/api/v1/runs", DEPLOYER).body())
         .startsWith("[")
         .doesNotContain(beside);
-    assertThat(sandbox.api().get("/api/v1/runs/" + beside, DEPLOYER).status()).isEqualTo(403);
+    assertThat(List.of("", "/output", "/output/first"))
+        .map(route -> sandbox.api().get("/api/v1/runs/" + beside + route, DEPLOYER).status())
+        .containsOnly(403);
   }
 
   @Test
@@ -340,7 +342,8 @@ final class UnattendedIT {
     handle(here.in("GMT").id()).update(_ -> new ScheduleUpdate(forged));
     var _ = writer.createSchedule("of-another-team", forged, ScheduleOptions.newBuilder().build());
     var _ = await(this::ids, ids -> ids.contains("of-another-team"));
-    var _ = here.pack("in-force", edit);
+    // A bundle with a schedule that may not start would be refused.
+    var _ = here.pack("in-force", text -> edit.apply(text).replace("Zulu, start: execute", "Zulu"));
     assertThat(await(this::ids, ids -> !ids.contains(PREFIX + removed)))
         .contains("of-another-team");
     here.awaitKept();
@@ -377,6 +380,7 @@ final class UnattendedIT {
                 here.post(byOidc, "runs", Map.of("runbook", "look", "target", "prod-a")).body(),
                 StartAnswer.class)
             .id();
+    assertThat(sandbox.api().get("/api/v1/runs/" + run + "/output", byOidc).body()).isEqualTo("[]");
     String first =
         await(() -> here.turnedAway, all -> all.size() > 1).getFirst().header("webhook-id");
     sandbox.killStarter();

@@ -77,16 +77,34 @@ public final class KeptRunbooks {
   }
 
   public KeptRunbooks(SharedStore store, TasukiConfiguration configuration) {
+    this(store, configuration, sourceOf(configuration));
+  }
+
+  private KeptRunbooks(SharedStore store, TasukiConfiguration configuration, List<?> settings) {
     this.store = store;
     this.configuration = configuration;
-    this.source =
-        Json.digest(
-            configuration
-                .branch()
-                .<List<?>>map(
-                    it -> List.of(it.repository().gitUrl(), it.name(), it.folders(), it.paths()))
-                .orElseGet(() -> configuration.runbooks().stream().map(Path::toString).toList()));
+    this.source = Json.digest(settings);
     this.name = "runbooks/" + source.substring(source.indexOf(':') + 1);
+  }
+
+  /**
+   * Another copy, of the last folders or bundle without errors. No running starter takes it over.
+   */
+  public static KeptRunbooks lastGood(SharedStore store, TasukiConfiguration configuration) {
+    return new KeptRunbooks(
+        store,
+        configuration,
+        List.of(
+            "last-good",
+            sourceOf(configuration),
+            configuration.bundle().map(Path::toString).orElse("")));
+  }
+
+  private static List<?> sourceOf(TasukiConfiguration configuration) {
+    return configuration
+        .branch()
+        .<List<?>>map(it -> List.of(it.repository().gitUrl(), it.name(), it.folders(), it.paths()))
+        .orElseGet(() -> configuration.runbooks().stream().map(Path::toString).toList());
   }
 
   /**
