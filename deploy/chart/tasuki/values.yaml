@@ -20,6 +20,7 @@ image:
 
 # The contents of `tasuki.yml`: see docs/reference/configuration.md.
 # The chart itself sets `evidence.folder`, the addresses that the processes listen on, and `runbooks` unless you follow a branch.
+# In the trial, your lists extend the trial's own: see deploy/README.md.
 # Outside the trial, the web console is off until you add `console`: see docs/operate/console.md.
 config: {}
 
@@ -30,7 +31,7 @@ trial:
   # The name of the first user.
   user: admin
   # The ids of the shipped runbooks that may change the cluster. `workload-fixes` stands for all fixes of workloads.
-  # If empty, Tasuki only reads.
+  # It also takes your own runbooks that `config.runners` lists. If empty, no shipped runbook may make changes.
   allow: []
   # The Alertmanager to read alerts from: a Service such as `monitoring/alertmanager:9093`, or a URL.
   # If empty, Tasuki uses the cluster's only Alertmanager.
@@ -157,7 +158,7 @@ workers:
 thisCluster:
   # Set this to `false` if you create and bind the two ClusterRoles yourself.
   createRoles: true
-  # The output of `tasuki permissions RUNBOOK… --format rbac`, or of `--format argocd` in a management cluster.
+  # The output of `tasuki permissions --format rbac`, or of `--format argocd` in a management cluster.
   # Give it with `--set-file` at every upgrade. If empty, the roles cover only the runbook `node-replace`, without Karpenter.
   roles: ""
 

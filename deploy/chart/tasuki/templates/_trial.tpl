@@ -33,13 +33,36 @@ The chart makes none, because Argo CD renders it without "lookup" and would get 
 {{- uniq $ids | toJson -}}
 {{- end -}}
 
-{{/* What "tasuki init" adds its keys to. The values under "config" count over these. */}}
+{{/* Whether the trial has an account for changes. It also starts the scripts of Jobs and pods. */}}
+{{- define "tasuki.trialChanges" -}}
+{{- if or .Values.trial.allow (include "tasuki.trialRunnerRights" . | fromJson).change }}yes{{ end -}}
+{{- end -}}
+
+{{/* Takes [a mapping, additions]. Unlike Helm's merge, it extends lists, and an empty value removes nothing. */}}
+{{- define "tasuki.extend" -}}
+{{- $into := first . -}}
+{{- range $key, $added := last . -}}
+{{- $present := get $into $key -}}
+{{- if kindIs "invalid" $added -}}
+{{- else if and (kindIs "map" $present) (kindIs "map" $added) -}}
+{{- include "tasuki.extend" (list $present $added) -}}
+{{- else if and (kindIs "slice" $present) (not (kindIs "map" $added)) -}}
+{{- $_ := set $into $key (concat $present (kindIs "slice" $added | ternary $added (list $added)) | uniq) -}}
+{{- else -}}
+{{- $_ := set $into $key $added -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+
+{{/* What "tasuki init" adds its keys to: the trial's own settings, extended by "config". */}}
 {{- define "tasuki.trialConfig" -}}
 {{- $trial := .Values.trial -}}
 {{- $cluster := dict "in-cluster" true "environment" "production" "owner" "@team" -}}
 {{- $may := list (dict "verbs" (list "command") "who" (list "@team")) -}}
-{{- if $trial.allow -}}
+{{- if include "tasuki.trialChanges" . -}}
 {{- $_ := set $cluster "change" (dict "token-file" "/run/secrets/changes/token") -}}
+{{- end -}}
+{{- if $trial.allow -}}
 {{- $may = append $may (dict "verbs" (list "execute") "runbooks" (include "tasuki.trialRunbooks" . | fromJsonArray) "targets" (list $trial.cluster) "who" (list "@team")) -}}
 {{- end -}}
 {{- $poll := dict "cluster" $trial.cluster "starter" "http://127.0.0.1:8080" -}}
@@ -48,18 +71,24 @@ The chart makes none, because Argo CD renders it without "lookup" and would get 
 {{- end -}}
 {{- $token := empty (include "tasuki.alertSecret" .) | ternary "/var/lib/tasuki/secrets/alerts.main.token" "/run/secrets/alerts/token" -}}
 {{- $alerts := dict "source" "alertmanager" "targets" (list $trial.cluster) "tokens" (list (print "file:" $token)) "poll" $poll -}}
+{{- $team := list $trial.user -}}
+{{- if kindIs "map" (get (default dict (.Values.config.people).groups) "@team") -}}
+{{- $team = dict "members" $team -}}
+{{- end -}}
 {{- $usual := dict
       "temporal" (default (dict "address" "127.0.0.1:7233" "namespace" "default" "database" "data/temporal.db") $trial.temporal)
       "console" (dict "enabled" true)
       "clusters" (dict $trial.cluster $cluster)
       "alerts" (dict "main" $alerts)
-      "people" (dict "members" (dict $trial.user dict) "groups" (dict "@team" (list $trial.user)))
-      "policy" (dict "alert-is-requester" true "gates" (list (dict "approvers" (list "@owner"))) "may" $may)
+      "people" (dict "members" (dict $trial.user dict) "groups" (dict "@team" $team))
+      "policy" (dict "alert-is-requester" true "may" $may)
       "evidence" (dict "folder" "data/evidence")
       "journal" (dict "folder" "data/journal")
       "starter" (dict "host" "0.0.0.0")
       "worker" (dict "host" "0.0.0.0") -}}
-{{- if .Values.runbooks.configMap -}}
+{{- if and .Values.runbooks.configMap (include "tasuki.gitPort" .) -}}
+{{- fail "runbooks.configMap and config.runbooks.repository are both set; runbooks come from one of them" -}}
+{{- else if .Values.runbooks.configMap -}}
 {{- $_ := set $usual "runbooks" (list "/etc/tasuki/runbooks") -}}
 {{- end -}}
 {{- if include "tasuki.pluginVolume" . -}}
@@ -68,7 +97,22 @@ The chart makes none, because Argo CD renders it without "lookup" and would get 
 {{- with $trial.prometheus -}}
 {{- $_ := set $usual "systems" (dict "prometheus" (dict "kind" "prometheus" "url" . "targets" (list $trial.cluster))) -}}
 {{- end -}}
-{{- mustMergeOverwrite $usual (deepCopy .Values.config) | toYaml -}}
+{{- if not (kindIs "invalid" .Values.config.shipped) -}}
+{{- $shipped := (.Files.Get "files/trial-rights.json" | fromJson).runbooks -}}
+{{- range include "tasuki.trialRunbooks" . | fromJsonArray -}}
+{{- if hasKey $shipped . -}}
+{{- include "tasuki.extend" (list $usual (dict "shipped" (list .))) -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- include "tasuki.extend" (list $usual (deepCopy .Values.config)) -}}
+{{- /* The first rule that fits a gate applies, so the trial's comes last, unless another fits every gate. */ -}}
+{{- $fallback := list (dict "approvers" (list "@owner")) -}}
+{{- range $usual.policy.gates -}}
+{{- if not (or .risks .environments .severities) }}{{ $fallback = list }}{{ end -}}
+{{- end -}}
+{{- include "tasuki.extend" (list $usual.policy (dict "gates" $fallback)) -}}
+{{- toYaml $usual -}}
 {{- end -}}
 
 {{/* As JSON, the rules to read and to change: what diagnoses need, and what the allowed runbooks add. */}}
@@ -76,12 +120,17 @@ The chart makes none, because Argo CD renders it without "lookup" and would get 
 {{- $rights := .Files.Get "files/trial-rights.json" | fromJson -}}
 {{- $read := $rights.read -}}
 {{- $change := list -}}
-{{- range include "tasuki.trialRunbooks" . | fromJsonArray -}}
-{{- if not (hasKey $rights.runbooks .) -}}
-{{- fail (printf "trial.allow names %q, which is neither workload-fixes nor a shipped runbook that works on a cluster; \"tasuki runbooks\" lists them" .) -}}
+{{- $scripted := list -}}
+{{- range .Values.config.runners -}}
+{{- $scripted = concat $scripted (toStrings (default dict .).runbooks) -}}
 {{- end -}}
+{{- range include "tasuki.trialRunbooks" . | fromJsonArray -}}
+{{- if hasKey $rights.runbooks . -}}
 {{- $read = concat $read (get $rights.runbooks .).read -}}
 {{- $change = concat $change (get $rights.runbooks .).change -}}
+{{- else if not (has . $scripted) -}}
+{{- fail (printf "trial.allow names %q, which is not workload-fixes, a shipped runbook that works on a cluster, or a runbook that config.runners lists; allow any other runbook with a rule under config.policy.may" .) -}}
+{{- end -}}
 {{- end -}}
 {{- /* The pod calls Alertmanager directly. It may use the API server's proxy only for a Service that the values name. */ -}}
 {{- range (include "tasuki.trialConfig" . | fromYaml).alerts -}}
@@ -118,7 +167,7 @@ volumeMounts:
   - { name: alerts, mountPath: /run/secrets/alerts, readOnly: true }
   {{- end }}
   - { name: tmp, mountPath: /tmp }
-  {{- if .Values.trial.allow }}
+  {{- if include "tasuki.trialChanges" . }}
   - { name: changes, mountPath: /run/secrets/changes, readOnly: true }
   {{- end }}
   {{- if .Values.runbooks.configMap }}

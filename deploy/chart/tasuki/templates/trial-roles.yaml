@@ -1,10 +1,10 @@
-{{- /* The pod reads with its own account. The account for changes exists only while trial.allow names a runbook. */ -}}
+{{- /* The pod reads with its own account. The account for changes exists only while trial.allow or a runner needs it. */ -}}
 {{- if include "tasuki.trial" . }}
 {{- $name := include "tasuki.name" . }}
 {{- $labels := include "tasuki.labels" (list . "trial") }}
 {{- $rights := include "tasuki.trialRights" . | fromJson }}
 {{- $accounts := dict "read" $name }}
-{{- if .Values.trial.allow }}
+{{- if include "tasuki.trialChanges" . }}
 {{- $_ := set $accounts "change" (printf "%s-changes" $name) }}
 ---
 apiVersion: v1
@@ -44,6 +44,28 @@ metadata:
     {{- $labels | nindent 4 }}
 roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: {{ $name }}-{{ $kind }} }
 subjects: [{ kind: ServiceAccount, name: {{ $account }}, namespace: {{ $.Release.Namespace }} }]
+{{- range $namespace, $rules := get (include "tasuki.trialRunnerRights" $ | fromJson) $kind }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: {{ $name }}-runners-{{ $kind }}
+  namespace: {{ quote $namespace }}
+  labels:
+    {{- $labels | nindent 4 }}
+rules:
+  {{- toYaml $rules | nindent 2 }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: {{ $name }}-runners-{{ $kind }}
+  namespace: {{ quote $namespace }}
+  labels:
+    {{- $labels | nindent 4 }}
+roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ $name }}-runners-{{ $kind }} }
+subjects: [{ kind: ServiceAccount, name: {{ $account }}, namespace: {{ $.Release.Namespace }} }]
+{{- end }}
 {{- end }}
 {{- end }}
 {{- end }}

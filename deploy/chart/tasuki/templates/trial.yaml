@@ -110,7 +110,7 @@ spec:
         - { name: alerts, secret: { secretName: {{ . }}, defaultMode: 0440 } }
         {{- end }}
         - { name: tmp, emptyDir: { sizeLimit: 256Mi } }
-        {{- if .Values.trial.allow }}
+        {{- if include "tasuki.trialChanges" . }}
         - { name: changes, secret: { secretName: {{ $name }}-changes, defaultMode: 0440 } }
         {{- end }}
         {{- with .Values.runbooks.configMap }}

@@ -79,7 +79,7 @@ class IamPermissionsTest {
         Files.writeString(folder.resolve("tasuki.yml"), ACCOUNTS + LocalCommandsTest.PEOPLE);
     return CommandRun.of(
         Map.of("TASUKI_CONFIG", config.toString()),
-        ("permissions sample " + options).split(" ", -1));
+        ("permissions sample --replace " + options).split(" ", -1));
   }
 
   /** One line for each effect, action and resource. */

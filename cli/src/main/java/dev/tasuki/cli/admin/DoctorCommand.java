@@ -4,6 +4,7 @@ import dev.tasuki.cli.ChildJvm;
 import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ConfiguredCommand;
 import dev.tasuki.cli.ExitCode;
+import dev.tasuki.cli.settings.SettingsFile;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.installation.Program;
 import dev.tasuki.protocol.doctor.CheckupReport;
@@ -79,6 +80,9 @@ public final class DoctorCommand extends ConfiguredCommand {
             json
                 ? Json.write(new Answer(well, found)) + "\n"
                 : new DoctorText(language()).write(file, found));
+    if (!well && !json && Files.readString(file).startsWith(SettingsFile.GENERATED)) {
+      terminal().print(text("cli.doctor.generated") + "\n");
+    }
     if (crashed) {
       return ExitCode.INTERNAL_ERROR;
     }

@@ -9,6 +9,7 @@ import dev.tasuki.cli.author.LibraryCommand;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.targets.Account;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.protocol.policy.RoleSource;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.iam.FurtherRights;
 import dev.tasuki.runbook.iam.LeastRights;
@@ -36,6 +37,8 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "permissions", description = "Prints the least privileges that runbooks need.")
 public final class PermissionsCommand extends LibraryCommand {
+  private static final String USUAL = "tasuki";
+
   @Parameters(
       arity = "0..*",
       paramLabel = "RUNBOOK",
@@ -54,8 +57,15 @@ public final class PermissionsCommand extends LibraryCommand {
   @Option(
       names = "--name",
       paramLabel = "NAME",
-      description = "Prefix of the ClusterRole names. Default: tasuki.")
-  String name = "tasuki";
+      description =
+          "Prefix of the role names. Default: tasuki, or tasuki-for-RUNBOOK if you name runbooks.")
+  Optional<String> name = Optional.empty();
+
+  @Option(
+      names = "--replace",
+      description =
+          "Prints the installation's own roles, with only the rights of the named runbooks. Without it, their rights are printed as an addition.")
+  boolean replace;
 
   @Option(
       names = "--account",
@@ -92,9 +102,43 @@ public final class PermissionsCommand extends LibraryCommand {
               case iam -> iam();
               case cloudformation -> RoleTemplates.indented(roles().cloudFormation()) + "\n";
               case terraform -> roles().terraform();
-              case runners -> runners(new RunnerLines(pinned(wanted())));
+              case runners -> runners(runnerLines(wanted()));
             });
     return ExitCode.DONE;
+  }
+
+  /** The name of what is printed for some runbooks, which must not replace the rights of others. */
+  private Optional<String> addition() {
+    if (runbooks.isEmpty() || replace) {
+      return Optional.empty();
+    }
+    SortedSet<String> ids = new TreeSet<>(runbooks);
+    String digest = Json.digest(ids);
+    return Optional.of(
+        "for-"
+            + ids.getFirst()
+            + (ids.size() == 1 ? "" : "-" + digest.substring(digest.length() - 8)));
+  }
+
+  /** The trial's own roles belong to Helm, and have rights that no runbook asks for. */
+  private String prefix() {
+    String whole =
+        !replace && configuration().filter(this::isTrial).isPresent() ? USUAL + "-all" : USUAL;
+    return name.or(() -> addition().map(part -> USUAL + "-" + part)).orElse(whole);
+  }
+
+  private boolean isTrial(TasukiConfiguration file) {
+    return file.clusters().values().stream()
+        .filter(one -> cluster.map(one.name()::equals).orElse(true))
+        .anyMatch(one -> RoleSource.of(file, one) == RoleSource.TRIAL);
+  }
+
+  private RunnerLines runnerLines(Collection<CheckedRunbook> wanted) {
+    RunnerLines lines = new RunnerLines(pinned(wanted));
+    if (addition().isPresent()) {
+      configuration().ifPresent(file -> lines.keepEntriesOf(file.runners().values()));
+    }
+    return lines;
   }
 
   private Collection<CheckedRunbook> wanted() {
@@ -164,6 +208,7 @@ public final class PermissionsCommand extends LibraryCommand {
               "worker",
               rights.worker().policies()));
     }
+    addition().ifPresent(_ -> terminal().complain(text("cli.permissions.addition.iam")));
     return RoleTemplates.indented(accounts) + "\n";
   }
 
@@ -172,7 +217,13 @@ public final class PermissionsCommand extends LibraryCommand {
     if (rights.account().read().isEmpty() && rights.account().change().isEmpty()) {
       throw wrongUsage("cli.permissions.roles", rights.account().name());
     }
-    return new RoleTemplates(rights);
+    if (addition().isPresent()) {
+      boolean empty = rights.read().policies().isEmpty() && rights.change().policies().isEmpty();
+      terminal()
+          .complain(
+              empty ? text("cli.permissions.no-roles") : text("cli.permissions.addition.template"));
+    }
+    return new RoleTemplates(rights, addition());
   }
 
   private String runners(RunnerLines lines) {
@@ -195,14 +246,13 @@ public final class PermissionsCommand extends LibraryCommand {
   }
 
   private String list(Collection<CheckedRunbook> wanted) {
-    List<PinnedRunbook> pinned = pinned(wanted);
     SortedSet<String> needs = needs(wanted, configuration());
     if (output == Output.json) {
       return Json.write(needs) + "\n";
     }
     List<String> said =
         needs.stream().map(need -> Text.ofContract(need).in(terminal().language())).toList();
-    RunnerLines lines = new RunnerLines(pinned);
+    RunnerLines lines = runnerLines(wanted);
     if (!lines.byRunner().isEmpty()) {
       return String.join("\n", said)
           + "\n\n"
@@ -224,7 +274,7 @@ public final class PermissionsCommand extends LibraryCommand {
   private List<Map<String, Object>> runnerRoles(
       TasukiConfiguration file, Collection<CheckedRunbook> wanted) {
     return RunnerPermissions.of(file, pinned(wanted))
-        .manifests(name, cluster)
+        .manifests(prefix(), cluster)
         .orElseThrow(
             () ->
                 wrongUsage("cli.permissions.cluster", String.join(", ", file.clusters().keySet())));
@@ -233,8 +283,8 @@ public final class PermissionsCommand extends LibraryCommand {
   private String rbac(Collection<CheckedRunbook> wanted) {
     ClusterRoles roles = ClusterRoles.of(calls(wanted));
     List<Map<String, Object>> manifests = new ArrayList<>();
-    manifests.add(ClusterRoles.manifest(name + "-read", roles.read()));
-    manifests.add(ClusterRoles.manifest(name + "-change", roles.change()));
+    manifests.add(ClusterRoles.manifest(prefix() + "-read", roles.read()));
+    manifests.add(ClusterRoles.manifest(prefix() + "-change", roles.change()));
     configuration().ifPresent(file -> manifests.addAll(runnerRoles(file, wanted)));
     if (!roles.ofManagement().read().isEmpty()) {
       managementClusters()
@@ -257,13 +307,31 @@ public final class PermissionsCommand extends LibraryCommand {
     ClusterRoles roles = ClusterRoles.of(calls(wanted)).ofManagement();
     return documents(
         List.of(
-            ClusterRoles.manifest(name + "-argocd-read", roles.read()),
-            ClusterRoles.manifest(name + "-argocd-change", roles.change())));
+            ClusterRoles.manifest(prefix() + "-argocd-read", roles.read()),
+            ClusterRoles.manifest(prefix() + "-argocd-change", roles.change())));
   }
 
-  private String documents(List<Map<String, Object>> manifests) {
+  private void explainRoles() {
+    if (name.isEmpty() && !prefix().equals(USUAL)) {
+      terminal().complain(text("cli.permissions.addition.rbac"));
+    } else if (addition().isPresent()) {
+      terminal().complain(text("cli.permissions.replaces", prefix()));
+    }
+  }
+
+  /** A role without rules is left out, because applying it would empty the role of that name. */
+  private String documents(List<Map<String, Object>> roles) {
+    List<Map<String, Object>> manifests =
+        roles.stream().filter(role -> !List.of().equals(role.get("rules"))).toList();
+    if (!manifests.isEmpty()) {
+      explainRoles();
+    }
     if (output == Output.json) {
       return Json.write(Map.of("apiVersion", "v1", "kind", "List", "items", manifests)) + "\n";
+    }
+    if (manifests.isEmpty()) {
+      // For an empty file in thisCluster.roles, the chart would create its default roles.
+      return "# " + text("cli.permissions.no-roles") + "\n";
     }
     StringBuilder documents = new StringBuilder();
     manifests.forEach(manifest -> documents.append(YamlWriter.write(manifest)));

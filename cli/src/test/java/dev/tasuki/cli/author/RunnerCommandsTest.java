@@ -213,9 +213,65 @@ final class RunnerCommandsTest {
         .containsExactly("Role{\"name\":\"tasuki-change\",\"namespace\":\"shop\"}");
     assertThat(items.toString()).contains("\"resourceNames\":[\"db\"]");
     assertThat(run("permissions", "--format=rbac", "--cluster=other").out)
-        .contains("ClusterRole")
-        .doesNotContain("pods/exec");
+        .startsWith("# These runbooks need no such roles")
+        .hasLineCount(1);
     assertThat(run("permissions", "--format=rbac").err).contains("--cluster");
+  }
+
+  @Test
+  void theRolesOfNamedRunbooksAreNeverEmptyAndReplaceOthersOnlyOnRequest() {
+    CommandRun added = run("permissions", "tidy", "--format=rbac", "--cluster=lab");
+
+    assertThat(added.out)
+        .contains("name: tasuki-for-tidy-read", "name: tasuki-for-tidy-change")
+        .doesNotContain("ClusterRole", "tasuki-read", "tasuki-change");
+    assertThat(added.err).contains("Bind those");
+    assertThat(run("permissions", "tidy", "--format=rbac", "--cluster=lab", "--replace").out)
+        .isEqualTo(run("permissions", "--format=rbac", "--cluster=lab").out);
+    assertThat(run("permissions", "tidy", "--format=rbac", "--cluster=lab", "--name=ours").err)
+        .contains("removes the rights of all other runbooks");
+  }
+
+  @Test
+  void inTheTrialNoPrintedRoleHasANameOfTheChart() throws IOException {
+    write(
+        "tasuki.yml",
+        SETTINGS.replace("lab: {", "lab: { in-cluster: true,").replace("@sre", "@team")
+            + "policy: { gates: [{ approvers: ['@owner'] }], may: [{ verbs: [command], who: ['@team'] }] }\n");
+    write("own/tidy.yaml", TIDY.replace("@sre", "@team"));
+
+    assertThat(run("permissions", "--format=rbac", "--cluster=lab").out)
+        .contains("tasuki-all-change")
+        .doesNotContain("tasuki-read", "tasuki-change");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "cloudformation, AWS::IAM::Role, AllowedValues",
+    "terraform, assume_role_policy, changes-for-tidy-1"
+  })
+  void aTemplateForNamedRunbooksAddsPoliciesAndDefinesNoRole(
+      String format, String role, String addition) throws IOException {
+    write(
+        "tasuki.yml",
+        SETTINGS.replace(
+            "main: {",
+            "main: { read: { role: 'arn:aws:iam::123456789012:role/reads' }, change: { role: 'arn:aws:iam::123456789012:role/changes' },"));
+
+    assertThat(run("permissions", "tidy", "--format", format).out)
+        .contains("ssm:SendCommand", addition)
+        .doesNotContain(role);
+    assertThat(run("permissions", "tidy", "--format", format, "--replace").out)
+        .contains(role)
+        .doesNotContain(addition);
+  }
+
+  @Test
+  void theLinesForOneRunbookKeepTheRunnersOtherEntries() throws IOException {
+    write("own/other.yaml", head("other") + READ.replace("df ", "du "));
+
+    assertThat(run("permissions", "other", "--format=runners").out)
+        .contains("runbooks: [other, tidy]", DIGEST + "\n", "# other/free");
   }
 
   @Test

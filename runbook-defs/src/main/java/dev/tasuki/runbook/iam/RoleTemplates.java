@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** The roles of one account with their policies, for CloudFormation and for Terraform. */
@@ -25,9 +26,22 @@ public final class RoleTemplates {
       String identity, AccountRole role, List<Map<String, Object>> policies) {}
 
   private final Account account;
+  private final Optional<String> addition;
   private final List<TemplateRole> roles = new ArrayList<>();
 
   public RoleTemplates(LeastRights rights) {
+    this(rights, Optional.empty());
+  }
+
+  /**
+   * Prepares the templates.
+   *
+   * @param addition if present, they only attach policies of this name to roles that exist. The
+   *     roles' names are then inputs without a default, so the command that deploys the roles
+   *     themselves fails with such a template, and does not delete them.
+   */
+  public RoleTemplates(LeastRights rights, Optional<String> addition) {
+    this.addition = addition;
     account = rights.account();
     account
         .read()
@@ -41,33 +55,41 @@ public final class RoleTemplates {
   public Map<String, Object> cloudFormation() {
     Map<String, Object> parameters = new TreeMap<>();
     Map<String, Object> resources = new TreeMap<>();
-    parameters.put(
-        "WorkerArn",
-        Map.of(
-            "Type",
-            "String",
-            "Description",
-            WORKER,
-            "AllowedPattern",
-            "arn:[a-z-]+:iam::[0-9]{12}:(role|user)/.+"));
-    for (TemplateRole one : roles) {
-      String externalId = one.identity() + "ExternalId";
-      one.role()
-          .externalId()
-          .ifPresent(_ -> parameters.put(externalId, Map.of("Type", "String", "NoEcho", true)));
-      resources.put(
-          one.identity() + "Role",
+    if (addition.isEmpty()) {
+      parameters.put(
+          "WorkerArn",
           Map.of(
               "Type",
-              "AWS::IAM::Role",
-              "Properties",
-              Map.of(
-                  "RoleName",
-                  one.role().name(),
-                  "Path",
-                  one.role().path(),
-                  "AssumeRolePolicyDocument",
-                  trust(one.role(), Map.of("Ref", "WorkerArn"), Map.of("Ref", externalId)))));
+              "String",
+              "Description",
+              WORKER,
+              "AllowedPattern",
+              "arn:[a-z-]+:iam::[0-9]{12}:(role|user)/.+"));
+    }
+    for (TemplateRole one : roles) {
+      if (addition.isPresent()) {
+        parameters.put(
+            one.identity() + "Role",
+            Map.of("Type", "String", "AllowedValues", List.of(one.role().name())));
+      } else {
+        String externalId = one.identity() + "ExternalId";
+        one.role()
+            .externalId()
+            .ifPresent(_ -> parameters.put(externalId, Map.of("Type", "String", "NoEcho", true)));
+        resources.put(
+            one.identity() + "Role",
+            Map.of(
+                "Type",
+                "AWS::IAM::Role",
+                "Properties",
+                Map.of(
+                    "RoleName",
+                    one.role().name(),
+                    "Path",
+                    one.role().path(),
+                    "AssumeRolePolicyDocument",
+                    trust(one.role(), Map.of("Ref", "WorkerArn"), Map.of("Ref", externalId)))));
+      }
       for (int number = 1; number <= one.policies().size(); number++) {
         resources.put(
             one.identity() + "Policy" + number,
@@ -98,47 +120,16 @@ public final class RoleTemplates {
 
   /** A module, with variables likewise. */
   public String terraform() {
-    StringBuilder text =
-        new StringBuilder(
-            """
-        # %s
-
-        variable "worker_arn" {
-          description = "%s"
-          type        = string
-        }
-        """
-                .formatted(title(), WORKER));
+    StringBuilder text = new StringBuilder("# " + title() + "\n");
+    if (addition.isEmpty()) {
+      text.append(variable("worker_arn", WORKER));
+    }
     for (TemplateRole one : roles) {
       String name = one.identity().toLowerCase(Locale.ROOT);
-      one.role()
-          .externalId()
-          .ifPresent(
-              _ ->
-                  text.append(
-                      """
-
-          variable "%s_external_id" {
-            type      = string
-            sensitive = true
-          }
-          """
-                          .formatted(name)));
       text.append(
-          """
-
-          resource "aws_iam_role" "tasuki_%s" {
-            name               = "%s"
-            path               = "%s"
-            assume_role_policy = %s
-          }
-          """
-              .formatted(
-                  name,
-                  one.role().name(),
-                  one.role().path(),
-                  heredoc(
-                      trust(one.role(), "${var.worker_arn}", "${var." + name + "_external_id}"))));
+          addition.isPresent()
+              ? variable(name + "_role", "Name of the existing role: " + one.role().name())
+              : terraformRole(name, one.role()));
       for (int number = 1; number <= one.policies().size(); number++) {
         text.append(
             """
@@ -150,23 +141,64 @@ public final class RoleTemplates {
             }
 
             resource "aws_iam_role_policy_attachment" "tasuki_%1$s_%2$d" {
-              role       = aws_iam_role.tasuki_%1$s.name
+              role       = %6$s
               policy_arn = aws_iam_policy.tasuki_%1$s_%2$d.arn
             }
             """
                 .formatted(
                     name,
                     number,
-                    one.role().name(),
+                    one.role().name() + addition.map("-"::concat).orElse(""),
                     POLICY_PATH,
-                    heredoc(one.policies().get(number - 1))));
+                    heredoc(one.policies().get(number - 1)),
+                    addition.isPresent()
+                        ? "var." + name + "_role"
+                        : "aws_iam_role.tasuki_" + name + ".name"));
       }
     }
     return text.toString();
   }
 
+  private static String variable(String name, String description) {
+    return """
+
+        variable "%s" {
+          description = "%s"
+          type        = string
+        }
+        """
+        .formatted(name, description);
+  }
+
+  private static String terraformRole(String name, AccountRole role) {
+    String externalId =
+        """
+
+        variable "%s_external_id" {
+          type      = string
+          sensitive = true
+        }
+        """
+            .formatted(name);
+    return (role.externalId().isPresent() ? externalId : "")
+        + """
+
+        resource "aws_iam_role" "tasuki_%s" {
+          name               = "%s"
+          path               = "%s"
+          assume_role_policy = %s
+        }
+        """
+            .formatted(
+                name,
+                role.name(),
+                role.path(),
+                heredoc(trust(role, "${var.worker_arn}", "${var." + name + "_external_id}")));
+  }
+
   private String title() {
-    return "Tasuki's roles in %s (%s)".formatted(account.name(), account.id());
+    return (addition.isPresent() ? "Additional policies for " : "")
+        + "Tasuki's roles in %s (%s)".formatted(account.name(), account.id());
   }
 
   /** EKS Pod Identity tags the worker's session, and such a session needs {@code TagSession}. */

@@ -2,6 +2,7 @@ package dev.tasuki.runbook.runner;
 
 import dev.tasuki.configuration.runner.Runner;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -37,6 +38,17 @@ public final class RunnerLines {
                     .add(call.runbooks().getLast() + "/" + call.step()));
   }
 
+  /** Adds what these runners list already, so that the lines can replace theirs. */
+  public void keepEntriesOf(Collection<Runner> declared) {
+    for (Runner runner : declared) {
+      Entries entries = byRunner.get(runner.name());
+      if (entries != null) {
+        entries.runbooks().addAll(runner.runbooks());
+        runner.ungated().forEach(digest -> entries.ungated().putIfAbsent(digest, new TreeSet<>()));
+      }
+    }
+  }
+
   public SortedMap<String, Entries> byRunner() {
     return Collections.unmodifiableSortedMap(byRunner);
   }
@@ -55,7 +67,12 @@ public final class RunnerLines {
               .ungated()
               .forEach(
                   (digest, steps) ->
-                      yaml.append("      - " + digest + " # " + String.join(", ", steps) + "\n"));
+                      yaml.append(
+                          "      - "
+                              + digest
+                              + (steps.isEmpty() ? "" : " # ")
+                              + String.join(", ", steps)
+                              + "\n"));
         });
     return yaml.toString();
   }

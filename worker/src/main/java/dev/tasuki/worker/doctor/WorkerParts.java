@@ -49,6 +49,8 @@ import dev.tasuki.protocol.doctor.KeysCheckup;
 import dev.tasuki.protocol.doctor.LeftOut;
 import dev.tasuki.protocol.doctor.PluginsCheckup;
 import dev.tasuki.protocol.doctor.outbound.Ways;
+import dev.tasuki.protocol.policy.AllowAdvice;
+import dev.tasuki.protocol.policy.RoleSource;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.iam.LeastRights;
@@ -171,7 +173,8 @@ final class WorkerParts implements AutoCloseable {
                                         cluster,
                                         configuration.clusters().values(),
                                         clusters,
-                                        roles.join()),
+                                        expected(cluster, roles.join())),
+                                RoleSource.of(configuration, cluster),
                                 language),
                             () -> clusters.way(cluster.name())))));
     for (ClusterSettings cluster : configuration.clusters().values()) {
@@ -181,7 +184,12 @@ final class WorkerParts implements AutoCloseable {
           .map(management -> configuration.clusters().get(management))
           .map(
               management ->
-                  new ManagementCheckup(cluster, management, clusters, roles::join, language))
+                  new ManagementCheckup(
+                      cluster,
+                      management,
+                      clusters,
+                      () -> expected(cluster, roles.join()),
+                      language))
           .ifPresent(checkup -> all.add(served(checkup.part(), cluster.pool(), checkup)));
     }
     configuration
@@ -335,6 +343,14 @@ final class WorkerParts implements AutoCloseable {
     SortedMap<String, ClusterRoles> roles = new TreeMap<>();
     library.runbooks().forEach((id, runbook) -> roles.put(id, ClusterRoles.of(runbook.calls())));
     return roles;
+  }
+
+  private SortedMap<String, ClusterRoles> expected(
+      ClusterSettings cluster, SortedMap<String, ClusterRoles> needed) {
+    AllowAdvice advice = new AllowAdvice(configuration);
+    SortedMap<String, ClusterRoles> expected = new TreeMap<>(needed);
+    expected.replaceAll((id, roles) -> advice.expected(cluster, id, roles));
+    return expected;
   }
 
   private Library library() {

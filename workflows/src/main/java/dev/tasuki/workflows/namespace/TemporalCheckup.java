@@ -93,6 +93,9 @@ public final class TemporalCheckup implements Checkup {
 
   /** A server that requires TLS accepts a connection without it, and closes it without a word. */
   private static String awayFix(TemporalSettings place, Status status) {
+    if (place.database().isPresent()) {
+      return "checkup.temporal.embedded.fix";
+    }
     boolean closed =
         !(status.getCause() instanceof ConnectException)
             && !(status.getCause() instanceof UnknownHostException);

@@ -10,6 +10,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.doctor.Checkup;
 import dev.tasuki.protocol.doctor.Diagnosis;
+import dev.tasuki.protocol.policy.RoleSource;
 import dev.tasuki.runbook.runner.RunnerRoles;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
@@ -40,6 +41,7 @@ public final class ClusterCheckup implements Checkup {
   private final ClusterSettings cluster;
   private final KubernetesClients clients;
   private final Optional<Supplier<SortedMap<String, ClusterRoles>>> roles;
+  private final RoleSource source;
   private final Locale language;
 
   /**
@@ -51,15 +53,18 @@ public final class ClusterCheckup implements Checkup {
       ClusterSettings cluster,
       KubernetesClients clients,
       Supplier<SortedMap<String, ClusterRoles>> roles,
+      RoleSource source,
       Locale language) {
-    this(cluster, clients, Optional.of(roles), language);
+    this(cluster, clients, Optional.of(roles), source, language);
   }
 
   private ClusterCheckup(
       ClusterSettings cluster,
       KubernetesClients clients,
       Optional<Supplier<SortedMap<String, ClusterRoles>>> roles,
+      RoleSource source,
       Locale language) {
+    this.source = source;
     this.cluster = cluster;
     this.clients = clients;
     this.roles = roles;
@@ -72,7 +77,7 @@ public final class ClusterCheckup implements Checkup {
    */
   public static ClusterCheckup brief(
       ClusterSettings cluster, KubernetesClients clients, Locale language) {
-    return new ClusterCheckup(cluster, clients, Optional.empty(), language);
+    return new ClusterCheckup(cluster, clients, Optional.empty(), RoleSource.OPERATOR, language);
   }
 
   @Override
@@ -173,9 +178,11 @@ public final class ClusterCheckup implements Checkup {
                 identity == Identity.READ ? "checkup.cluster.reads" : "checkup.cluster.changes",
                 user)
             .in(language);
-    found.add(enough(part, does, NeededRights.of(wanted.get(), identity), self));
+    found.add(enough(part, does, NeededRights.of(wanted.get(), identity), self, identity));
     List<String> tooMuch = Escalation.held(client);
-    if (!tooMuch.isEmpty()) {
+    if (!tooMuch.isEmpty() && source == RoleSource.ALLOW && identity == Identity.READ) {
+      found.add(Diagnosis.good(part, Text.of("checkup.cluster.administrator").in(language)));
+    } else if (!tooMuch.isEmpty()) {
       found.add(
           Diagnosis.degraded(
               part,
@@ -185,12 +192,17 @@ public final class ClusterCheckup implements Checkup {
     return found;
   }
 
-  private Diagnosis enough(String part, String does, NeededRights needed, SelfReview self) {
+  private Diagnosis enough(
+      String part, String does, NeededRights needed, SelfReview self, Identity identity) {
     Set<Right> held = new HashSet<>(self.held(needed.all()));
     Map<String, Right> lacking = needed.lacking(held::contains);
     int all = needed.byRunbook().size();
     if (lacking.isEmpty()) {
-      return Diagnosis.good(part, does + Text.of("checkup.cluster.rights.all").in(language));
+      Text enough =
+          source.grantsByRunbook()
+              ? Text.of("checkup.cluster.rights.allowed")
+              : Text.of("checkup.cluster.rights.all");
+      return Diagnosis.good(part, does + enough.in(language));
     }
     String examples =
         lacking.entrySet().stream()
@@ -203,7 +215,19 @@ public final class ClusterCheckup implements Checkup {
     return Diagnosis.degraded(
         part,
         does + Text.of("checkup.cluster.rights.some", lacking.size(), all, examples).in(language),
-        Text.of("checkup.cluster.rights.fix").in(language));
+        howToGrant(identity).in(language));
+  }
+
+  private Text howToGrant(Identity identity) {
+    return switch (source) {
+      case TRIAL -> Text.of("checkup.cluster.rights.fix.trial");
+      case CHART -> Text.of("checkup.cluster.rights.fix.chart");
+      case ALLOW ->
+          identity == Identity.READ
+              ? Text.of("checkup.cluster.rights.fix.add")
+              : Text.of("checkup.cluster.rights.fix.allow", cluster.name());
+      case OPERATOR -> Text.of("checkup.cluster.rights.fix");
+    };
   }
 
   private Diagnosis unreached(String address, KubernetesClientException e) {

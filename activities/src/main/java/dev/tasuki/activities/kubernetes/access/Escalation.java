@@ -34,7 +34,7 @@ final class Escalation {
       List<String> held = held(client);
       if (!held.isEmpty()) {
         LOG.warn(
-            "{}: who {} cluster \"{}\" may {}, and needs none of it; take these rights away"
+            "{}: who {} cluster \"{}\" may {}, and needs none of it; for production, use an identity without these rights"
                 + " (docs/reference/actions.md lists what each action needs)",
             RunbookError.IDENTITY_TOO_STRONG.id(),
             who,

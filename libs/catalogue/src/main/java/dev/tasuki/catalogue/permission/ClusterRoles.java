@@ -76,6 +76,11 @@ public record ClusterRoles(List<Permission.Rbac> read, List<Permission.Rbac> cha
     };
   }
 
+  /** Whether a right can reveal secrets, so that the trial has it only for allowed runbooks. */
+  public static boolean isSensitive(Permission.Rbac rule) {
+    return rule.resource().matches("secrets|nodes/proxy|pods/(exec|attach|proxy)|\\*");
+  }
+
   private record Wanted(String group, String resource, String verb) {}
 
   private static boolean reads(ContractFacts call, Wanted wanted) {

@@ -7,12 +7,16 @@ import dev.tasuki.configuration.policy.Allowance;
 import dev.tasuki.configuration.policy.Verb;
 import dev.tasuki.configuration.targets.Account;
 import dev.tasuki.configuration.targets.ClusterSettings;
+import dev.tasuki.protocol.policy.AllowAdvice;
+import dev.tasuki.protocol.policy.RoleSource;
+import dev.tasuki.protocol.policy.WorkloadFixes;
 import dev.tasuki.record.Target;
 import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Whether the policy has a rule for each environment that a cluster or an account is of. */
@@ -61,11 +65,7 @@ public final class PolicyCheckup implements Checkup {
                 Text.of("checkup.policy.gates.fix", environment).in(language)));
       }
       if (!executable(environment)) {
-        found.add(
-            Diagnosis.degraded(
-                MAY,
-                Text.of("checkup.policy.may", environment).in(language),
-                Text.of("checkup.policy.may.fix", environment).in(language)));
+        found.add(nobodyExecutes(environment));
       }
     }
     found.addAll(inferredTargets());
@@ -75,6 +75,38 @@ public final class PolicyCheckup implements Checkup {
                 part(),
                 Text.of("checkup.policy.good", String.join(", ", environments)).in(language)))
         : found;
+  }
+
+  /** The trial and {@code tasuki init} begin read-only, which is no problem. */
+  private Diagnosis nobodyExecutes(String environment) {
+    List<ClusterSettings> clusters =
+        configuration.clusters().values().stream()
+            .filter(one -> one.environment().equals(environment))
+            .toList();
+    if (!clusters.isEmpty()
+        && clusters.stream().allMatch(this::awaitsAllowing)
+        && configuration.accounts().values().stream()
+            .noneMatch(one -> one.environment().equals(environment) && one.changeable())) {
+      ClusterSettings first = clusters.getFirst();
+      Optional<Text> advice =
+          new AllowAdvice(configuration)
+              .of(
+                  List.of(first.owner()),
+                  WorkloadFixes.RUNBOOKS.getFirst(),
+                  first.name(),
+                  how -> Text.of("checkup.policy.read-only", environment, how));
+      if (advice.isPresent()) {
+        return Diagnosis.good(MAY, advice.get().in(language));
+      }
+    }
+    return Diagnosis.degraded(
+        MAY,
+        Text.of("checkup.policy.may", environment).in(language),
+        Text.of("checkup.policy.may.fix", environment).in(language));
+  }
+
+  private boolean awaitsAllowing(ClusterSettings cluster) {
+    return cluster.change().isEmpty() && RoleSource.of(configuration, cluster).grantsByRunbook();
   }
 
   /**

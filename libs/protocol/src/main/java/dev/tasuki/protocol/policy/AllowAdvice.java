@@ -1,7 +1,7 @@
 package dev.tasuki.protocol.policy;
 
+import dev.tasuki.catalogue.permission.ClusterRoles;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.policy.Allowance;
 import dev.tasuki.configuration.policy.EarlierAllowRules;
 import dev.tasuki.configuration.policy.Verb;
 import dev.tasuki.configuration.targets.ClusterAccess;
@@ -18,8 +18,6 @@ import java.util.function.UnaryOperator;
 /** Finds the command or chart value that lets the owner of a cluster execute a runbook there. */
 public record AllowAdvice(TasukiConfiguration configuration) {
   private static final String TEAM = "@team";
-  private static final Allowance FIRST_RULE_OF_THE_TRIAL =
-      new Allowance(List.of(Verb.COMMAND.word()), List.of(), List.of(), List.of(TEAM));
 
   /**
    * The token file that {@code tasuki allow} writes, relative to tasuki.yml. A cluster keeps the
@@ -45,11 +43,13 @@ public record AllowAdvice(TasukiConfiguration configuration) {
       return Optional.empty();
     }
     String name = WorkloadFixes.RUNBOOKS.contains(runbook) ? WorkloadFixes.NAME : runbook;
-    if (isTrial(cluster) && ShippedFiles.folders().containsKey(runbook)) {
+    if (RoleSource.of(configuration, cluster) == RoleSource.TRIAL
+        && groups.contains(TEAM)
+        && ShippedFiles.folders().containsKey(runbook)) {
       return Optional.of(
           UnavailableFix.withRemedy(
               refusal.apply(Text.of("policy.remedy.chart")),
-              "--reuse-values --set 'trial.allow={" + allowedWith(name) + "}'"));
+              "--reuse-values --set 'trial.allow={" + allowedWith(name, target) + "}'"));
     }
     if (cluster.access().login() instanceof ClusterAccess.Login.Kubeconfig
         && (cluster.change().isEmpty() || changesWith(cluster, tokenFile(cluster)))) {
@@ -63,7 +63,7 @@ public record AllowAdvice(TasukiConfiguration configuration) {
     return Optional.empty();
   }
 
-  private static boolean changesWith(ClusterSettings cluster, Path token) {
+  static boolean changesWith(ClusterSettings cluster, Path token) {
     return cluster
         .change()
         .flatMap(ClusterAccess::tokenFile)
@@ -71,18 +71,49 @@ public record AllowAdvice(TasukiConfiguration configuration) {
         .isPresent();
   }
 
-  /** Whether the cluster and the rules are those that the chart writes for its trial. */
-  private boolean isTrial(ClusterSettings cluster) {
-    return cluster.access().login() instanceof ClusterAccess.Login.InCluster
-        && cluster.owner().equals(TEAM)
-        && configuration.policy().may().indexOf(FIRST_RULE_OF_THE_TRIAL) == 0;
+  /** What a runbook should have in a cluster by now, of the rights that it needs to execute. */
+  public ClusterRoles expected(ClusterSettings cluster, String runbook, ClusterRoles needed) {
+    if (!RoleSource.of(configuration, cluster).grantsByRunbook()
+        || isExecutable(cluster, runbook)) {
+      return needed;
+    }
+    return new ClusterRoles(
+        needed.read().stream().filter(rule -> !ClusterRoles.isSensitive(rule)).toList(), List.of());
   }
 
-  /** Helm replaces the list, so the new value repeats what is allowed already. */
-  private String allowedWith(String name) {
+  private boolean isExecutable(ClusterSettings cluster, String runbook) {
+    String execute = Verb.EXECUTE.word();
+    return configuration.policy().may().stream()
+            .filter(
+                rule ->
+                    rule.verbs().contains(execute)
+                        && rule.covers(cluster.name(), cluster.environment()))
+            .anyMatch(rule -> rule.runbooks().isEmpty() || rule.runbooks().contains(runbook))
+        || configuration.api().clients().values().stream()
+            .filter(
+                client ->
+                    client.modes().contains(execute) && client.targets().contains(cluster.name()))
+            .anyMatch(client -> client.runbooks().contains(runbook));
+  }
+
+  private boolean fitsTrialAllow(String runbook) {
+    return ShippedFiles.folders().containsKey(runbook)
+        || configuration.runners().values().stream()
+            .anyMatch(runner -> runner.runbooks().contains(runbook));
+  }
+
+  /**
+   * Helm replaces the list, so the new value repeats what is allowed already. The chart writes that
+   * as the second rule, before those of the user.
+   */
+  private String allowedWith(String name, String target) {
     List<String> names = new ArrayList<>();
     configuration.policy().may().stream()
+        .skip(1)
+        .limit(1)
         .filter(rule -> rule.verbs().contains(Verb.EXECUTE.word()))
+        .filter(rule -> rule.who().equals(List.of(TEAM)) && rule.targets().equals(List.of(target)))
+        .filter(rule -> rule.runbooks().stream().allMatch(this::fitsTrialAllow))
         .forEach(rule -> names.addAll(rule.runbooks()));
     names.add(name);
     if (name.equals(WorkloadFixes.NAME) || names.containsAll(WorkloadFixes.RUNBOOKS)) {

@@ -29,6 +29,7 @@ public enum ShownConfiguration {
   ERROR_ROWS("docs/reference/logs.md", "yaml", "tasuki.dev/errors"),
   SIGNAL_ROWS("docs/reference/metrics.md", "yaml", "tasuki.dev/signals"),
   PARENT_CHART_VALUES("deploy/README.md", "yaml", "assignedUser:"),
+  TRIAL_RUNNER_VALUES("docs/operate/runners.md", "yaml", "trial:"),
   PLUGIN_VALUES("docs/operate/plugins.md", "yaml", "configMap:"),
   HELM_VALUES("deploy/README.md", "yaml", "in-cluster:");
 

@@ -85,19 +85,27 @@ final class ChartPageIT {
 
   @Test
   void theTrialMountsThePlugInsAndTheSecretThatTheManualNames() throws IOException {
-    Path values =
-        Files.writeString(folder.resolve("values.yaml"), ShownConfiguration.PLUGIN_VALUES.text());
-    List<String> command =
-        List.of(
-            OtherPrograms.fetch(TestTools::fetchHelm).toString(),
-            "template",
-            MarkdownPage.CHECKOUT.resolve("deploy/chart/tasuki").toString(),
-            "--set=image.repository=registry.example/tasuki",
-            "--values=" + values);
-
-    assertThat(ProgramOutput.of(command).ofSuccess())
+    assertThat(trial(ShownConfiguration.PLUGIN_VALUES.text()))
         .contains("folder: /etc/tasuki/plugins", "mountPath: /etc/tasuki/plugins,")
         .contains("token: file:/run/secrets/flags/token", "mountPath: /run/secrets/flags,");
+  }
+
+  @Test
+  void theTrialCreatesTheRolesOfTheManualsRunner() throws IOException {
+    assertThat(trial(ShownConfiguration.TRIAL_RUNNER_VALUES.text()))
+        .contains("name: tasuki-runners-change", "- pods/exec", "mountPath: /run/secrets/changes");
+  }
+
+  private String trial(String values) throws IOException {
+    return ProgramOutput.of(
+            List.of(
+                OtherPrograms.fetch(TestTools::fetchHelm).toString(),
+                "template",
+                "tasuki",
+                MarkdownPage.CHECKOUT.resolve("deploy/chart/tasuki").toString(),
+                "--set=image.repository=registry.example/tasuki",
+                "--values=" + Files.writeString(folder.resolve("values.yaml"), values)))
+        .ofSuccess();
   }
 
   private static ObjectNode values(Machine machine) throws IOException {

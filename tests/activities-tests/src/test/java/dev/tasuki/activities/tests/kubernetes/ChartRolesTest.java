@@ -66,7 +66,7 @@ class ChartRolesTest {
         ClusterRoles.split(
                 needs.values().stream()
                     .flatMap(roles -> roles.read().stream())
-                    .filter(rule -> !isSensitive(rule))
+                    .filter(rule -> !ClusterRoles.isSensitive(rule))
                     .toList())
             .read();
     String expected =
@@ -78,7 +78,7 @@ class ChartRolesTest {
                             Json.write(one.getKey()),
                             rules(
                                 one.getValue().read().stream()
-                                    .filter(ChartRolesTest::isSensitive)
+                                    .filter(ClusterRoles::isSensitive)
                                     .toList()),
                             rules(one.getValue().change())))
             .collect(
@@ -141,13 +141,9 @@ class ChartRolesTest {
   /** What allowing adds to the rights of a read-only installation. */
   private static List<String> granted(ClusterRoles roles) {
     return Stream.concat(
-            roles.change().stream(), roles.read().stream().filter(ChartRolesTest::isSensitive))
+            roles.change().stream(), roles.read().stream().filter(ClusterRoles::isSensitive))
         .flatMap(rule -> rule.verbs().stream().map(verb -> verb + " " + rule.resource()))
         .toList();
-  }
-
-  private static boolean isSensitive(Permission.Rbac rule) {
-    return rule.resource().matches("secrets|nodes/proxy|pods/(exec|attach|proxy)|\\*");
   }
 
   private static String rules(List<Permission.Rbac> rules) {

@@ -13,6 +13,7 @@ import dev.tasuki.configuration.targets.ClusterAccess.Login;
 import dev.tasuki.configuration.targets.ClusterSettings;
 import dev.tasuki.protocol.doctor.Checkup;
 import dev.tasuki.protocol.doctor.Diagnosis;
+import dev.tasuki.protocol.policy.RoleSource;
 import dev.tasuki.runbook.library.Library;
 import dev.tasuki.runbook.runner.RunnerRoles;
 import dev.tasuki.sandbox.controlplane.ApiAccess;
@@ -42,6 +43,7 @@ class ClusterCheckupIT {
   private static final String RBAC = "rbac.authorization.k8s.io";
 
   @TempDir Path folder;
+  private RoleSource source = RoleSource.OPERATOR;
 
   private final SortedMap<String, ClusterRoles> roles = new TreeMap<>(Map.of(RUNBOOK, needed()));
 
@@ -70,7 +72,9 @@ class ClusterCheckupIT {
             Optional.empty());
     try (ConfiguredClusters clusters =
         new ConfiguredClusters(new TreeMap<>(Map.of("real", cluster)))) {
-      return which.apply(new ClusterCheckup(cluster, clusters, () -> roles, Locale.ENGLISH)).look();
+      return which
+          .apply(new ClusterCheckup(cluster, clusters, () -> roles, source, Locale.ENGLISH))
+          .look();
     }
   }
 
@@ -163,6 +167,24 @@ class ClusterCheckupIT {
         .asString()
         .startsWith("clusters.real.change: ")
         .contains("1 of 2 runbooks, such as lease-reset (lacks \"deletecollection leases");
+  }
+
+  @Test
+  void afterInitAnAdministratorMayReadButNotChangeAndTheAdviceIsAllow() {
+    source = RoleSource.ALLOW;
+    ApiAccess admin = SharedControlPlane.running().admin();
+
+    assertThat(look(admin, identity("unallowed", List.of())))
+        .filteredOn(Diagnosis::wrong)
+        .map(Diagnosis::line)
+        .singleElement()
+        .asString()
+        .contains("tasuki allow RUNBOOK --cluster real")
+        .doesNotContain("kubectl apply");
+    assertThat(look(admin, admin))
+        .filteredOn(Diagnosis::wrong)
+        .map(Diagnosis::part)
+        .containsExactly("clusters.real.change");
   }
 
   @Test
