@@ -123,6 +123,11 @@ final class UnattendedIT {
         .singleElement()
         .asString()
         .contains("policy.may");
+    assertThat(
+            new StarterApi("http://127.0.0.1:" + sandbox.ports().starterManagement())
+                .get("/health/ready", taro)
+                .body())
+        .contains("schedule:look", "this file is in force, although");
     handle(here.in("Etc/GMT").id()).unpause();
     assertThat(here.wake(here.in("Etc/GMT").id())).as("paused in the runbook").isEmpty();
   }
