@@ -60,6 +60,9 @@ public final class ActionActivity implements DynamicActivity {
   private static final Set<String> OF_THE_TARGET =
       Set.of(HttpRequest.NAME, RunScript.NAME, ReadScript.NAME, ListHosts.NAME);
 
+  /** A read has no heartbeat timeout, but learns of its cancellation only from a heartbeat. */
+  private static final Duration HEARTBEAT_OF_A_READ = Duration.ofSeconds(10);
+
   private final HandlerList handlers;
   private final SortedMap<String, EngineActivity<?, ?>> engine;
   private final Credentials credentials;
@@ -210,6 +213,11 @@ public final class ActionActivity implements DynamicActivity {
           return offload.ready(
               ApprovedFacts.withImplementation(handler, handler.look(input, attempt)));
         }
+        if (ActivityNames.isCleanUp(name)) {
+          new AttemptCleanUp<>(handler, input, attempt).forRun();
+          LOG.info("Cleaned up after {} of {}", call.step(), call.run().workflowId());
+          return offload.ready(true);
+        }
         if (handler instanceof DetachedHandler<I, O> detached) {
           return offload.ready(
               new DetachedCalls(answers).run(detached, name, input, attempt, record));
@@ -253,6 +261,7 @@ public final class ActionActivity implements DynamicActivity {
   /** A script's probe runs under the same identity as the script, so it is checked like it. */
   private static boolean acts(ActionHandler<?, ?> handler, String activity) {
     return !previews(activity)
+        && !ActivityNames.isCleanUp(activity)
         && !(handler instanceof DetachedHandler
             ? DetachedCalls.attends(activity)
             : ActivityNames.isProbe(activity));
@@ -330,7 +339,7 @@ public final class ActionActivity implements DynamicActivity {
         }
         return proven;
       }
-      return detached
+      return detached || ActivityNames.isCleanUp(name)
           ? credentials.checkStep(call, facts, caller)
           : credentials.checkRun(call, caller);
     } catch (RuntimeException e) {
@@ -399,17 +408,17 @@ public final class ActionActivity implements DynamicActivity {
             call,
             proven,
             new TemporalHeartbeats(
-                context.getWorkflowClient(),
-                call.run().workflowId(),
-                info.getTaskToken(),
-                call.execution().isPresent()
-                    || ofTeam(handler)
-                    || handler instanceof CancellableHandler),
+                context.getWorkflowClient(), call.run().workflowId(), info.getTaskToken()),
             pass,
             new LineReports(line -> tell(call, line, context), System::nanoTime),
             info.getStartToCloseTimeout(),
-            info.getHeartbeatTimeout(),
+            handler instanceof CleaningHandler
+                    && info.getHeartbeatTimeout().isZero()
+                    && !previews(info.getActivityType())
+                ? HEARTBEAT_OF_A_READ
+                : info.getHeartbeatTimeout(),
             System::nanoTime)
+        .interruptible(call.execution().isPresent() || ofTeam(handler))
         .numbered(info.getAttempt());
   }
 
@@ -436,12 +445,17 @@ public final class ActionActivity implements DynamicActivity {
           Text.of("call.read-only", handler.contract().name(), call.mode().word()));
     }
     ApprovedFacts.checkBeforeOverriddenAct(handler, input, attempt);
-    ActionAnswer answer =
-        Answers.recorded(
-            () ->
-                ofTeam(handler)
-                    ? attempt.interruptibly(() -> handler.act(input, attempt))
-                    : handler.act(input, attempt));
+    ActionAnswer answer;
+    try {
+      answer =
+          Answers.recorded(
+              () ->
+                  ofTeam(handler)
+                      ? attempt.interruptibly(() -> handler.act(input, attempt))
+                      : handler.act(input, attempt));
+    } catch (RuntimeException e) {
+      throw new AttemptCleanUp<>(handler, input, attempt).after(e);
+    }
     return answers
         .reduced(answer, facts, call)
         .advising(answer.changed() ? attempt.advice() : List.of());

@@ -10,7 +10,9 @@ interface Heartbeats {
   enum Standing {
     CURRENT,
     CANCELLED,
-    /** Timed out, paused or replaced: its answer counts for nothing any more. */
+    /** An operator has paused or reset the activity in Temporal. */
+    SUSPENDED,
+    /** Timed out or replaced: its answer counts for nothing any more. */
     GONE,
     /** Temporal did not answer. */
     UNREACHABLE

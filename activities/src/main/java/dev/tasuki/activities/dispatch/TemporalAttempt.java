@@ -6,6 +6,7 @@ import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.catalogue.Timing;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.activity.LeftOpen;
 import dev.tasuki.trust.Proven;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
@@ -45,7 +46,11 @@ final class TemporalAttempt implements Attempt, AutoCloseable {
   private final LongSupplier nanos;
   private final long deadlineNanos;
 
+  /** Ends the heartbeats and every wait. */
   private final CountDownLatch over = new CountDownLatch(1);
+
+  /** Ends only the waits of a handler that has something to clean up. */
+  private final CountDownLatch stopAsked = new CountDownLatch(1);
 
   /** How the attempt ended other than by the handler's own answer. */
   private final AtomicReference<Standing> standing = new AtomicReference<>(Standing.CURRENT);
@@ -59,7 +64,10 @@ final class TemporalAttempt implements Attempt, AutoCloseable {
   private final AuditIds auditIds = new AuditIds();
 
   private volatile SortedMap<String, Object> progress;
+  private volatile SortedMap<String, Object> fenced = Collections.emptySortedMap();
   private volatile boolean sent;
+  private volatile boolean interruptible;
+  private volatile boolean cleaning;
   private volatile int readAttempt = 1;
 
   /** An additional check, besides Temporal's, that must pass before a change is sent. */
@@ -113,6 +121,14 @@ final class TemporalAttempt implements Attempt, AutoCloseable {
     return this;
   }
 
+  /**
+   * Whether a cancellation ends every wait, which is safe if the run then finds out the outcome.
+   */
+  TemporalAttempt interruptible(boolean atOnce) {
+    interruptible = atOnce;
+    return this;
+  }
+
   @Override
   public Duration timeLeft() {
     return Duration.ofNanos(deadlineNanos - nanos.getAsLong());
@@ -141,11 +157,12 @@ final class TemporalAttempt implements Attempt, AutoCloseable {
         case CURRENT -> {
           if (beat.nanos() <= FRESH_NANOS) {
             sent = true;
+            fenced = progress;
             auditIds.announce();
             return;
           }
         }
-        case CANCELLED, GONE -> refuseIfEnded();
+        case CANCELLED, SUSPENDED, GONE -> refuseIfEnded();
         case UNREACHABLE -> throw unconfirmed(Text.of("fence.unanswered"));
       }
     }
@@ -169,9 +186,13 @@ final class TemporalAttempt implements Attempt, AutoCloseable {
 
   @Override
   public void pause(Duration duration) {
-    refuseIfEnded();
+    boolean stoppable =
+        LeftOpen.in(progress).filter(open -> open.kind() != LeftOpen.Kind.AWAITED).isPresent();
+    CountDownLatch end = stoppable ? stopAsked : over;
     try {
-      if (over.await(duration.toMillis(), TimeUnit.MILLISECONDS)) {
+      if (cleaning) {
+        Thread.sleep(duration);
+      } else if (end.await(duration.toMillis(), TimeUnit.MILLISECONDS)) {
         refuseIfEnded();
       }
     } catch (InterruptedException e) {
@@ -206,6 +227,29 @@ final class TemporalAttempt implements Attempt, AutoCloseable {
         }
       }
     }
+  }
+
+  /** Runs a cleanup, which may wait although the attempt has ended or the worker is stopping. */
+  void despiteItsEnd(Runnable cleanUp) {
+    boolean interrupted = Thread.interrupted();
+    cleaning = true;
+    try {
+      cleanUp.run();
+    } finally {
+      cleaning = false;
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  boolean cancelled() {
+    return standing.get() == Standing.CANCELLED;
+  }
+
+  /** The progress with which it last passed a fence. */
+  SortedMap<String, Object> fenced() {
+    return fenced;
   }
 
   private void interruptWork() {
@@ -252,10 +296,13 @@ final class TemporalAttempt implements Attempt, AutoCloseable {
       long from = nanos.getAsLong();
       Standing answer = heartbeats.beat(progress);
       long took = nanos.getAsLong() - from;
-      if (answer == Standing.CANCELLED || answer == Standing.GONE) {
-        standing.compareAndSet(Standing.CURRENT, answer);
-        over.countDown();
-        interruptWork();
+      if (answer != Standing.CURRENT && answer != Standing.UNREACHABLE) {
+        standing.set(answer);
+        stopAsked.countDown();
+        if (interruptible || answer == Standing.GONE) {
+          over.countDown();
+          interruptWork();
+        }
       }
       return new Beat(answer, took);
     } finally {
@@ -283,7 +330,8 @@ final class TemporalAttempt implements Attempt, AutoCloseable {
       case CURRENT, UNREACHABLE -> {}
       case CANCELLED ->
           throw new RunbookException(RunbookError.CANCELLED, Text.of("attempt.cancelled"));
-      case GONE -> throw new RunbookException(RunbookError.FENCED, Text.of("attempt.fenced"));
+      case SUSPENDED, GONE ->
+          throw new RunbookException(RunbookError.FENCED, Text.of("attempt.fenced"));
     }
   }
 }

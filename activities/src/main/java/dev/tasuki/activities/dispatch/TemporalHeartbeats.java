@@ -24,23 +24,12 @@ final class TemporalHeartbeats implements Heartbeats {
 
   private final ActivityCompletionClient client;
   private final byte[] taskToken;
-  private final boolean interruptible;
 
   /** The SDK does not tell its converter whose heartbeat it writes. */
   private final DataConverter ofRun;
 
   TemporalHeartbeats(WorkflowClient client, String run, byte[] taskToken) {
-    this(client, run, taskToken, false);
-  }
 
-  /**
-   * Creates the heartbeats of one attempt.
-   *
-   * @param interruptible whether a cancellation ends the handler's waits at once, which is safe if
-   *     the run finds the outcome out afterwards. Any other handler is stopped at its next fence
-   */
-  TemporalHeartbeats(WorkflowClient client, String run, byte[] taskToken, boolean interruptible) {
-    this.interruptible = interruptible;
     this.client = client.newActivityCompletionClient();
     this.ofRun =
         client
@@ -55,17 +44,17 @@ final class TemporalHeartbeats implements Heartbeats {
     try {
       client.heartbeat(taskToken, new RawValue(ofRun.toPayload(details).orElseThrow()));
       return Standing.CURRENT;
-    } catch (ActivityCanceledException e) {
-      return Standing.CANCELLED;
-    } catch (ActivityNotExistsException | ActivityPausedException | ActivityResetException e) {
-      return Standing.GONE;
     } catch (ActivityCompletionException | RunbookException e) {
-      // The SDK's completion client wraps the cancellation that the server has reported.
-      if (interruptible && e.getCause() instanceof ActivityCanceledException) {
-        return Standing.CANCELLED;
-      }
-      LOG.warn("a heartbeat got no answer: {}", e.getMessage());
-      return Standing.UNREACHABLE;
+      // The SDK's completion client wraps what the server has reported.
+      return switch (e.getCause() instanceof ActivityCompletionException cause ? cause : e) {
+        case ActivityCanceledException _ -> Standing.CANCELLED;
+        case ActivityPausedException _, ActivityResetException _ -> Standing.SUSPENDED;
+        case ActivityNotExistsException _ -> Standing.GONE;
+        default -> {
+          LOG.warn("a heartbeat got no answer: {}", e.getMessage());
+          yield Standing.UNREACHABLE;
+        }
+      };
     }
   }
 }

@@ -1,6 +1,6 @@
 package dev.tasuki.activities.gitops;
 
-import dev.tasuki.activities.dispatch.CancellableHandler;
+import dev.tasuki.activities.dispatch.CleaningHandler;
 import dev.tasuki.activities.git.RemoteRepository;
 import dev.tasuki.activities.git.SourceTree;
 import dev.tasuki.activities.git.pull.MergeProof;
@@ -38,7 +38,8 @@ import java.util.stream.Stream;
 
 /** Merges a fix, with what it renders as part of its approval. */
 public record MergeFixHandler(Renderings renderings)
-    implements PreparingHandler<MergeFix.Input, MergePullRequest.Output>, CancellableHandler {
+    implements PreparingHandler<MergeFix.Input, MergePullRequest.Output>,
+        CleaningHandler<MergeFix.Input> {
   private static final int FIELDS_SHOWN = 5;
   private static final int NAMES_SHOWN = 8;
 
@@ -58,6 +59,13 @@ public record MergeFixHandler(Renderings renderings)
                     e);
               }
             });
+  }
+
+  @Override
+  public void cleanUp(MergeFix.Input input, Attempt attempt) {
+    new Merging(renderings.repositories())
+        .leaveQueue(
+            new GitContracts.Branches(input.repository(), input.base(), input.branch()), attempt);
   }
 
   private MergeProof.Shown prove(

@@ -61,6 +61,12 @@ public interface ScriptPlace extends AutoCloseable {
   /** Removes all that belongs to the reservation. It is no error if that is already gone. */
   void cleanUp(Reservation reservation);
 
+  /**
+   * Removes what keeps running for a reservation whose answer never reached the run. No script was
+   * sent to it, so most places have nothing of that kind.
+   */
+  default void abandon(String name) {}
+
   /** Closes the connection. The script keeps running. */
   @Override
   void close();

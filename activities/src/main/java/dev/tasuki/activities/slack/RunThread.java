@@ -7,6 +7,7 @@ import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.slack.blockkit.SlackMessage;
 import dev.tasuki.slack.run.ApprovalRequestMessage;
 import dev.tasuki.slack.run.DrillMark;
+import dev.tasuki.slack.run.LeftOpenMessage;
 import dev.tasuki.slack.run.MessageContext;
 import dev.tasuki.slack.run.ReminderMessage;
 import dev.tasuki.slack.run.RunMessage;
@@ -65,6 +66,14 @@ final class RunThread {
     all.add(
         new PostedMessages.Wanted(
             RUN, "", new RunMessage(language, around.pages()).of(view), view.start().at()));
+    if (view.leftOpen().isPresent() || posted.has(LeftOpenMessage.KEY)) {
+      all.add(
+          new PostedMessages.Wanted(
+              LeftOpenMessage.KEY,
+              "",
+              new LeftOpenMessage(language, around).of(view),
+              view.start().at()));
+    }
     for (OpenApproval request : view.open().approvals()) {
       all.add(
           new PostedMessages.Wanted(

@@ -9,6 +9,7 @@ import dev.tasuki.runs.view.LocalTimes;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.run.RunCard;
+import dev.tasuki.runs.view.run.StepTitles;
 import dev.tasuki.slack.run.DrillMark;
 import dev.tasuki.slack.run.FindingLines;
 import dev.tasuki.slack.run.ReminderMessage;
@@ -39,6 +40,15 @@ public record RunNotices(Locale language, ZoneId zone, Function<RunView, String>
     RunView view = announcement.view();
     AskedNotice asked = new AskedNotice(view, language, zone);
     List<WebhookNotice> due = new ArrayList<>();
+    view.leftOpen()
+        .ifPresent(
+            warning ->
+                due.add(
+                    notice(
+                        announcement,
+                        "left-open",
+                        "notices.webhook.left-open",
+                        List.of(StepTitles.of(view).in(warning).in(language)))));
     for (OpenApproval request : view.open().approvals()) {
       due.add(
           notice(

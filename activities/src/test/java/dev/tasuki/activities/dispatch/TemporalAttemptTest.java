@@ -7,6 +7,7 @@ import dev.tasuki.activities.dispatch.Heartbeats.Standing;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.trust.Proven;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -157,8 +158,19 @@ class TemporalAttemptTest {
   }
 
   @Test
-  void aCancellationEndsAPauseAtOnce() {
+  void aCancelledChangeGoesOnWaitingForItsTargetButSendsNothingMore() throws InterruptedException {
     try (TemporalAttempt attempt = attempt(Duration.ofMillis(30))) {
+      temporal.standing = Standing.CANCELLED;
+      assertRefused(RunbookError.CANCELLED, attempt::fence);
+      attempt.pause(Duration.ofMillis(1));
+      temporal.beats.clear();
+      assertThat(List.of(temporal.beats.take(), temporal.beats.take())).allMatch(Map::isEmpty);
+    }
+  }
+
+  @Test
+  void aCancellationEndsAnInterruptiblePauseAtOnce() {
+    try (TemporalAttempt attempt = attempt(Duration.ofMillis(30)).interruptible(true)) {
       temporal.standing = Standing.CANCELLED;
       assertRefused(RunbookError.CANCELLED, () -> attempt.pause(LONG));
     }

@@ -28,7 +28,7 @@ final class SimulatedExecutions {
     if (ActivityNames.isReserve(activity)) {
       return new Execution.Reserved(path);
     }
-    if (ActivityNames.isRelease(activity)) {
+    if (ActivityNames.isRelease(activity) || ActivityNames.isCleanUp(activity)) {
       return true;
     }
     if (ActivityNames.isFollow(activity)) {

@@ -26,6 +26,10 @@ public final class FakeAwsSetup {
 
   private FakeAwsSetup() {}
 
+  public static Tools tools() {
+    return TOOLS.get();
+  }
+
   public static WireModels models() {
     return MODELS.get();
   }

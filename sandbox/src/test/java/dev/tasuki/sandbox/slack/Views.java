@@ -319,4 +319,29 @@ public final class Views {
   private static Text both(String text) {
     return Text.translated(text, text);
   }
+
+  /** A run that could not close the security group sg-1. */
+  public static RunView leftOpen(Instant started) {
+    RunView run = running(started, "");
+    Text warning = Text.of("left-open.all", Text.of("left-open.group", "sg-1", "i-1"));
+    RunProgress progress =
+        new RunProgress(
+            RunState.ABORTED,
+            Optional.of(started),
+            warning,
+            Text.of("now.ended", "aborted", warning),
+            List.of());
+    return new RunView(
+        run.id(),
+        run.runbook(),
+        run.title(),
+        run.target(),
+        run.start(),
+        progress,
+        run.open(),
+        run.changes(),
+        run.steps(),
+        run.answers(),
+        run.results());
+  }
 }

@@ -28,8 +28,8 @@ record InterruptedRun(RunView last, JournaledAttempts.Found journal) {
 
   RunView ended(RunState state, Instant at, Text how) {
     List<RunChange> changes = last.changes().stream().map(this::change).toList();
-    Text wrong = wrong(how, changes);
-    Text now = Text.of("now.ended", state.word(), how);
+    Text wrong = afterWarning(wrong(how, changes));
+    Text now = Text.of("now.ended", state.word(), afterWarning(how));
     List<Text> notes =
         Stream.concat(journal.notes().stream(), last.progress().noteTexts().stream()).toList();
     return new RunView(
@@ -44,6 +44,10 @@ record InterruptedRun(RunView last, JournaledAttempts.Found journal) {
         last.steps().stream().map(step -> step(step, at)).toList(),
         last.answers(),
         last.results().withoutVerification());
+  }
+
+  private Text afterWarning(Text text) {
+    return last.leftOpen().map(first -> Text.join(" ", first, text)).orElse(text);
   }
 
   /** An undo that was cut short counts as failed: somebody has to finish it. */

@@ -3,6 +3,8 @@ package dev.tasuki.workflows.interpreter;
 import dev.tasuki.runs.view.UndoState;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.attempts.Attempts;
+import dev.tasuki.workflows.interpreter.attempts.CleanUpCalls;
+import dev.tasuki.workflows.interpreter.context.LeftOpenWarnings;
 import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.context.StepBindings;
 import dev.tasuki.workflows.interpreter.context.Walk;
@@ -26,6 +28,7 @@ final class RunEnd {
   private final Guards guards;
   private final Locks locks;
   private final Attempts attempts;
+  private final CleanUpCalls cleanUps;
   private final Walk walk;
   private final Unwinder unwinder;
 
@@ -42,6 +45,7 @@ final class RunEnd {
     this.guards = guards;
     this.locks = locks;
     this.attempts = attempts;
+    this.cleanUps = new CleanUpCalls(run);
     this.walk = walk;
     this.unwinder = unwinder;
   }
@@ -50,6 +54,10 @@ final class RunEnd {
     if (!run.memory.unwinding) {
       guards.dropPremise(walk);
       if (!walk.cancel(run.tree.root())) {
+        return;
+      }
+      cleanUps.startDue();
+      if (cleanUps.delayUndo()) {
         return;
       }
       run.memory.unwinding = true;
@@ -67,6 +75,8 @@ final class RunEnd {
     boolean over = ending.leave() ? unwinder.cancel() : unwinder.advance(ending.undo());
     if (over) {
       attempts.releaseAbandoned();
+      cleanUps.startDue();
+      cleanUps.startLast();
     }
     // A call that is under way dies with the run, and a review must be asked for.
     if (over && run.memory.pending.values().stream().noneMatch(p -> p.purpose().outlives())) {
@@ -88,7 +98,13 @@ final class RunEnd {
               ? Text.of("run.nothing-changed", message)
               : Text.of("ending.with-left-changes", message, left);
     }
-    run.memory.end(ending.outcome(), withAdvice(Run.cut(message, 1000)));
+    Text result = withAdvice(Run.cut(message, 1000));
+    run.memory.end(
+        ending.outcome(),
+        new LeftOpenWarnings(run)
+            .line()
+            .map(first -> Text.join(" ", first, result))
+            .orElse(result));
     run.memory.remark.ifPresent(remark -> keepRemark(ending, remark));
     run.memory.ended = Optional.of(run.now);
     locks.freeAll();

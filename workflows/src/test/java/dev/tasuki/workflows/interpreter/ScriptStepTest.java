@@ -20,6 +20,7 @@ import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.catalogue.ContractSchema;
 import dev.tasuki.catalogue.script.RunScript;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.protocol.activity.ActivityNames;
 import dev.tasuki.protocol.activity.Execution;
 import dev.tasuki.protocol.activity.ExecutionReport;
 import dev.tasuki.record.Mode;
@@ -29,6 +30,7 @@ import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.StepState;
+import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.protocol.RunOrder;
 import java.time.Duration;
@@ -238,7 +240,56 @@ final class ScriptStepTest {
             .pass(MINUTE)
             .hasRan("s")
             .heldAt("s", "done", "skip", "abort");
-    assertThat(world.memory()).contains("has stopped, so it may still be running");
+    assertThat(world.view().progress().wrong()).contains("it may still be running");
+  }
+
+  @Test
+  void theResultWarnsOfAScriptOnlyIfTheLastStopFailsToo() {
+    World stopped =
+        unreachable(script().reports(SCRIPT, RUNNING), 3)
+            .go()
+            .abort("", false)
+            .pass(MINUTE)
+            .ended(RunState.ABORTED);
+    assertThat(Json.write(stopped.view())).doesNotContain("may still be running");
+
+    World running =
+        unreachable(script().reports(SCRIPT, RUNNING), 3)
+            .fails(RELEASE, RunbookError.TARGET_UNSENT)
+            .go()
+            .abort("", false)
+            .pass(MINUTE);
+    assertThat(running.finish().message().english())
+        .startsWith("Needs attention: The step \"s n1\" may still be running.");
+    assertThat(activities(running)).containsOnlyOnce(ActivityNames.PAGE);
+  }
+
+  @Test
+  void aThrottledStopIsNotGivenUp() {
+    World world = script().reports(SCRIPT, RUNNING);
+    for (int i = 0; i < 5; i++) {
+      world.throttled(FOLLOW, SECOND);
+    }
+    world.reports(SCRIPT, STOPPED).go().abort("", true).pass(MINUTE).hasRan("s", "s/undo/back");
+  }
+
+  @Test
+  void theJobOfALostReservationIsRemovedUnlessItIsUsed() {
+    String cleanUp = ActivityNames.cleanUpOf(SCRIPT);
+    World aborted = script().loses(RESERVE).go().abort("", false).ended(RunState.ABORTED);
+    assertThat(aborted.lastCall(cleanUp)).isEqualTo(aborted.lastCall(RESERVE));
+    assertThat(activities(of(action("r", "look")).hangs("look/reserve").go().abort("", true)))
+        .endsWith(ActivityNames.cleanUpOf("look"));
+
+    assertThat(activities(script().loses(RESERVE).go().pass(MINUTE).ended(RunState.DONE)))
+        .doesNotContain(cleanUp);
+    assertThat(
+            activities(
+                script()
+                    .refuses(RESERVE, RunbookError.NOT_LISTED, "no such runner")
+                    .go()
+                    .abort("", false)))
+        .doesNotContain(cleanUp);
   }
 
   @Test

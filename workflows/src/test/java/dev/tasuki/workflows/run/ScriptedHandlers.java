@@ -158,7 +158,7 @@ public final class ScriptedHandlers implements DynamicActivity {
       return Optional.ofNullable(reports.poll())
           .orElseGet(() -> new ExecutionReport.Succeeded(answerOf(name)));
     }
-    if (ActivityNames.isRelease(name)) {
+    if (ActivityNames.isRelease(name) || ActivityNames.isCleanUp(name)) {
       return true;
     }
     acted.add(call.step());

@@ -10,6 +10,7 @@ import dev.tasuki.activity.Hand.Outcome;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.activity.LeftOpen;
 import dev.tasuki.record.Mode;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.DurationText;
@@ -33,6 +34,7 @@ public final class AwsStep {
   private static final int MOST_ITEMS = 10_000;
   private static final int MOST_IDS = 200;
   private static final long LONGEST_PAUSE_SECONDS = 15;
+  private static final Duration TO_CONFIRM = Duration.ofMinutes(1);
 
   private final AwsCalls aws;
   private final Attempt attempt;
@@ -178,9 +180,27 @@ public final class AwsStep {
   /**
    * Stops an operation that the step started. It skips the fence, which would reject a cancelled
    * step.
+   *
+   * @param overAlready the codes with which AWS says that there is nothing to stop
    */
-  public void stop(AwsCall call) {
-    aws.stop(attempt, call);
+  public void stop(AwsCall call, String... overAlready) {
+    var _ = unless(() -> aws.stop(attempt, call), overAlready);
+  }
+
+  /** Notes what has to be cleaned up if the attempt ends before {@link #closed}. */
+  public void opening(LeftOpen.Kind kind, String id, Text warning) {
+    attempt.progress(new LeftOpen(kind, id, warning).addTo(attempt.lastProgress()));
+  }
+
+  /** The id that was given to {@link #opening}. */
+  public Optional<String> leftOpen() {
+    return LeftOpen.in(attempt.lastProgress()).map(LeftOpen::id);
+  }
+
+  public void closed(String id) {
+    if (leftOpen().equals(Optional.of(id))) {
+      attempt.progress(LeftOpen.removeFrom(attempt.lastProgress()));
+    }
   }
 
   /** Whether this attempt or an earlier one may have changed something. */
@@ -234,15 +254,14 @@ public final class AwsStep {
     }
   }
 
-  /** As {@link #poll}, and runs {@code stopping} if the step is cancelled meanwhile. */
-  public <T> Optional<T> poll(Duration within, Supplier<Optional<T>> look, Runnable stopping) {
-    try {
-      return poll(within, look);
-    } catch (RunbookException e) {
-      if (e.error() == RunbookError.CANCELLED) {
-        stopping.run();
-      }
-      throw e;
+  /**
+   * Waits until AWS shows the effect of a cleanup, which can be repeated if that takes too long.
+   */
+  public void confirm(String what, BooleanSupplier shown) {
+    if (poll(TO_CONFIRM, () -> Optional.of(what).filter(_ -> shown.getAsBoolean())).isEmpty()) {
+      throw new RunbookException(
+          RunbookError.TARGET_TRANSIENT,
+          Text.of("aws.unfinished", what, DurationText.write(TO_CONFIRM)));
     }
   }
 

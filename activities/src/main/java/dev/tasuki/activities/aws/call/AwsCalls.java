@@ -19,7 +19,7 @@ public interface AwsCalls {
     return JoinedPages.read(call, mostItems, () -> true, page -> read(attempt, page));
   }
 
-  /** Stops what this attempt began. It is not fenced, since a cancelled attempt passes no fence. */
+  /** Stops what this step began. It is not fenced, since a cancelled attempt passes no fence. */
   AwsAnswer stop(Attempt attempt, AwsCall call);
 
   /**

@@ -2,6 +2,7 @@ package dev.tasuki.activities.git.pull;
 
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.catalogue.git.MergePullRequest;
+import dev.tasuki.protocol.activity.LeftOpen;
 import dev.tasuki.values.message.Text;
 import java.util.Map;
 import java.util.Objects;
@@ -28,14 +29,23 @@ record MergeNotes(Attempt attempt) {
     approvedHead().ifPresent(head -> note(HEAD, head));
   }
 
-  void enqueuing(MergeQueue.Place before) {
+  void enqueuing(String url, MergeQueue.Place before) {
+    mayStayInQueue(url);
     attempt.sending();
     note(QUEUE, "after " + before.removal());
   }
 
-  void seenInQueue(Text line) {
+  void seenInQueue(String url) {
+    mayStayInQueue(url);
     note(QUEUE, SEEN);
-    attempt.progress(attempt.lastProgress(), line);
+    attempt.progress(
+        attempt.lastProgress(), Text.of("git.waiting", url, Text.of("merge.awaits-queue")));
+  }
+
+  private void mayStayInQueue(String url) {
+    attempt.progress(
+        new LeftOpen(LeftOpen.Kind.WORK, url, Text.of("left-open.merge", url))
+            .addTo(attempt.lastProgress()));
   }
 
   /** Whether a lost attempt may have put the pull request into the queue. */

@@ -1,6 +1,6 @@
 package dev.tasuki.activities.git.pull;
 
-import dev.tasuki.activities.dispatch.CancellableHandler;
+import dev.tasuki.activities.dispatch.CleaningHandler;
 import dev.tasuki.activities.git.GitRepositories;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
@@ -12,7 +12,7 @@ import dev.tasuki.catalogue.git.MergePullRequest;
 /** Merges a pull request at the head, and with the difference, that were approved. */
 public record MergePullRequestHandler(GitRepositories repositories)
     implements PreparingHandler<GitContracts.Branches, MergePullRequest.Output>,
-        CancellableHandler {
+        CleaningHandler<GitContracts.Branches> {
   @Override
   public ActionContract<GitContracts.Branches, MergePullRequest.Output> contract() {
     return MergePullRequest.CONTRACT;
@@ -21,5 +21,10 @@ public record MergePullRequestHandler(GitRepositories repositories)
   @Override
   public Prepared<MergePullRequest.Output> prepare(GitContracts.Branches input, Attempt attempt) {
     return new Merging(repositories).prepare(input, attempt, MergeProof.NONE);
+  }
+
+  @Override
+  public void cleanUp(GitContracts.Branches input, Attempt attempt) {
+    new Merging(repositories).leaveQueue(input, attempt);
   }
 }

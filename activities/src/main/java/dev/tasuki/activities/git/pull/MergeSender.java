@@ -39,7 +39,7 @@ record MergeSender(
   }
 
   private MergePullRequest.Output enqueue(MergeState.Change change, QueuedMerge queued) {
-    new MergeNotes(attempt).enqueuing(queued.queue().place());
+    new MergeNotes(attempt).enqueuing(url(), queued.queue().place());
     try {
       queued.queue().add(state.head(), change.plan().method(), attempt);
     } catch (SystemFailure e) {

@@ -23,7 +23,7 @@ import org.eclipse.jgit.revwalk.RevCommit;
 
 /**
  * Merges a pull request at the head, and with the difference, that were approved. A handler that
- * uses it must be a {@code CancellableHandler}, so that an abort leaves the merge queue.
+ * uses it must be a {@code CleaningHandler}, so that an abort leaves the merge queue.
  */
 public record Merging(GitRepositories repositories) {
   /** An approval request has room for 20 lines, and says more than the change. */
@@ -65,6 +65,18 @@ public record Merging(GitRepositories repositories) {
     MergeSender sender = new MergeSender(repository, input, state, attempt);
     return Prepared.change(
         shown.facts(), shown.effects(), () -> sender.send(() -> queued.apply(shown.facts())));
+  }
+
+  /** Takes the pull request out of the merge queue, if it is still there. */
+  public void leaveQueue(GitContracts.Branches input, Attempt attempt) {
+    RemoteRepository repository = repositories.named(input.repository(), attempt.call().target());
+    repository.checkMayChange(input.base());
+    Forge forge = Forge.of(repository);
+    forge
+        .find(input.base(), input.branch())
+        .flatMap(forge::queue)
+        .filter(queue -> queue.place().inside())
+        .ifPresent(MergeQueue::remove);
   }
 
   private static boolean wasEnqueued(

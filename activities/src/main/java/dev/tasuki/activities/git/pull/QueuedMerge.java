@@ -26,7 +26,7 @@ record QueuedMerge(
   private static final Duration POLL = Duration.ofSeconds(10);
 
   MergePullRequest.Output await(String url) {
-    new MergeNotes(attempt).seenInQueue(Text.of("git.waiting", url, Text.of("merge.awaits-queue")));
+    new MergeNotes(attempt).seenInQueue(url);
     String checkedBase = "";
     boolean wasOutside = false;
     while (true) {

@@ -1,5 +1,6 @@
 package dev.tasuki.activities.kubernetes.container;
 
+import dev.tasuki.activities.dispatch.CleaningHandler;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
@@ -23,12 +24,18 @@ import java.util.function.Function;
 
 /** Runs an allowed image once as a Job. */
 public record RunJobHandler(KubernetesClients clients, PodWorks works, InstantSource clock)
-    implements PreparingHandler<Input, Output> {
+    implements PreparingHandler<Input, Output>, CleaningHandler<Input> {
   private static final String MAIN = "main";
 
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {
+    StepJob.noteRunning(attempt, input.namespace());
     return prepare(input, attempt, List.of(), Function.identity());
+  }
+
+  @Override
+  public void cleanUp(Input input, Attempt attempt) {
+    StepJob.confirmEnded(clients, attempt, input.namespace());
   }
 
   /**

@@ -10,6 +10,7 @@ import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.activity.LeftOpen;
 import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -35,6 +36,8 @@ import java.util.function.Function;
 final class StepJob {
   /** Whose Job it is. */
   static final String TOKEN = "tasuki.dev/token";
+
+  private static final String AS_NOBODY = "-nobody";
 
   private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(2);
 
@@ -101,7 +104,7 @@ final class StepJob {
     this.clock = refused.clock;
     this.within = refused.within;
     this.job = new JobBuilder(refused.job).build();
-    job.getMetadata().setName(refused.job.getMetadata().getName() + "-nobody");
+    job.getMetadata().setName(refused.job.getMetadata().getName() + AS_NOBODY);
     PodSecurityContext security = job.getSpec().getTemplate().getSpec().getSecurityContext();
     security.setRunAsUser(Containers.UNPRIVILEGED);
     security.setRunAsGroup(Containers.UNPRIVILEGED);
@@ -131,10 +134,37 @@ final class StepJob {
         .rehearsedBy(() -> at().dryRun(true).create());
   }
 
+  /** Notes that the step's Job goes on without a worker, so that no undo begins beside it. */
+  static void noteRunning(Attempt attempt, String namespace) {
+    String name = Containers.nameFor(attempt.call());
+    attempt.progress(
+        new LeftOpen(LeftOpen.Kind.AWAITED, name, Text.of("left-open.running-job", namespace, name))
+            .addTo(attempt.lastProgress()));
+  }
+
+  /** Throws a transient error while the step's Job is running. */
+  static void confirmEnded(KubernetesClients clients, Attempt attempt, String namespace) {
+    String first = Containers.nameFor(attempt.call());
+    for (String name : List.of(first, first + AS_NOBODY)) {
+      Job found =
+          clients
+              .reading(attempt.call())
+              .batch()
+              .v1()
+              .jobs()
+              .inNamespace(namespace)
+              .withName(name)
+              .get();
+      if (found != null && condition(found).isEmpty()) {
+        throw new RunbookException(RunbookError.TARGET_TRANSIENT, Text.of("left-open.job-goes-on"));
+      }
+    }
+  }
+
   private record Begun(Job job, boolean now) {}
 
   private Begun begin() {
-    attempt.progress(Map.of(), Text.of("apply.makes", shown()));
+    attempt.progress(attempt.lastProgress(), Text.of("apply.makes", shown()));
     attempt.fence();
     try {
       return new Begun(at().create(), true);
@@ -232,7 +262,7 @@ final class StepJob {
             pods.stream().findFirst());
       }
       attempt.progress(
-          Map.of(),
+          attempt.lastProgress(),
           AnswerLimits.text(
               Text.join(
                   ": ",

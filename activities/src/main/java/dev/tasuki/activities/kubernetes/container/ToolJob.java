@@ -44,6 +44,15 @@ public final class ToolJob {
     return jobs.prepare(input(place, args), attempt, List.of(effect), reading);
   }
 
+  /** For a tool that changes something: the run asks {@link #confirmEnded} before any undo. */
+  public void noteRunning(String namespace, Attempt attempt) {
+    StepJob.noteRunning(attempt, namespace);
+  }
+
+  public void confirmEnded(String namespace, Attempt attempt) {
+    StepJob.confirmEnded(jobs.clients(), attempt, namespace);
+  }
+
   private static RunJob.Input input(Place place, List<String> args) {
     return new RunJob.Input(
         place.image(),

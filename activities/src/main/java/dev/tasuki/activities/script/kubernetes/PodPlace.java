@@ -107,6 +107,11 @@ public final class PodPlace implements ScriptPlace {
   }
 
   @Override
+  public void abandon(String name) {
+    supply.release(name, () -> {});
+  }
+
+  @Override
   public void close() {
     // Each request has a connection of its own.
   }

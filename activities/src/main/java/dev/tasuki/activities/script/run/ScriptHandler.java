@@ -1,5 +1,6 @@
 package dev.tasuki.activities.script.run;
 
+import dev.tasuki.activities.dispatch.CleaningHandler;
 import dev.tasuki.activities.script.PlaceDescription;
 import dev.tasuki.activities.script.Reservation;
 import dev.tasuki.activities.script.ScriptState;
@@ -28,7 +29,7 @@ import java.util.TreeMap;
  * for that: an activity that is cancelled, fenced or shut down leaves it running.
  */
 public final class ScriptHandler<I extends Record & ScriptInput>
-    implements DetachedHandler<I, ScriptResult> {
+    implements DetachedHandler<I, ScriptResult>, CleaningHandler<I> {
   private static final Duration WATCH = Duration.ofMinutes(1);
 
   private final ActionContract<I, ScriptResult> contract;
@@ -150,6 +151,13 @@ public final class ScriptHandler<I extends Record & ScriptInput>
       }
       session.place.cleanUp(reservation);
       return true;
+    }
+  }
+
+  @Override
+  public void cleanUp(I input, Attempt attempt) {
+    try (ScriptSession session = new ScriptSession(services, input, attempt)) {
+      session.place.abandon(ScriptNames.of(attempt.call(), execution(attempt)));
     }
   }
 

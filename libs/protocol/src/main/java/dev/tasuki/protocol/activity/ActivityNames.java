@@ -85,6 +85,9 @@ public final class ActivityNames {
   private static final String FOLLOW = "/follow";
   private static final String RELEASE = "/release";
 
+  /** A prefix, because an older worker would take an unknown suffix for the action itself. */
+  private static final String CLEAN_UP = "tasuki.clean-up/";
+
   private ActivityNames() {}
 
   /** Takes an {@link ActionCall}, answers a {@link Look}; changes nothing. */
@@ -130,8 +133,16 @@ public final class ActivityNames {
     return action + RELEASE;
   }
 
+  /** Takes the {@link ActionCall} of an attempt, and fails unless it ends its {@link LeftOpen}. */
+  public static String cleanUpOf(String action) {
+    return CLEAN_UP + action;
+  }
+
   /** The action of an activity's name, whatever its suffix. */
   public static String actionOf(String activity) {
+    if (isCleanUp(activity)) {
+      return activity.substring(CLEAN_UP.length());
+    }
     int slash = activity.indexOf('/');
     return slash < 0 ? activity : activity.substring(0, slash);
   }
@@ -162,5 +173,9 @@ public final class ActivityNames {
 
   public static boolean isRelease(String activity) {
     return activity.endsWith(RELEASE);
+  }
+
+  public static boolean isCleanUp(String activity) {
+    return activity.startsWith(CLEAN_UP);
   }
 }

@@ -123,6 +123,7 @@ public record FindingCard(
   /** Whether the card of a run has all that its last message says, so that nobody shows both. */
   public static boolean tellsResult(RunView run) {
     return run.changes().isEmpty()
+        && run.leftOpen().isEmpty()
         && (run.state() == RunState.HANDED_OVER
             || (run.start().mode() == Mode.DIAGNOSE && run.state() == RunState.DONE));
   }

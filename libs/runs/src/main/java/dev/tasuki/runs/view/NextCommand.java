@@ -71,6 +71,11 @@ final class NextCommand {
   private List<String> afterItsEnd(RunView view) {
     List<String> commands =
         FixOffer.shown(view, language).stream().flatMap(offer -> fix(view, offer)).toList();
+    if (view.leftOpen().isPresent()) {
+      return Stream.concat(
+              Stream.of(Text.of("view.next.left-open").in(language)), commands.stream())
+          .toList();
+    }
     return commands.isEmpty() ? List.of(Text.of("view.next.ended").in(language)) : commands;
   }
 

@@ -204,7 +204,10 @@ public final class RunText {
   private List<String> summary(RunView view, RunCard card, Optional<List<String>> yours) {
     TextColumns table = new TextColumns();
     if (!card.problems().isEmpty()) {
-      TerminalColour colour = RunFailure.isPast(view) ? TerminalColour.PLAIN : TerminalColour.BAD;
+      TerminalColour colour =
+          RunFailure.isPast(view) && view.leftOpen().isEmpty()
+              ? TerminalColour.PLAIN
+              : TerminalColour.BAD;
       table.row(label("view.wrong"), new Cell(TerminalText.line(card.wrong()), colour));
     }
     List<FindingRows.Row> finding = FindingRows.of(view, style.language());

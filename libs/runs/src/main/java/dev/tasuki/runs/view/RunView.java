@@ -73,6 +73,14 @@ public record RunView(
     return state().ended() ? now.argumentOf("now.ended", 1).orElse(now) : now;
   }
 
+  /** The warning about what it could not close or stop. Its problems and result begin with it. */
+  public Optional<Text> leftOpen() {
+    return progress
+        .wrongText()
+        .argumentOf("left-open.all", 0)
+        .map(all -> Text.of("left-open.all", all));
+  }
+
   /** The same run with the progress that its running steps have reported. */
   public RunView withProgress(Text now, List<StepView> others) {
     return new RunView(

@@ -142,6 +142,7 @@ public final class RunMessage {
     boolean works = view.state() == RunState.RUNNING && view.open().approvals().isEmpty();
     if (waits.isEmpty() || view.state() == RunState.PAUSED || works) {
       lines.add(
+          view.state().ended() && view.leftOpen().isPresent() ? 0 : lines.size(),
           Text.of(view.state().ended() ? "chat.run.result" : "chat.run.now", now(view, language))
               .in(language));
     }

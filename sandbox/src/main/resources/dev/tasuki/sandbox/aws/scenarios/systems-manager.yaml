@@ -22,7 +22,7 @@ answers:
   - { operation: ssm:DescribeDocument, answer: { Document: { Name: "${request.Name}", DefaultVersion: "7" } } }
   - operation: ssm:StartAutomationExecution
     create: automations/${uuid}
-    set: { AutomationExecutionId: "${uuid}", AutomationExecutionStatus: InProgress }
+    set: { AutomationExecutionId: "${uuid}", DocumentName: "${request.DocumentName}", AutomationExecutionStatus: InProgress }
     then:
       - { after-reads: 2, set: { AutomationExecutionStatus: Success, Outputs: { upload.Url: ["s3://logs/node.tar.gz"] } } }
     answer: { AutomationExecutionId: "${uuid}" }

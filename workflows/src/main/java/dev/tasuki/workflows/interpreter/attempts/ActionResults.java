@@ -44,6 +44,7 @@ final class ActionResults {
     StepMemory step = run.step(node);
     step.output = Optional.of(answer.kept() ? new TreeMap<>() : answer.output());
     run.undoValues.answered(node, answer);
+    new CleanUpCalls(run).succeeded(node);
     step.sealed = answer.evidence();
     step.changed =
         answer.changed()

@@ -30,6 +30,8 @@ import java.util.Optional;
 
 /** Leads an action step to its next attempt: inputs, approval, guards, time and locks. */
 final class Actions {
+  private static final Duration FOR_A_CLEAN_UP = Duration.ofSeconds(10);
+
   private final Run run;
   private final SlowReads slowReads;
   private final Gatekeeper gates;
@@ -176,6 +178,14 @@ final class Actions {
     }
     if (left.compareTo(Duration.ofSeconds(1)) < 0 && step.attempts > 0) {
       run.ends.late(node, WaitStatus.atDeadline(run, node));
+      return;
+    }
+    if (new CleanUpCalls(run).isRunningFor(node)) {
+      run.ends.rest(
+          node,
+          Purpose.BACKOFF,
+          FOR_A_CLEAN_UP,
+          run.templates.label(node) + " · after its cleanup");
       return;
     }
     if (changes && !node.aside() && locks.missing(node)) {

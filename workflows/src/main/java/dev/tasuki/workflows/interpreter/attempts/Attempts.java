@@ -40,7 +40,13 @@ public final class Attempts {
     this.lost = new LostAttempts(run, actions, results, resets);
     this.failedAttempts = new FailedAttempts(run, gates, actions, lost, resets, standstills);
     this.executions = new Executions(run, results, failedAttempts, standstills);
+    CleanUpCalls cleanUps = new CleanUpCalls(run);
     Receivers on = run.receivers;
+    on.callAbout(
+        Purpose.CLEAN_UP,
+        Object.class,
+        (call, _) -> cleanUps.answered(call.subject()),
+        (call, failure) -> cleanUps.failed(call.subject(), failure));
     on.call(
         Purpose.RESERVE, Execution.Reserved.class, executions::reserved, executions::notReserved);
     on.call(
@@ -59,8 +65,8 @@ public final class Attempts {
     on.callAbout(
         Purpose.STOP_AND_RELEASE,
         Object.class,
-        (_, _) -> {},
-        (call, failure) -> executions.notStopped(call.subject(), failure));
+        (call, _) -> executions.stoppedAtLast(call),
+        executions::notStopped);
     on.call(Purpose.LOOK, Look.class, actions::looked, run.ends::fail);
     on.call(
         Purpose.RESET_CHECK,
@@ -79,7 +85,13 @@ public final class Attempts {
           }
         });
     on.timer(Purpose.BETWEEN_TRIES, failedAttempts::rested);
-    on.timer(Purpose.SETTLE, lost::settled);
+    on.timer(
+        Purpose.SETTLE,
+        node -> {
+          // The lost request may have taken effect after the first cleanup.
+          cleanUps.noted(node);
+          lost.settled(node);
+        });
     on.call(Purpose.PROBE, ProbeAnswer.class, lost::probed, lost::probeFailed);
     on.call(Purpose.OWN_PROBE, ActionAnswer.class, lost::ownProbed, lost::probeFailed);
     // The result is ignored: a separate event reports when a pause or freeze is lifted.

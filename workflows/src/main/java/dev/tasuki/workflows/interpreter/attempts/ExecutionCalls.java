@@ -9,6 +9,7 @@ import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.protocol.CallKind;
 import dev.tasuki.workflows.interpreter.state.ExecutionMemory;
 import dev.tasuki.workflows.interpreter.state.Purpose;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -72,10 +73,12 @@ final class ExecutionCalls {
   /** Forgets the execution, and has its place cleaned up while the run goes on. */
   void release(Node node, Execution.Stage stage) {
     if (execution(node).reservation.isPresent()) {
+      boolean reported =
+          stage == Execution.Stage.STOPPING && run.memory.follows(RuleChange.NOTHING_IS_LEFT_OPEN);
       run.call(
           run.tree.root().path,
           stage == Execution.Stage.STOPPING ? Purpose.STOP_AND_RELEASE : Purpose.RELEASE,
-          run.templates.label(node),
+          reported ? node.path : run.templates.label(node),
           ActivityNames.releaseOf(node.action().action()),
           CallKind.RELEASE,
           call(node, stage),
@@ -110,7 +113,7 @@ final class ExecutionCalls {
     run.step(node).act(run.call(node.path, purpose, "", activity, kind, call, timeouts, label));
   }
 
-  private ActionCall call(Node node, Execution.Stage stage) {
+  ActionCall call(Node node, Execution.Stage stage) {
     ExecutionMemory execution = execution(node);
     return run.calls
         .of(node, run.step(node))

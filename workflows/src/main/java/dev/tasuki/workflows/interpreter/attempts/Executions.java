@@ -5,12 +5,15 @@ import dev.tasuki.protocol.activity.Execution;
 import dev.tasuki.protocol.activity.ExecutionReport;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.context.LeftOpenWarnings;
 import dev.tasuki.workflows.interpreter.context.Node;
+import dev.tasuki.workflows.interpreter.context.Receivers;
 import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.protocol.CallFailure;
 import dev.tasuki.workflows.interpreter.protocol.RunOrder;
 import dev.tasuki.workflows.interpreter.state.ExecutionMemory;
 import dev.tasuki.workflows.interpreter.state.Purpose;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.RunMemory;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import dev.tasuki.workflows.interpreter.state.StepPhase;
@@ -38,6 +41,7 @@ final class Executions {
 
   private final Run run;
   private final ExecutionCalls calls;
+  private final CleanUpCalls cleanUps;
   private final ActionResults results;
   private final FailedAttempts failed;
   private final Standstills standstills;
@@ -45,6 +49,7 @@ final class Executions {
   Executions(Run run, ActionResults results, FailedAttempts failed, Standstills standstills) {
     this.run = run;
     this.calls = new ExecutionCalls(run);
+    this.cleanUps = new CleanUpCalls(run);
     this.results = results;
     this.failed = failed;
     this.standstills = standstills;
@@ -53,6 +58,7 @@ final class Executions {
   void reserved(Node node, Execution.Reserved reservation) {
     StepMemory step = run.step(node);
     ExecutionMemory execution = calls.execution(node);
+    cleanUps.reserved(calls.call(node, Execution.Stage.OPEN));
     step.reserving = Optional.empty();
     execution.reservation = Optional.of(reservation);
     if (run.ends.stopping(node)) {
@@ -68,6 +74,13 @@ final class Executions {
   }
 
   void notReserved(Node node, CallFailure failure) {
+    boolean refused =
+        failure.untouched()
+            || failure.reset().isPresent()
+            || failure.code() == RunbookError.SCRIPT_RUNNING;
+    if (!failure.neverStarted() && !refused) {
+      cleanUps.notReserved(node, calls.call(node, Execution.Stage.OPEN));
+    }
     run.step(node).execution = Optional.empty();
     if (failure.code() == RunbookError.SCRIPT_RUNNING) {
       run.step(node).began = true;
@@ -222,7 +235,10 @@ final class Executions {
             || failure.code() == RunbookError.FENCED;
     boolean passing =
         failure.code().category().passing() || failure.code() == RunbookError.OUTCOME_UNKNOWN;
-    if (execution.stopping || !(workerGone || passing)) {
+    boolean throttled =
+        failure.code() == RunbookError.TARGET_THROTTLED
+            && run.memory.follows(RuleChange.NOTHING_IS_LEFT_OPEN);
+    if ((execution.stopping && !throttled) || !(workerGone || passing)) {
       execution.failures++;
     }
     Instant since = workerGone ? run.now : execution.unreachableSince.orElse(run.now);
@@ -245,15 +261,37 @@ final class Executions {
       run.ends.fail(node, failure);
       return;
     }
-    if (calls.execution(node).stopping) {
-      notStopped(run.templates.label(node), failure);
+    // Newer rules warn only if the release cannot stop it either. Until then, the hold says it.
+    if (calls.execution(node).stopping && !run.memory.follows(RuleChange.NOTHING_IS_LEFT_OPEN)) {
+      run.note(Text.of("execution.not-stopped", run.templates.label(node), failure.message()));
     }
     run.step(node).began = true;
     run.ends.askWhatHappened(node, Text.of("execution.out-of-reach", failure.withCode()));
   }
 
-  void notStopped(String step, CallFailure failure) {
-    run.note(Text.of("execution.not-stopped", step, failure.message()));
+  /** The step has said that its work may still be running, which is no longer true. */
+  void stoppedAtLast(Receivers.Returned release) {
+    if (run.memory.follows(RuleChange.NOTHING_IS_LEFT_OPEN)) {
+      run.tree
+          .find(release.subject())
+          .map(run::step)
+          .filter(step -> step.unknown)
+          .ifPresent(step -> step.say(Text.of("execution.stopped-at-last")));
+    }
+  }
+
+  void notStopped(Receivers.Returned release, CallFailure failure) {
+    if (run.memory.follows(RuleChange.NOTHING_IS_LEFT_OPEN)) {
+      Node node = run.tree.find(release.subject()).orElseGet(run.tree::root);
+      new LeftOpenWarnings(run)
+          .report(
+              release.subject(),
+              node,
+              Text.of("left-open.execution", run.templates.label(node)),
+              failure);
+    } else {
+      run.note(Text.of("execution.not-stopped", release.subject(), failure.message()));
+    }
   }
 
   private boolean stopIsDue(Node node) {
@@ -288,6 +326,9 @@ final class Executions {
       run.dropTimer(pending);
     } else {
       run.dropCall(pending);
+    }
+    if (calls.execution(node).reservation.isEmpty()) {
+      cleanUps.notReserved(node, calls.call(node, Execution.Stage.OPEN));
     }
     calls.release(node, Execution.Stage.STOPPING);
   }

@@ -58,6 +58,9 @@ final class FailedAttempts {
     step.failure = Optional.of(failure.code());
     if (failure.hint().isPresent()) {
       step.hint = failure.hint();
+      if (run.tree.changes(node) && !failure.untouched()) {
+        new CleanUpCalls(run).noted(node);
+      }
     }
     if (slowReads.deservesRepeat(node, failure)) {
       slowReads.repeat(node);

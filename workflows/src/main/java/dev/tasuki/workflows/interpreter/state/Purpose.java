@@ -24,6 +24,8 @@ public enum Purpose {
   RELEASE(Meanwhile.WORKS),
   @JsonProperty("stop-and-release")
   STOP_AND_RELEASE(Meanwhile.WORKS),
+  @JsonProperty("clean-up")
+  CLEAN_UP(Meanwhile.WORKS),
   @JsonProperty("gate-look")
   GATE_LOOK(Meanwhile.WORKS),
   @JsonProperty("gate-policy")
@@ -87,6 +89,7 @@ public enum Purpose {
     return this == PAGE
         || this == REVIEW
         || this == CANCELLER
+        || this == CLEAN_UP
         || this == RELEASE
         || this == STOP_AND_RELEASE;
   }

@@ -67,7 +67,9 @@ public enum RuleChange {
   /** Before, a manual task was given out again after a reset or a restore, without a question. */
   TASK_IS_HELD_AFTER_A_RESET(9),
   /** No change or loop takes a value that Tasuki has masked, shortened or re-encoded. */
-  ALTERED_VALUES_ARE_REFUSED(10);
+  ALTERED_VALUES_ARE_REFUSED(10),
+  /** The run cleans up what an attempt has left open, and reports first what it could not. */
+  NOTHING_IS_LEFT_OPEN(10);
 
   /** The rules of the first release, which have none of these changes. */
   public static final int FIRST = 1;

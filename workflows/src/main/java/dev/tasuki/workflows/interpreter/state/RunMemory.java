@@ -51,6 +51,13 @@ public final class RunMemory {
   /** In order of registration; unwound from its end. */
   public List<Undoable> stack = new ArrayList<>();
 
+  @JsonInclude(JsonInclude.Include.NON_EMPTY)
+  public SortedMap<String, CleanUpMemory> cleanUps = new TreeMap<>();
+
+  /** Warnings about what could not be closed or stopped. Those of cleanups have their keys. */
+  @JsonInclude(JsonInclude.Include.NON_EMPTY)
+  public SortedMap<String, Text> leftOpen = new TreeMap<>();
+
   /** Calls and timers that are under way, by id. */
   public SortedMap<String, Pending> pending = new TreeMap<>();
 

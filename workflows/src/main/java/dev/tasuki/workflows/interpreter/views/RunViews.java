@@ -26,6 +26,7 @@ import dev.tasuki.runs.view.parts.UnavailableFix;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.Kept;
 import dev.tasuki.values.type.Values;
+import dev.tasuki.workflows.interpreter.context.LeftOpenWarnings;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.context.StepBindings;
@@ -175,6 +176,7 @@ public final class RunViews {
 
   private Text wrong(Open open) {
     List<Text> wrong = new ArrayList<>();
+    new LeftOpenWarnings(run).line().ifPresent(wrong::add);
     run.start.body().alert().map(AlertOrigin::inWords).map(Text::literal).ifPresent(wrong::add);
     run.alertOver().ifPresent(wrong::add);
     open.holds().forEach(hold -> wrong.add(Text.join(": ", hold.path(), hold.whyText())));
@@ -252,6 +254,9 @@ public final class RunViews {
             .findFirst();
     if (locked.isPresent() && state == RunState.WAITING) {
       return locked.get();
+    }
+    if (active().isEmpty() && !run.memory.cleanUps.isEmpty()) {
+      return Text.of("left-open.cleaning");
     }
     return active()
         .map(node -> Text.of(node.unwinding() ? "now.undoes" : "now.runs", doing(node)))

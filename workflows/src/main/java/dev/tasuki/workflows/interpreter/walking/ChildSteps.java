@@ -17,6 +17,7 @@ import dev.tasuki.runs.view.UndoState;
 import dev.tasuki.values.altered.Alterations;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.Kept;
+import dev.tasuki.workflows.interpreter.context.LeftOpenWarnings;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.context.StepBindings;
@@ -134,6 +135,7 @@ final class ChildSteps {
       return;
     }
     memory.simulated = run.dryRun.on() && !gave(step, end);
+    new LeftOpenWarnings(run).inherit(end.runId(), end.message());
     memory.left = end.left();
     run.altered.answered(node, end.alteredOutputs());
     memory.began = !end.left().isEmpty();

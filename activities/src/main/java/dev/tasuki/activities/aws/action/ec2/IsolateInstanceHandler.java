@@ -6,7 +6,8 @@ import dev.tasuki.activities.aws.action.AwsSteps;
 import dev.tasuki.activities.aws.action.AwsTags;
 import dev.tasuki.activities.aws.call.AwsAnswer;
 import dev.tasuki.activities.aws.call.AwsCall;
-import dev.tasuki.activities.aws.call.AwsError;
+import dev.tasuki.activities.dispatch.CleaningHandler;
+import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
 import dev.tasuki.catalogue.aws.procedure.IsolateInstance;
 import dev.tasuki.catalogue.aws.procedure.IsolateInstance.Input;
@@ -22,9 +23,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Saves the security groups of each interface in its tags, then replaces them. */
-public final class IsolateInstanceHandler extends AwsHandler<Input, Output> {
+public final class IsolateInstanceHandler extends AwsHandler<Input, Output>
+    implements CleaningHandler<Input> {
   /** For open rules to reach the host, and for live connections to send a packet under them. */
   private static final Duration OPEN = Duration.ofSeconds(10);
+
+  /** Notes the VPC whose group has not been open for that long yet, and so is opened again. */
+  private static final String CUTTING = "cutting";
 
   public IsolateInstanceHandler(AwsSteps steps) {
     super(steps);
@@ -44,7 +49,7 @@ public final class IsolateInstanceHandler extends AwsHandler<Input, Output> {
     Map<String, List<String>> groups = InstanceInterface.usualGroups(all);
     return Prepared.inSteps(
         Map.of(IsolateInstance.GROUPS, groups),
-        () -> effects(input, instance, left),
+        () -> effects(input, step, instance, left),
         () -> {
           step.rehearse();
           left.stream()
@@ -55,7 +60,7 @@ public final class IsolateInstanceHandler extends AwsHandler<Input, Output> {
                 input,
                 step,
                 group,
-                left.stream().filter(one -> one.vpc().equals(group.vpc())).toList());
+                all.stream().filter(one -> one.vpc().equals(group.vpc())).toList());
           }
           step.await(
               id,
@@ -67,31 +72,29 @@ public final class IsolateInstanceHandler extends AwsHandler<Input, Output> {
         });
   }
 
+  @Override
+  public void cleanUp(Input input, Attempt attempt) {
+    AwsStep step = step(attempt);
+    step.leftOpen()
+        .ifPresent(vpc -> new IsolationGroup(step, input.instanceId(), vpc).closeUnfenced());
+  }
+
   private static void isolate(
       Input input, AwsStep step, IsolationGroup group, List<InstanceInterface> interfaces) {
     List<String> only = List.of(group.create());
-    if (!input.cutConnections() || interfaces.isEmpty()) {
+    List<InstanceInterface> left = interfaces.stream().filter(one -> !one.isolated()).toList();
+    boolean uncut = !left.isEmpty() || step.notes().text(CUTTING).equals(group.vpc());
+    if (!input.cutConnections() || !uncut) {
       group.close();
-      interfaces.forEach(one -> step.change(one.moveTo(only)));
+      left.forEach(one -> step.change(one.moveTo(only)));
       return;
     }
-    try {
-      group.open(interfaces.stream().anyMatch(InstanceInterface::ipv6));
-      step.say(Text.of("isolation.still-open", only.getFirst()));
-      interfaces.forEach(one -> step.change(one.moveTo(only)));
-      step.pause(OPEN);
-    } catch (AwsError e) {
-      // A step that was refused may be held for hours, and must not be wide open meanwhile.
-      if (AwsStep.refused(e)) {
-        group.close();
-      }
-      throw e;
-    } catch (RunbookException e) {
-      if (e.error() == RunbookError.CANCELLED) {
-        group.closeUnfenced();
-      }
-      throw e;
-    }
+    step.note(CUTTING, group.vpc());
+    group.open(interfaces.stream().anyMatch(InstanceInterface::ipv6));
+    step.say(Text.of("isolation.still-open", only.getFirst()));
+    left.forEach(one -> step.change(one.moveTo(only)));
+    step.pause(OPEN);
+    step.note(CUTTING, "");
     group.close();
   }
 
@@ -105,8 +108,9 @@ public final class IsolateInstanceHandler extends AwsHandler<Input, Output> {
     return now.stream().allMatch(InstanceInterface::isolated);
   }
 
-  private static List<Text> effects(Input input, AwsAnswer instance, List<InstanceInterface> left) {
-    if (left.isEmpty()) {
+  private static List<Text> effects(
+      Input input, AwsStep step, AwsAnswer instance, List<InstanceInterface> left) {
+    if (left.isEmpty() && step.notes().text(CUTTING).isEmpty()) {
       return List.of(AwsStep.already(input.instanceId()));
     }
     List<Text> effects = new ArrayList<>();

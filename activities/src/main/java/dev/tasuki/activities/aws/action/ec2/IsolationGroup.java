@@ -4,7 +4,11 @@ import dev.tasuki.activities.aws.action.AwsStep;
 import dev.tasuki.activities.aws.action.AwsTags;
 import dev.tasuki.activities.aws.call.AwsAnswer;
 import dev.tasuki.activities.aws.call.AwsCall;
+import dev.tasuki.activities.aws.call.AwsError;
+import dev.tasuki.protocol.activity.LeftOpen;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +23,11 @@ record IsolationGroup(AwsStep step, String instance, String vpc) {
   static final Duration PATIENCE = Duration.ofMinutes(10);
 
   private static final List<String> DIRECTIONS = List.of("Ingress", "Egress");
+
+  /** Notes the descriptions of the rules that an attempt has added or taken over. */
+  private static final String MARKS = "marks";
+
+  private static final String MARK = "Opened briefly by ";
 
   /** All traffic: where the rules of a group show it, and the rule that allows it. */
   private enum Everywhere {
@@ -39,8 +48,16 @@ record IsolationGroup(AwsStep step, String instance, String vpc) {
       return rule.text("ipProtocol").equals("-1") && rule.texts(ranges + "." + field).contains(all);
     }
 
-    Map<String, Object> rule() {
-      return Map.of("ipProtocol", "-1", ranges, List.of(Map.of(field, all)));
+    Map<String, Object> rule(String mark) {
+      return Map.of("ipProtocol", "-1", ranges, List.of(Map.of(field, all, "description", mark)));
+    }
+
+    /** Leaves out the other sources that EC2 lists in the same rule. */
+    Stream<AwsAnswer> rangesIn(AwsAnswer group, String direction) {
+      return rules(group, direction).stream()
+          .filter(this::allowedBy)
+          .flatMap(rule -> rule.items(ranges).stream())
+          .filter(range -> range.text(field).equals(all));
     }
   }
 
@@ -99,6 +116,9 @@ record IsolationGroup(AwsStep step, String instance, String vpc) {
   /** Allows everything. EC2 does not track such connections, so they end with the rules. */
   void open(boolean ipv6) {
     AwsAnswer group = await(_ -> true);
+    step.note(MARKS, Stream.concat(marks(group).stream(), Stream.of(mark())).toList());
+    step.opening(
+        LeftOpen.Kind.ACCESS, vpc, Text.of("left-open.group", group.text("groupId"), instance));
     for (String direction : DIRECTIONS) {
       send(
           "Authorize",
@@ -124,19 +144,76 @@ record IsolationGroup(AwsStep step, String instance, String vpc) {
           }
           return closed;
         });
+    step.closed(vpc);
   }
 
-  /** For a step that was cancelled, which can neither pass a fence nor wait. */
+  /** Removes the rules that allow everything, unless a later attempt has opened the group again. */
   void closeUnfenced() {
-    AwsAnswer group = await(_ -> true);
-    for (String direction : DIRECTIONS) {
-      request(
-              "Revoke",
-              direction,
-              group,
-              rules(group, direction).stream().map(AwsAnswer::fields).toList())
-          .ifPresent(step::stop);
+    // A read may not show a new rule yet, so one answer without it proves nothing.
+    step.confirm(
+        name(instance),
+        () -> {
+          if (revokeOwn()) {
+            return false;
+          }
+          step.pause(Duration.ofSeconds(1));
+          return !revokeOwn();
+        });
+  }
+
+  /** Returns whether there was a rule to revoke. */
+  private boolean revokeOwn() {
+    Optional<AwsAnswer> group =
+        find().filter(it -> step.notes().texts(MARKS).containsAll(marks(it)));
+    if (group.isEmpty()) {
+      return false;
     }
+    List<AwsCall> requests =
+        DIRECTIONS.stream()
+            .flatMap(
+                direction ->
+                    request("Revoke", direction, group.get(), openRules(group.get(), direction))
+                        .stream())
+            .toList();
+    List<AwsError> refusals = new ArrayList<>();
+    for (AwsCall call : requests) {
+      try {
+        step.stop(call, "InvalidPermission.NotFound");
+      } catch (AwsError e) {
+        // The other direction needs another permission, and may still be closed.
+        refusals.add(e);
+      }
+    }
+    if (!refusals.isEmpty()) {
+      throw refusals.getFirst();
+    }
+    return !requests.isEmpty();
+  }
+
+  private static List<?> openRules(AwsAnswer group, String direction) {
+    return Stream.of(Everywhere.values())
+        .flatMap(
+            family ->
+                family
+                    .rangesIn(group, direction)
+                    .map(
+                        range ->
+                            Map.of("ipProtocol", "-1", family.ranges, List.of(range.fields()))))
+        .toList();
+  }
+
+  private String mark() {
+    return MARK + step.call().token() + "." + step.call().attempt();
+  }
+
+  private static List<String> marks(AwsAnswer group) {
+    return Stream.of(Everywhere.values())
+        .flatMap(
+            family -> DIRECTIONS.stream().flatMap(direction -> family.rangesIn(group, direction)))
+        .map(range -> range.text("description"))
+        .filter(description -> description.startsWith(MARK))
+        .distinct()
+        .toList();
   }
 
   /** While something else is in it, such as a detached interface, it stays, without rules. */
@@ -157,12 +234,11 @@ record IsolationGroup(AwsStep step, String instance, String vpc) {
     return group.items(direction.equals("Ingress") ? "ipPermissions" : "ipPermissionsEgress");
   }
 
-  private static List<Map<String, Object>> lacking(
-      AwsAnswer group, String direction, boolean ipv6) {
+  private List<Map<String, Object>> lacking(AwsAnswer group, String direction, boolean ipv6) {
     return Stream.of(Everywhere.values())
         .filter(family -> ipv6 || family == Everywhere.IPV4)
         .filter(family -> rules(group, direction).stream().noneMatch(family::allowedBy))
-        .map(Everywhere::rule)
+        .map(family -> family.rule(mark()))
         .toList();
   }
 

@@ -4,6 +4,7 @@ import dev.tasuki.activities.aws.action.AwsStep;
 import dev.tasuki.activities.aws.action.AwsSteps;
 import dev.tasuki.activities.aws.call.AwsAnswer;
 import dev.tasuki.activities.aws.call.AwsCall;
+import dev.tasuki.activities.dispatch.CleaningHandler;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.catalogue.aws.QueryAthena.Input;
@@ -21,7 +22,8 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 
 /** Runs a prepared statement of Athena that only reads. */
-public final class QueryAthenaHandler implements ReadingHandler<Input, QueryRows> {
+public final class QueryAthenaHandler
+    implements ReadingHandler<Input, QueryRows>, CleaningHandler<Input> {
   private static final Set<String> ENDS = Set.of("SUCCEEDED", "FAILED", "CANCELLED");
   private static final String STATE = "queryExecution.status.state";
   private static final int MOST_ROWS = 200;
@@ -46,8 +48,7 @@ public final class QueryAthenaHandler implements ReadingHandler<Input, QueryRows
         StartedQueries.await(
             step,
             id,
-            () -> Optional.of(step.read(execution)).filter(one -> ENDS.contains(one.text(STATE))),
-            AwsCall.of("athena", "StopQueryExecution", query));
+            () -> Optional.of(step.read(execution)).filter(one -> ENDS.contains(one.text(STATE))));
     if (!end.text(STATE).equals("SUCCEEDED")) {
       throw StartedQueries.failed(
           id, end.text(STATE) + " " + end.text("queryExecution.status.stateChangeReason"));
@@ -71,6 +72,16 @@ public final class QueryAthenaHandler implements ReadingHandler<Input, QueryRows
         cut,
         end.number("queryExecution.statistics.dataScannedInBytes"),
         step.readIds());
+  }
+
+  @Override
+  public void cleanUp(Input input, Attempt attempt) {
+    AwsStep step = steps.of(attempt);
+    step.leftOpen()
+        .ifPresent(
+            id ->
+                step.read(
+                    AwsCall.of("athena", "StopQueryExecution", Map.of("queryExecutionId", id))));
   }
 
   private static String start(Input input, AwsStep step) {

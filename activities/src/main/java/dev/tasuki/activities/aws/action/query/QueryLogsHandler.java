@@ -4,6 +4,7 @@ import dev.tasuki.activities.aws.action.AwsStep;
 import dev.tasuki.activities.aws.action.AwsSteps;
 import dev.tasuki.activities.aws.call.AwsAnswer;
 import dev.tasuki.activities.aws.call.AwsCall;
+import dev.tasuki.activities.dispatch.CleaningHandler;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.catalogue.aws.QueryLogs.Input;
@@ -17,7 +18,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** Runs a query of CloudWatch Logs Insights. */
-public final class QueryLogsHandler implements ReadingHandler<Input, QueryRows> {
+public final class QueryLogsHandler
+    implements ReadingHandler<Input, QueryRows>, CleaningHandler<Input> {
   private static final Set<String> ENDS = Set.of("Complete", "Failed", "Cancelled", "Timeout");
 
   /** Rows beyond those that are shown are fetched to count them. */
@@ -48,8 +50,7 @@ public final class QueryLogsHandler implements ReadingHandler<Input, QueryRows> 
         StartedQueries.await(
             step,
             id,
-            () -> Optional.of(step.read(results)).filter(one -> ENDS.contains(one.text("status"))),
-            AwsCall.of("logs", "StopQuery", Map.of("queryId", id)));
+            () -> Optional.of(step.read(results)).filter(one -> ENDS.contains(one.text("status"))));
     if (!end.text("status").equals("Complete")) {
       throw StartedQueries.failed(id, end.text("status"));
     }
@@ -63,6 +64,18 @@ public final class QueryLogsHandler implements ReadingHandler<Input, QueryRows> 
         rows.size() > input.limit(),
         end.number("statistics.bytesScanned"),
         step.readIds());
+  }
+
+  @Override
+  public void cleanUp(Input input, Attempt attempt) {
+    AwsStep step = steps.of(attempt);
+    // Logs refuses to stop a query that has just ended.
+    step.leftOpen()
+        .ifPresent(
+            id ->
+                step.find(
+                    AwsCall.of("logs", "StopQuery", Map.of("queryId", id)),
+                    "InvalidParameterException"));
   }
 
   private static Map<String, String> row(Object cells) {

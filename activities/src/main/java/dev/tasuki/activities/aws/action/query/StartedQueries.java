@@ -2,10 +2,10 @@ package dev.tasuki.activities.aws.action.query;
 
 import dev.tasuki.activities.aws.action.AwsStep;
 import dev.tasuki.activities.aws.call.AwsAnswer;
-import dev.tasuki.activities.aws.call.AwsCall;
 import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.activity.LeftOpen;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.DurationText;
@@ -22,17 +22,15 @@ final class StartedQueries {
 
   private StartedQueries() {}
 
-  /** A query costs money, so one that is late or cancelled is stopped. */
-  static AwsAnswer await(
-      AwsStep step, String id, Supplier<Optional<AwsAnswer>> ended, AwsCall stop) {
-    // Logs refuses to stop a query that has just ended.
-    Runnable stopping = () -> step.find(stop, "InvalidParameterException");
-    Optional<AwsAnswer> end = step.poll(PATIENCE, ended, stopping);
+  /** A query costs money, so its handler stops it if this wait fails. */
+  static AwsAnswer await(AwsStep step, String id, Supplier<Optional<AwsAnswer>> ended) {
+    step.opening(LeftOpen.Kind.WORK, id, Text.of("left-open.query", id));
+    Optional<AwsAnswer> end = step.poll(PATIENCE, ended);
     if (end.isEmpty()) {
-      stopping.run();
       throw new RunbookException(
           RunbookError.STEP_LATE, Text.of("query.timeout", id, DurationText.write(PATIENCE)));
     }
+    step.closed(id);
     return end.get();
   }
 

@@ -3,6 +3,8 @@ package dev.tasuki.activities.aws.action.s3;
 import dev.tasuki.activities.aws.action.AwsHandler;
 import dev.tasuki.activities.aws.action.AwsStep;
 import dev.tasuki.activities.aws.action.AwsSteps;
+import dev.tasuki.activities.dispatch.CleaningHandler;
+import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.aws.procedure.RestoreVersions;
@@ -14,7 +16,8 @@ import java.util.List;
 import java.util.Map;
 
 /** Copies the good version of each damaged object on top. */
-public final class RestoreVersionsHandler extends AwsHandler<Input, Output> {
+public final class RestoreVersionsHandler extends AwsHandler<Input, Output>
+    implements CleaningHandler<Input> {
   private static final int EXAMPLES = 5;
 
   public RestoreVersionsHandler(AwsSteps steps) {
@@ -47,5 +50,10 @@ public final class RestoreVersionsHandler extends AwsHandler<Input, Output> {
           }
         },
         _ -> {});
+  }
+
+  @Override
+  public void cleanUp(Input input, Attempt attempt) {
+    VersionCopy.abortUpload(step(attempt), input.bucket());
   }
 }

@@ -3,6 +3,8 @@ package dev.tasuki.activities.aws.action.s3;
 import dev.tasuki.activities.aws.action.AwsHandler;
 import dev.tasuki.activities.aws.action.AwsStep;
 import dev.tasuki.activities.aws.action.AwsSteps;
+import dev.tasuki.activities.dispatch.CleaningHandler;
+import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.aws.procedure.RestoreVersions.Input;
@@ -15,7 +17,8 @@ import java.util.List;
 import java.util.Map;
 
 /** Covers each copy of a recovery by the version, or the deletion, that it covered. */
-public final class RevertRestoreHandler extends AwsHandler<Input, Output> {
+public final class RevertRestoreHandler extends AwsHandler<Input, Output>
+    implements CleaningHandler<Input> {
   public RevertRestoreHandler(AwsSteps steps) {
     super(steps);
   }
@@ -53,5 +56,10 @@ public final class RevertRestoreHandler extends AwsHandler<Input, Output> {
           RunbookError.TARGET_INVALID,
           Text.of("s3.revert-failed", output.failed(), output.failures()));
     }
+  }
+
+  @Override
+  public void cleanUp(Input input, Attempt attempt) {
+    VersionCopy.abortUpload(step(attempt), input.bucket());
   }
 }

@@ -4,7 +4,9 @@ import dev.tasuki.activities.aws.action.AwsStep;
 import dev.tasuki.activities.aws.call.AwsAnswer;
 import dev.tasuki.activities.aws.call.AwsCall;
 import dev.tasuki.activities.aws.call.AwsError;
+import dev.tasuki.protocol.activity.LeftOpen;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -85,7 +87,9 @@ record VersionCopy(AwsStep step, DamagedObject object, String version) {
         step.notes().text("upload.of").equals(subject)
             && step.find(listParts(noted), "NoSuchUpload").isPresent();
     String upload = begun ? noted : step.change(tagged(create)).text(UPLOAD_ID);
-    step.note("upload", Map.of("of", subject, "id", upload));
+    step.note("upload", Map.of("of", subject, "id", upload, "key", object.key()));
+    step.opening(
+        LeftOpen.Kind.RESOURCE, upload, Text.of("left-open.upload", object.bucket(), object.key()));
     SortedMap<Long, String> parts = new TreeMap<>();
     if (begun) {
       step.readAll(listParts(upload))
@@ -119,9 +123,30 @@ record VersionCopy(AwsStep step, DamagedObject object, String version) {
       if (AwsStep.refused(e) && !e.is("SlowDown", "ExpiredToken")) {
         step.tryChange(
             object.request("AbortMultipartUpload").with(UPLOAD_ID, upload), "NoSuchUpload");
+        step.closed(upload);
       }
       throw e;
     }
+    step.closed(upload);
+  }
+
+  /** S3 charges for the parts of an upload until it is completed or aborted. */
+  static void abortUpload(AwsStep step, String bucket) {
+    step.leftOpen()
+        .ifPresent(
+            upload ->
+                step.stop(
+                    AwsCall.of(
+                        "s3",
+                        "AbortMultipartUpload",
+                        Map.of(
+                            "bucket",
+                            bucket,
+                            "key",
+                            step.notes().text("upload.key"),
+                            UPLOAD_ID,
+                            upload)),
+                    "NoSuchUpload"));
   }
 
   private AwsCall listParts(String upload) {

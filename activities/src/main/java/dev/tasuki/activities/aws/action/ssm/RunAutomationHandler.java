@@ -5,6 +5,7 @@ import dev.tasuki.activities.aws.action.AwsStep;
 import dev.tasuki.activities.aws.action.AwsSteps;
 import dev.tasuki.activities.aws.call.AwsAnswer;
 import dev.tasuki.activities.aws.call.AwsCall;
+import dev.tasuki.activities.dispatch.CleaningHandler;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
 import dev.tasuki.attempt.ProbeAnswer;
@@ -12,6 +13,8 @@ import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.catalogue.aws.RunAutomation;
 import dev.tasuki.catalogue.aws.RunAutomation.Input;
 import dev.tasuki.catalogue.aws.RunAutomation.Output;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +25,8 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /** Runs the version of an automation that was approved. */
-public final class RunAutomationHandler extends AwsHandler<Input, Output> {
+public final class RunAutomationHandler extends AwsHandler<Input, Output>
+    implements CleaningHandler<Input> {
   private static final int MOST_OUTPUTS = 50;
   private static final int OUTPUT_LENGTH = 8_000;
   private static final int FAILURE_LENGTH = 1_024;
@@ -72,7 +76,10 @@ public final class RunAutomationHandler extends AwsHandler<Input, Output> {
         () -> {
           String id =
               SsmExecution.noted(step)
-                  .orElseGet(() -> step.change(start).text("automationExecutionId"));
+                  .orElseGet(
+                      () ->
+                          SsmExecution.begin(step, start, input.document())
+                              .text("automationExecutionId"));
           return execution(step, id).await(input.within());
         });
   }
@@ -86,14 +93,47 @@ public final class RunAutomationHandler extends AwsHandler<Input, Output> {
         .orElseGet(() -> new ProbeAnswer.CannotTell(Text.of("ssm.id-lost", input.document())));
   }
 
+  @Override
+  public void cleanUp(Input input, Attempt attempt) {
+    AwsStep step = step(attempt);
+    if (!step.sent()) {
+      return;
+    }
+    String id =
+        SsmExecution.noted(step)
+            .orElseThrow(
+                () ->
+                    new RunbookException(
+                        RunbookError.OUTCOME_UNKNOWN, Text.of("ssm.id-lost", input.document())));
+    // A note is no proof, so only an execution of the step's own document is stopped.
+    step.confirm(
+        id,
+        () ->
+            find(step, id)
+                .filter(
+                    one ->
+                        withoutArn(one.text("automationExecution.documentName"))
+                            .equals(withoutArn(input.document())))
+                .isPresent());
+    execution(step, id).stop();
+  }
+
+  private static String withoutArn(String document) {
+    return document.substring(document.lastIndexOf('/') + 1);
+  }
+
+  private static Optional<AwsAnswer> find(AwsStep step, String id) {
+    return step.find(
+        AwsCall.of("ssm", "GetAutomationExecution", Map.of("automationExecutionId", id)),
+        "AutomationExecutionNotFoundException");
+  }
+
   private static SsmExecution<Output> execution(AwsStep step, String id) {
-    AwsCall get = AwsCall.of("ssm", "GetAutomationExecution", Map.of("automationExecutionId", id));
+
     return new SsmExecution<>(
         step,
         id,
-        () ->
-            step.find(get, "AutomationExecutionNotFoundException")
-                .flatMap(answer -> output(id, answer)),
+        () -> find(step, id).flatMap(answer -> output(id, answer)),
         AwsCall.of("ssm", "StopAutomationExecution", Map.of("automationExecutionId", id)));
   }
 

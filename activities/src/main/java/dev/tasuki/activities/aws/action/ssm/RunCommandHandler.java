@@ -5,6 +5,7 @@ import dev.tasuki.activities.aws.action.AwsStep;
 import dev.tasuki.activities.aws.action.AwsSteps;
 import dev.tasuki.activities.aws.call.AwsAnswer;
 import dev.tasuki.activities.aws.call.AwsCall;
+import dev.tasuki.activities.dispatch.CleaningHandler;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
 import dev.tasuki.attempt.ProbeAnswer;
@@ -25,7 +26,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Runs a document on instances. The comment of the command is the token of the step. */
-public final class RunCommandHandler extends AwsHandler<Input, Output> {
+public final class RunCommandHandler extends AwsHandler<Input, Output>
+    implements CleaningHandler<Input> {
   private static final Set<String> ENDS = Set.of("Success", "Failed", "TimedOut", "Cancelled");
   private static final String UNDELIVERABLE = "Undeliverable";
   private static final int OUTPUT_LENGTH = 2_500;
@@ -73,7 +75,10 @@ public final class RunCommandHandler extends AwsHandler<Input, Output> {
         Map.of(RunCommand.INSTANCES, online),
         effects,
         () ->
-            execution(input, step, step.change(send).text("command.commandId"))
+            execution(
+                    input,
+                    step,
+                    SsmExecution.begin(step, send, input.document()).text("command.commandId"))
                 .await(input.within()));
   }
 
@@ -83,6 +88,24 @@ public final class RunCommandHandler extends AwsHandler<Input, Output> {
     return earlier(input, step)
         .map(id -> happened(execution(input, step, id).probed()))
         .orElseGet(() -> new ProbeAnswer.DidNotHappen(Text.of("ssm.no-command")));
+  }
+
+  @Override
+  public void cleanUp(Input input, Attempt attempt) {
+    AwsStep step = step(attempt);
+    Optional<String> id = earlier(input, step);
+    if (id.isEmpty()) {
+      return;
+    }
+    AwsCall command = AwsCall.of("ssm", "ListCommands", Map.of("commandId", id.get()));
+    // A note is no proof that the command belongs to this step.
+    step.confirm(
+        id.get(),
+        () ->
+            step.find(command, "InvalidCommandId")
+                .filter(one -> one.text("commands.comment").startsWith(step.mark()))
+                .isPresent());
+    execution(input, step, id.get()).stop();
   }
 
   private static List<String> online(Input input, AwsStep step) {

@@ -1,9 +1,11 @@
 package dev.tasuki.activities.aws.action.ssm;
 
 import dev.tasuki.activities.aws.action.AwsStep;
+import dev.tasuki.activities.aws.call.AwsAnswer;
 import dev.tasuki.activities.aws.call.AwsCall;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.activity.LeftOpen;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.Optional;
@@ -25,11 +27,26 @@ record SsmExecution<O>(AwsStep step, String id, Supplier<Optional<O>> ended, Aws
     return step.notes().find(ID).map(Object::toString);
   }
 
-  /** Waits for its end; cancels it when its time is up, or the step is cancelled. */
+  /** Sends the request that begins one. Until AWS has answered, only its document is known. */
+  static AwsAnswer begin(AwsStep step, AwsCall start, String document) {
+    step.opening(LeftOpen.Kind.WORK, document, Text.of("left-open.ssm", document));
+    return step.change(start);
+  }
+
+  /** Cancels it, and waits for its end: AWS accepts the request long before the work stops. */
+  void stop() {
+    if (ended.get().isEmpty()) {
+      step.stop(cancel, "InvalidAutomationStatusUpdateException");
+      step.confirm(id, () -> ended.get().isPresent());
+    }
+  }
+
+  /** Waits for its end, and cancels it when its time is up. */
   O await(Duration within) {
     step.note(ID, id);
+    step.opening(LeftOpen.Kind.WORK, id, Text.of("left-open.ssm", id));
     step.say(Text.of("aws.waiting", id));
-    return step.poll(within, ended, () -> step.stop(cancel))
+    return step.poll(within, ended)
         .orElseGet(
             () -> {
               step.tryChange(cancel, "InvalidAutomationStatusUpdateException");

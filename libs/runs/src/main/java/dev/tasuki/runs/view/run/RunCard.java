@@ -129,7 +129,9 @@ public record RunCard(
         .anyMatch(held -> problem.equals(held.path() + ": " + held.why()))) {
       return Source.HELD_STEP;
     }
-    return run.state().ended() && run.result().english().startsWith(problem)
+    String result = run.result().english();
+    return run.state().ended()
+            && (run.leftOpen().isPresent() ? result.contains(problem) : result.startsWith(problem))
         ? Source.RESULT
         : Source.NOWHERE_ELSE;
   }

@@ -23,9 +23,9 @@ import java.util.SortedMap;
  *   <li>{@code state} are reads with their sorted values afterwards; an undo restores those from
  *       before
  *   <li>{@code voided-by} alters answers so that each approval fact differs
- *   <li>a variation is {@code like} a row but for {@code with}, {@code play}, {@code altered} and
- *       {@code cancelled}, and may say with which words it {@code fails}; {@code guarded} says
- *       whether its preview or its act meets roles and limits
+ *   <li>a variation is {@code like} a row but for {@code with}, {@code play} and {@code altered},
+ *       and may say with which words it {@code fails}; {@code guarded} says whether its preview or
+ *       its act meets roles and limits
  * </ul>
  */
 record ActionRow(SortedMap<String, Object> keys) {

@@ -139,12 +139,7 @@ class InterruptedAwsActionsIT {
     InterruptedStep step = account.begin(row);
     step.approve();
     step.interrupt(request, mishap);
-    ActionAnswer answer = step.resume();
-    if (row.has("closes-when-refused") && mishap == Mishap.THROTTLED) {
-      assertThat(account.state(row, step)).isEqualTo(account.wanted(row));
-    } else {
-      assertDone(row, step, answer);
-    }
+    assertDone(row, step, step.resume());
     return undone(row, step);
   }
 
@@ -221,9 +216,6 @@ class InterruptedAwsActionsIT {
     }
     account.play(row.map("play"));
     account.alter(row.map("altered"));
-    if (row.has("cancelled")) {
-      step.cancelAtFirstPause();
-    }
 
     if (row.has("fails")) {
       assertThatThrownBy(row.text("guarded").equals("look") ? step::approve : step::act)

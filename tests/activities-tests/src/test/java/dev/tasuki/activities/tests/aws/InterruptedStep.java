@@ -23,8 +23,6 @@ import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Repeat;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.Lineage;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
@@ -79,7 +77,6 @@ final class InterruptedStep implements Attempt, AwsCalls, InstantSource {
   private int group = 1;
   private int strikesAt = -1;
   private Mishap mishap = Mishap.KILLED_AFTER;
-  private boolean cancelled;
 
   InterruptedStep(RehearsedAccount account, String action, SortedMap<String, Object> input) {
     this.account = account;
@@ -167,10 +164,6 @@ final class InterruptedStep implements Attempt, AwsCalls, InstantSource {
       }
       case ProbeAnswer.CannotTell cannot -> throw new AssertionError(cannot.because());
     };
-  }
-
-  void cancelAtFirstPause() {
-    cancelled = true;
   }
 
   private AwsAnswer send(AwsCall call, boolean changes, Supplier<AwsAnswer> request) {
@@ -287,9 +280,7 @@ final class InterruptedStep implements Attempt, AwsCalls, InstantSource {
 
   @Override
   public void pause(Duration duration) {
-    if (cancelled) {
-      throw new RunbookException(RunbookError.CANCELLED, "cancelled by the test");
-    }
+
     paused = paused.plus(duration);
     assertThat(paused).as("waited for %s", noted).isLessThan(Duration.ofMinutes(5));
   }

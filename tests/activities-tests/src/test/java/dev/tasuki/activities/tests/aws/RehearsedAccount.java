@@ -16,7 +16,9 @@ import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.protocol.activity.CountedTargets;
 import dev.tasuki.sandbox.aws.FakeAws;
 import dev.tasuki.sandbox.aws.FakeAwsSetup;
+import dev.tasuki.sandbox.fake.Barrier;
 import dev.tasuki.sandbox.fake.Effect;
+import dev.tasuki.sandbox.fake.Moment;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.ResourceText;
@@ -133,6 +135,15 @@ final class RehearsedAccount implements AutoCloseable {
 
   void play(Map<String, ?> scenario) {
     aws.play(Json.write(filled(scenario)));
+  }
+
+  /** Holds back the answer to the next request of this operation. */
+  Barrier holdAnswer(String action) {
+    return aws.hold(request -> request.action().equals(action), Moment.AFTER_EFFECT);
+  }
+
+  long requests(String action) {
+    return aws.requests().stream().filter(request -> request.action().equals(action)).count();
   }
 
   void alter(Map<String, Object> answers) {

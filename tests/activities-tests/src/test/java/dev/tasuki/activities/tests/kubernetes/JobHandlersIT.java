@@ -4,11 +4,13 @@ import static dev.tasuki.activities.tests.kubernetes.Refusals.assertRefused;
 import static dev.tasuki.activities.tests.kubernetes.Refusals.assertStale;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.activities.kubernetes.container.RunJobHandler;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.attempt.Look;
 import dev.tasuki.catalogue.kubernetes.NetCheck;
 import dev.tasuki.catalogue.kubernetes.RunJob;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.protocol.activity.LeftOpen;
 import dev.tasuki.runs.payload.PayloadMemory;
 import dev.tasuki.runs.payload.PayloadStore;
 import dev.tasuki.sandbox.recorded.RecordedStatus;
@@ -17,6 +19,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -115,6 +118,12 @@ class JobHandlersIT {
         RunbookError.FENCED,
         () -> handlers.act(RunJob.CONTRACT, job(HELD), lost),
         "goes on by itself");
+    assertThat(LeftOpen.in(lost.lastProgress())).isPresent();
+    var another =
+        new RunJobHandler(
+            (_, _) -> shop.client(), Works.of(1, Optional.empty()), InstantSource.system());
+    assertRefused(
+        RunbookError.TARGET_TRANSIENT, () -> another.cleanUp(job(HELD), first), "has not ended");
     fails(3);
 
     RunJob.Output output = handlers.output(RunJob.CONTRACT, job(HELD), first.again());
@@ -123,6 +132,7 @@ class JobHandlersIT {
     assertThat(output.succeeded()).isFalse();
     assertThat(output.exitCode()).isEqualTo(3);
     assertThat(output.reason()).contains("BackoffLimitExceeded");
+    another.cleanUp(job(HELD), first);
     assertThat(jobs()).hasSize(1);
     shop.await(() -> made() == 1);
   }

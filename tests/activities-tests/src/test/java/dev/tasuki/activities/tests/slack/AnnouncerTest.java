@@ -59,6 +59,21 @@ class AnnouncerTest {
   }
 
   @Test
+  void callsRespondersAboutWhatIsLeftOpenAndSaysWhenItIsClosed() throws Exception {
+    try (SlackFixture fixture = new SlackFixture()) {
+      var known = fixture.announce(Views.leftOpen(now), new TreeMap<>());
+      assertThat(fixture.slack.messages().getFirst().text().lines().toList().get(1))
+          .contains("Security group sg-1");
+      assertThat(fixture.slack.messages().getLast().text())
+          .startsWith("Needs attention")
+          .contains("<@");
+      fixture.announce(Views.running(now, ""), known);
+      assertThat(fixture.slack.messages()).hasSize(2);
+      assertThat(fixture.slack.messages().getLast().text()).contains("now closed");
+    }
+  }
+
+  @Test
   void adoptsTheMessageWhoseAnswerGotLost() throws Exception {
     try (SlackFixture fixture = new SlackFixture()) {
       var lost = fixture.announce(Views.running(now, "ill"), new TreeMap<>());

@@ -142,6 +142,12 @@ class ChatWebhooksTest {
   }
 
   @Test
+  void whatIsLeftOpenHasANoticeOfItsOwn() {
+    var _ = announce(Views.leftOpen(now), new TreeMap<>());
+    assertThat(teams.getFirst()).contains("A cleanup of Replace a node", "Security group sg-1");
+  }
+
+  @Test
   void theTextOfAnAlertBecomesNoMarkupAndADrillIsMarked() {
     var _ = announce(Views.asking(now, HOSTILE, 1), new TreeMap<>(), Occasion.of("", true));
 

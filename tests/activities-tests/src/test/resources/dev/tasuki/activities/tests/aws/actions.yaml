@@ -12,7 +12,6 @@
   scenario: compromised-instance
   action: aws.ec2.isolate-instance
   with: { instanceId: <instance/Instances/0/InstanceId>, cutConnections: true }
-  closes-when-refused: true # and so opens its group a second time
   changes: [CreateTags, CreateTags, CreateSecurityGroup, AuthorizeSecurityGroupIngress, ModifyNetworkInterfaceAttribute, ModifyNetworkInterfaceAttribute, RevokeSecurityGroupIngress, RevokeSecurityGroupEgress]
   output: { changed: true }
   state:

@@ -11,14 +11,6 @@
   name: never opens unless asked
   with: { cutConnections: false }
   changes: [CreateTags, CreateTags, CreateSecurityGroup, RevokeSecurityGroupEgress, ModifyNetworkInterfaceAttribute, ModifyNetworkInterfaceAttribute]
-- like: isolate
-  name: closes the group when the second interface is refused
-  # Two dry runs and the first interface pass.
-  play: { faults: [{ operation: ec2:ModifyNetworkInterfaceAttribute, fault: denied, skip: 3, message: not this one }] }
-  changes: [CreateTags, CreateTags, CreateSecurityGroup, AuthorizeSecurityGroupIngress, ModifyNetworkInterfaceAttribute, RevokeSecurityGroupIngress, RevokeSecurityGroupEgress]
-  altered: { ec2:DescribeNetworkInterfaces: { NetworkInterfaces: [{ Ipv6Prefixes: [{ Ipv6Prefix: "2001:db8::/80" }, { Ipv6Prefix: "2001:db8:1::/80" }] }] } }
-  sends: ["cidrIpv6=::/0"]
-  fails: not this one
 - like: release
   name: tags are gone
   altered: { ec2:DescribeNetworkInterfaces: { NetworkInterfaces: [{ TagSet: [{ Key: other }] }] } }
@@ -120,15 +112,12 @@
 - { like: shift, name: all zero, with: { to: { blue: 0, green: 0 } }, fails: not all 0 }
 - { like: shift, name: steps fall, with: { steps: [50, 10, 100] }, fails: rise to 100 }
 - { like: command, name: nobody online, with: { instanceIds: [i-0fedcba9876543210] }, fails: does not reach }
-- { like: command, name: cancelled, cancelled: true, changes: [SendCommand, CancelCommand], fails: cancelled }
 - like: command
   name: is late
   with: { within: 30s }
   play: { answers: [{ operation: ssm:SendCommand, create: commands/1, set: { CommandId: "1", InstanceId: i-0123456789abcdef0, Status: InProgress }, answer: { Command: "${resource}" } }] }
   changes: [SendCommand, CancelCommand]
   output: { ok: false }
-- { like: automation, name: cancelled, cancelled: true, changes: [StartAutomationExecution, StopAutomationExecution], fails: cancelled }
-- { like: logs, name: cancelled, cancelled: true, may-repeat: [StartQuery, StopQuery], sends: [StopQuery], fails: cancelled }
 - { like: logs, name: times out, altered: { logs:GetQueryResults: { status: Timeout } }, may-repeat: [StartQuery], fails: Timeout }
 - like: logs
   name: keeps the id of a key and masks a password
@@ -156,11 +145,6 @@
   play: { answers: [{ operation: athena:GetQueryRuntimeStatistics, answer: { QueryRuntimeStatistics: { Rows: { OutputRows: 5000 } } } }] }
   may-repeat: [StartQueryExecution]
   output: { cut: true, count: 5000 }
-- like: isolate
-  name: closes the group when it is cancelled
-  cancelled: true
-  changes: [CreateTags, CreateTags, CreateSecurityGroup, AuthorizeSecurityGroupIngress, ModifyNetworkInterfaceAttribute, ModifyNetworkInterfaceAttribute, RevokeSecurityGroupIngress, RevokeSecurityGroupEgress]
-  fails: cancelled
 - like: isolate
   name: is protected
   guarded: look

@@ -1,0 +1,217 @@
+package dev.tasuki.workflows.interpreter.attempts;
+
+import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.protocol.activity.ActivityNames;
+import dev.tasuki.protocol.activity.LeftOpen;
+import dev.tasuki.protocol.activity.LiveLine;
+import dev.tasuki.runs.view.StepState;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.context.LeftOpenWarnings;
+import dev.tasuki.workflows.interpreter.context.Node;
+import dev.tasuki.workflows.interpreter.context.Outbox;
+import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.context.StepTree;
+import dev.tasuki.workflows.interpreter.protocol.CallFailure;
+import dev.tasuki.workflows.interpreter.protocol.CallKind;
+import dev.tasuki.workflows.interpreter.state.CleanUpMemory;
+import dev.tasuki.workflows.interpreter.state.CleanUpMemory.Stage;
+import dev.tasuki.workflows.interpreter.state.Purpose;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
+import dev.tasuki.workflows.interpreter.state.RunMemory;
+import dev.tasuki.workflows.interpreter.state.StepMemory;
+import dev.tasuki.workflows.interpreter.state.StepPhase;
+import java.time.Duration;
+import java.util.TreeMap;
+
+/**
+ * Has any worker close, stop or remove what an attempt has {@link LeftOpen}. No pause, hold or
+ * {@code abort --leave} prevents that.
+ */
+public final class CleanUpCalls {
+  private static final Duration ATTEMPT = Duration.ofMinutes(2);
+  private static final Duration HEARTBEAT = Duration.ofSeconds(10);
+  private static final Duration UNTIL_REPORTED = Duration.ofMinutes(3);
+  private static final Duration FOR_A_WORKER = Duration.ofDays(1);
+
+  private final Run run;
+  private final LeftOpenWarnings warnings;
+
+  public CleanUpCalls(Run run) {
+    this.run = run;
+    this.warnings = new LeftOpenWarnings(run);
+  }
+
+  /** Takes over what a failed attempt of a change has noted last. */
+  void noted(Node node) {
+    if (!run.memory.follows(RuleChange.NOTHING_IS_LEFT_OPEN) || run.tree.detached(node)) {
+      return;
+    }
+    ActionCall call = run.calls.of(node, run.step(node));
+    call.hint()
+        .flatMap(LeftOpen::in)
+        .ifPresentOrElse(open -> remember(node, call, open), () -> closed(key(call)));
+  }
+
+  /** A change that has succeeded has left nothing open. */
+  void succeeded(Node node) {
+    if (!run.memory.cleanUps.isEmpty()) {
+      closed(key(run.calls.of(node, run.step(node))));
+    }
+  }
+
+  /** A script's reservation may have created a Job, although the run has no answer. */
+  void notReserved(Node node, ActionCall call) {
+    if (run.memory.follows(RuleChange.NOTHING_IS_LEFT_OPEN) && !run.tree.declared(node)) {
+      remember(
+          node,
+          call,
+          new LeftOpen(
+              LeftOpen.Kind.RESOURCE, "", Text.of("left-open.job", run.templates.label(node))));
+    }
+  }
+
+  /** A repeated reservation has found the same Job, which its release will remove. */
+  void reserved(ActionCall call) {
+    closed(key(call));
+  }
+
+  private void remember(Node node, ActionCall call, LeftOpen open) {
+    run.memory.cleanUps.put(
+        key(call), new CleanUpMemory(node.action().action(), call, open, Stage.NONE));
+  }
+
+  /** Calls with the same key take over from each other. */
+  private static String key(ActionCall call) {
+    return call.step()
+        + " "
+        + call.execution()
+            .map(it -> call.group() + "-" + it.number() + call.cleared())
+            .orElseGet(() -> Json.digest(call.input()));
+  }
+
+  /** Starts the cleanups that the last event has made due. */
+  public void startDue() {
+    new TreeMap<>(run.memory.cleanUps)
+        .forEach(
+            (key, item) -> {
+              if (item.open().kind().delaysUndo()
+                  && run.step(node(item)).state() == StepState.DONE
+                  && run.step(node(item)).input.equals(item.call().input())) {
+                // A responder has confirmed it.
+                closed(key);
+              } else if (item.stage() == Stage.NONE && !isRunning(key) && isDue(item)) {
+                start(key, item.at(Stage.FIRST));
+              }
+            });
+  }
+
+  private boolean isDue(CleanUpMemory item) {
+    Node node = node(item);
+    StepMemory step = run.step(node);
+    if (step.phase() instanceof StepPhase.Acting) {
+      return false;
+    }
+    if (item.open().kind() == LeftOpen.Kind.ACCESS) {
+      return true;
+    }
+    if (step.phase() instanceof StepPhase.Resting) {
+      return false;
+    }
+    if (step.phase() instanceof StepPhase.Probing) {
+      // The probe waits for the work, which only an abort or a group's timeout cuts short.
+      return run.ends.stopping(node) && run.memory.ending.map(RunMemory.Ending::stop).orElse(true);
+    }
+    return run.ends.stopping(node) || (step.over() && run.memory.ending.isPresent());
+  }
+
+  /** Tries once more before the run ends, since an undo or a responder may have closed it. */
+  public void startLast() {
+    new TreeMap<>(run.memory.cleanUps)
+        .forEach(
+            (key, item) -> {
+              if (item.stage() != Stage.LAST && !isRunning(key)) {
+                start(key, item.at(Stage.LAST));
+              }
+            });
+  }
+
+  private void start(String key, CleanUpMemory item) {
+    run.memory.cleanUps.put(key, item);
+    Duration total = item.stage() == Stage.PATIENT ? FOR_A_WORKER : UNTIL_REPORTED;
+    run.call(
+        StepTree.ROOT,
+        Purpose.CLEAN_UP,
+        key,
+        ActivityNames.cleanUpOf(item.action()),
+        CallKind.RELEASE,
+        item.call(),
+        new Outbox.Timeouts(ATTEMPT, HEARTBEAT, total),
+        run.templates.label(node(item)) + " · clean up");
+  }
+
+  void answered(String key) {
+    CleanUpMemory item = run.memory.cleanUps.get(key);
+    // If the lost attempt has settled during this call, its request may have arrived after it.
+    if (item != null && item.stage() != Stage.NONE) {
+      closed(key);
+      StepMemory step = run.step(node(item));
+      step.hint = step.hint.map(hint -> Json.tree(LiveLine.addTo(hint, Text.EMPTY)));
+    }
+  }
+
+  private void closed(String key) {
+    run.memory.cleanUps.remove(key);
+    warnings.withdraw(key);
+  }
+
+  void failed(String key, CallFailure failure) {
+    CleanUpMemory item = run.memory.cleanUps.get(key);
+    if (item == null) {
+      return;
+    }
+    Node node = node(item);
+    warnings.report(key, node, item.open().warning(), failure);
+    boolean noWorker =
+        failure.neverStarted()
+            || (failure.lost() && failure.code() == RunbookError.OUTCOME_UNKNOWN);
+    if (noWorker && item.stage() == Stage.FIRST) {
+      start(key, item.at(Stage.PATIENT));
+    } else if (item.open().kind().delaysUndo() && undoFollows() && !isAskedAbout(run.step(node))) {
+      run.ends.holdUnknown(node, Text.of("left-open.holds-undo"));
+    }
+  }
+
+  private boolean undoFollows() {
+    return !run.memory.unwinding && run.memory.ending.filter(RunMemory.Ending::undo).isPresent();
+  }
+
+  private static boolean isAskedAbout(StepMemory step) {
+    return step.hold.isPresent() || step.phase() instanceof StepPhase.Probing;
+  }
+
+  /** Whether a cleanup is running, or responders have to say that an undo may begin without it. */
+  public boolean delayUndo() {
+    return run.memory.cleanUps.entrySet().stream()
+        .anyMatch(
+            it ->
+                isRunning(it.getKey())
+                    || (undoFollows() && isAskedAbout(run.step(node(it.getValue())))));
+  }
+
+  boolean isRunningFor(Node node) {
+    return run.memory.cleanUps.entrySet().stream()
+        .anyMatch(it -> it.getValue().call().step().equals(node.path) && isRunning(it.getKey()));
+  }
+
+  private boolean isRunning(String key) {
+    return run.memory.pending.values().stream()
+        .anyMatch(it -> it.purpose() == Purpose.CLEAN_UP && it.subject().equals(key));
+  }
+
+  /** The step is gone if it was in a loop that has begun anew with fewer items. */
+  private Node node(CleanUpMemory item) {
+    return run.tree.find(item.call().step()).orElseGet(run.tree::root);
+  }
+}

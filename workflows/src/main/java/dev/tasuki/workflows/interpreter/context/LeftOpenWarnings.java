@@ -1,0 +1,87 @@
+package dev.tasuki.workflows.interpreter.context;
+
+import dev.tasuki.protocol.activity.LeftOpen;
+import dev.tasuki.protocol.notice.PageRequest;
+import dev.tasuki.record.Target;
+import dev.tasuki.runs.signed.Occasion;
+import dev.tasuki.values.message.ShortList;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.protocol.CallFailure;
+import dev.tasuki.workflows.interpreter.state.CleanUpMemory;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Tells responders what the run could not close or stop. */
+public record LeftOpenWarnings(Run run) {
+  private static final int MOST_SHOWN = 3;
+
+  /** Shows a warning until it is withdrawn. If it is about a change, the owners are paged. */
+  public void report(String key, Node node, Text warning, CallFailure failure) {
+    Text whole = Text.of("left-open.because", warning, Run.cut(failure.withCode(), 200));
+    boolean known = run.memory.leftOpen.put(key, whole) != null;
+    if (!known && run.tree.changes(node) && !run.start.body().requester().confirmsAlone()) {
+      page(node, warning);
+    }
+  }
+
+  public void withdraw(String key) {
+    run.memory.leftOpen.remove(key);
+  }
+
+  /** Repeats the warnings in the result of a child run, which has paged already. */
+  public void inherit(String child, Text result) {
+    if (run.memory.follows(RuleChange.NOTHING_IS_LEFT_OPEN)) {
+      result.argumentOf("left-open.all", 0).ifPresent(it -> run.memory.leftOpen.put(child, it));
+    }
+  }
+
+  /** What the run's problems and its result begin with. Open access is never left out for work. */
+  public Optional<Text> line() {
+    if (run.memory.leftOpen.isEmpty()) {
+      return Optional.empty();
+    }
+    List<Text> all =
+        run.memory.leftOpen.entrySet().stream()
+            .sorted(Comparator.comparing(it -> !isAccess(it.getKey())))
+            .map(Map.Entry::getValue)
+            .toList();
+    return Optional.of(
+        Text.of("left-open.all", Text.join(" ", ShortList.ofTexts(all, MOST_SHOWN))));
+  }
+
+  private boolean isAccess(String key) {
+    CleanUpMemory item = run.memory.cleanUps.get(key);
+    return item != null && item.open().kind() == LeftOpen.Kind.ACCESS;
+  }
+
+  /** All pages of a run have one key, so that a fleet of hosts wakes a responder once. */
+  private void page(Node node, Text warning) {
+    Target target = run.target(node);
+    Optional<Occasion> occasion = run.start.body().occasion();
+    String group =
+        occasion
+            .flatMap(Occasion::restrictedTo)
+            .orElse(target.owner().isEmpty() ? run.runbook.definition().owner() : target.owner());
+    Text summary =
+        Text.of(
+            "left-open.page",
+            occasion.filter(Occasion::drill).isPresent()
+                ? Text.join(" ", "TRAINING", warning)
+                : warning,
+            target.name(),
+            run.reference.workflowId());
+    run.call(
+        StepTree.ROOT,
+        ServiceCall.PAGE,
+        "",
+        new PageRequest(
+            run.reference,
+            run.reference.firstRunId() + ":left-open",
+            List.of(group),
+            Run.cut(summary, 1000)),
+        "pages " + group);
+  }
+}
