@@ -92,6 +92,7 @@ public final class Sandbox implements AutoCloseable {
       this.aws = part(FakeAws.start(options.ports().aws(), models, motoUrl, StateFolder.REGION));
       aws.play(SandboxContacts.SCENARIO);
       tell("demo.progress.cluster", options.nodes());
+      MotoServer.seed(options.ports().moto());
       this.cluster = part(SandboxCluster.start(aws, kubernetes, options.nodes()));
       folder.write(
           new StateFolder.Facts(

@@ -162,6 +162,16 @@ public final class FakeKubernetes implements KubernetesCluster {
     return locked(() -> store.find(Resource.NODES, name));
   }
 
+  /** Returns a copy of every object, for {@link #restore}. */
+  public List<ObjectNode> objects() {
+    return locked(() -> Resource.ALL.stream().map(store::all).flatMap(List::stream).toList());
+  }
+
+  /** Replaces all objects with those of another fake, which keep their UIDs and versions. */
+  public void restore(List<ObjectNode> objects) {
+    locked(() -> store.restore(objects));
+  }
+
   @Override
   public String kubeconfig(String context) {
     return """

@@ -73,6 +73,19 @@ final class ObjectStore {
     return before.path("spec").equals(next.path("spec")) ? generation : generation + 1;
   }
 
+  /** Replaces all objects, and stores the given ones unchanged. */
+  void restore(List<ObjectNode> saved) {
+    objects.clear();
+    for (ObjectNode object : saved) {
+      String kind = object.path("kind").asText();
+      Resource resource =
+          Resource.ALL.stream().filter(each -> each.kind().equals(kind)).findFirst().orElseThrow();
+      of(resource).put(Fields.key(object, resource), object.deepCopy());
+      version = Math.max(version, object.at("/metadata/resourceVersion").asLong());
+    }
+    version++;
+  }
+
   void remove(Resource resource, String key) {
     version++;
     of(resource).remove(key);

@@ -56,6 +56,11 @@ public enum Application {
 
   /** The same; a starter may follow the files in its folders of runbooks. */
   public ChildProcess launch(Place place, boolean reloadsRunbooks) {
+    return ChildProcess.start(describe(place, reloadsRunbooks));
+  }
+
+  /** Returns what {@link #launch} would start. */
+  public ChildProcess.Launch describe(Place place, boolean reloadsRunbooks) {
     List<String> options =
         new ArrayList<>(
             List.of(
@@ -72,8 +77,7 @@ public enum Application {
     options.addAll(List.of("-Xlog:cds=off", "-Xlog:cds+dynamic=off"));
     List<String> command = new ArrayList<>(place.installation().command(program, options));
     command.addAll(List.of("--config", place.configuration().toString()));
-    return ChildProcess.start(
-        new ChildProcess.Launch(module(), command, new TreeMap<>(), place.log()));
+    return new ChildProcess.Launch(module(), command, new TreeMap<>(), place.log());
   }
 
   /** Whether one has left an archive of its classes, by which this one starts quicker. */

@@ -29,4 +29,9 @@ public final class MotoServer {
     return ChildProcess.start(new ChildProcess.Launch("moto", command, new TreeMap<>(), log))
         .awaitReady(PATIENCE, () -> Http.ok("http://127.0.0.1:" + port + "/moto-api/"));
   }
+
+  /** From now on, the same requests create resources with the same ids in every sandbox. */
+  public static void seed(int port) {
+    Http.post("http://127.0.0.1:" + port + "/moto-api/seed?a=1", "{}");
+  }
 }
