@@ -9,7 +9,7 @@ jobs:
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v5
-        with: { fetch-depth: 0, persist-credentials: false }   # the tests of an upgrade build the earlier releases
+        with: { persist-credentials: false }
       - uses: ./.github/actions/tools
       - run: sudo apt-get update
       - run: sudo --preserve-env env "PATH=$PATH" .ci/run   # real nodes need root

@@ -51,7 +51,7 @@ public record Cli(Sandbox sandbox, String person) {
   }
 
   /** The same with more variables. */
-  static Said run(List<String> arguments, Map<String, String> variables) {
+  public static Said run(List<String> arguments, Map<String, String> variables) {
     ProgramOutput output = ProgramOutput.of(command(arguments, variables));
     return new Said(output.code(), output.text());
   }

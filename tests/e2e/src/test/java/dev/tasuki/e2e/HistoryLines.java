@@ -1,7 +1,6 @@
 package dev.tasuki.e2e;
 
 import dev.tasuki.runs.signature.HistoryKey;
-import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
@@ -24,9 +23,15 @@ public final class HistoryLines {
    */
   public static String of(Sandbox sandbox, Instant requiredFrom, boolean encrypt, String... ids)
       throws IOException {
+    return of(sandbox.folder().resolve("secrets"), requiredFrom, encrypt, ids);
+  }
+
+  /** The same with the keys in this folder. */
+  public static String of(Path folder, Instant requiredFrom, boolean encrypt, String... ids)
+      throws IOException {
     List<Map<String, String>> known = new ArrayList<>();
     for (String id : ids) {
-      Path file = sandbox.tokenFile(DemoPerson.HANAKO).resolveSibling(id);
+      Path file = folder.resolve(id);
       if (!Files.exists(file)) {
         Files.setPosixFilePermissions(
             Files.writeString(file, HistoryKey.newText()),

@@ -101,6 +101,11 @@ public final class TestTools {
     return tools.fetchedByScript("tinyproxy", "tinyproxy").resolve("tinyproxy");
   }
 
+  /** The library that shows another time to a process which preloads it. */
+  public static Path fetchFaketime(ToolsCache tools) {
+    return tools.fetchedByScript("faketime", "libfaketime").resolve("libfaketime.so");
+  }
+
   /** A folder with OpenSSH and sudo, for {@code tools/openssh/host}. */
   public static Path fetchOpenssh(ToolsCache tools) {
     return tools.fetchedByScript("openssh", "OpenSSH");

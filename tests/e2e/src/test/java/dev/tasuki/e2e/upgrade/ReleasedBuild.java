@@ -28,10 +28,16 @@ import org.junit.jupiter.api.Assumptions;
 record ReleasedBuild(int format, Path folder) {
   static final Path HOME =
       Path.of(System.getProperty("tasuki.home", "../..")).toAbsolutePath().normalize();
+  static final ToolsCache TOOLS =
+      new ToolsCache(HOME, System.getenv(), System.out::println, Locale.ENGLISH);
 
   /** The format versions of all releases, oldest first. */
   static List<Integer> formats() throws IOException {
     return IntStream.rangeClosed(1, commits().size()).boxed().toList();
+  }
+
+  static String commit(int format) throws IOException {
+    return commits().get(format - 1);
   }
 
   private static List<String> commits() throws IOException {
@@ -40,7 +46,7 @@ record ReleasedBuild(int format, Path folder) {
 
   /** From the tools cache; built if it is not there. Skips the test in a clone without history. */
   static ReleasedBuild fetch(int format) throws IOException {
-    String commit = commits().get(format - 1);
+    String commit = commit(format);
     if (ProgramOutput.of(List.of("git", "-C", HOME.toString(), "cat-file", "-e", commit)).code()
         != 0) {
       String why =
@@ -49,30 +55,28 @@ record ReleasedBuild(int format, Path folder) {
       System.out.println(why);
       Assumptions.abort(why);
     }
-    ToolsCache tools = new ToolsCache(HOME, System.getenv(), System.out::println, Locale.ENGLISH);
-    return new ReleasedBuild(format, TestTools.fetchRelease(tools, commit));
+    return new ReleasedBuild(format, TestTools.fetchRelease(TOOLS, commit));
   }
 
-  ChildProcess worker(Path configuration, Path log) {
-    return start("worker", "dev.tasuki.worker.WorkerApplication", configuration, log);
+  ChildProcess.Launch worker(Path configuration, Path log) {
+    return launch("worker", "dev.tasuki.worker.WorkerApplication", configuration, log);
   }
 
-  ChildProcess starter(Path configuration, Path log) {
-    return start("starter", "dev.tasuki.starter.StarterApplication", configuration, log);
+  ChildProcess.Launch starter(Path configuration, Path log) {
+    return launch("starter", "dev.tasuki.starter.StarterApplication", configuration, log);
   }
 
-  private ChildProcess start(String module, String main, Path configuration, Path log) {
+  private ChildProcess.Launch launch(String module, String main, Path configuration, Path log) {
     List<String> command = java(module, main, List.of("--config", configuration.toString()));
-    return ChildProcess.start(
-        new ChildProcess.Launch("released " + module, command, new TreeMap<>(), log));
+    return new ChildProcess.Launch("released " + module, command, new TreeMap<>(), log);
   }
 
-  /** What the released {@code tasuki} prints. */
-  String tasuki(String... arguments) {
+  /** A call of the released {@code tasuki}. */
+  ProcessBuilder tasuki(String... arguments) {
     ProcessBuilder builder =
         new ProcessBuilder(java("cli", "dev.tasuki.cli.Tasuki", List.of(arguments)));
     builder.environment().put("LC_ALL", "C.UTF-8");
-    return ProgramOutput.of(builder).ofSuccess();
+    return builder;
   }
 
   /** A file of the released library. */

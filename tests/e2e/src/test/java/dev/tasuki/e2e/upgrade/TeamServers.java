@@ -1,13 +1,17 @@
 package dev.tasuki.e2e.upgrade;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.tasuki.configuration.installation.Installation;
 import dev.tasuki.configuration.installation.Ports;
+import dev.tasuki.e2e.Cli;
 import dev.tasuki.runs.signature.SigningKeys;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.process.Application;
 import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.sandbox.process.Http;
+import dev.tasuki.sandbox.process.ProgramOutput;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.ResourceText;
 import java.io.IOException;
@@ -20,7 +24,10 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * What a team runs: one {@code tasuki.yml}, written for the released version, and workers and
@@ -32,17 +39,42 @@ final class TeamServers implements AutoCloseable {
 
   private final Path folder;
   private final Sandbox sandbox;
-  private final ReleasedBuild release;
-  private String keys;
+  private final Map<String, String> environment;
+  private String keys = "";
   private final Deque<ChildProcess> started = new ArrayDeque<>();
 
-  TeamServers(Path folder, Sandbox sandbox, ReleasedBuild release) throws IOException {
+  /** Every process gets the variables of {@code environment}. */
+  TeamServers(Path folder, Sandbox sandbox, Map<String, String> environment) throws IOException {
     this.folder = Files.createDirectories(folder);
     this.sandbox = sandbox;
-    this.release = release;
+    this.environment = environment;
+  }
+
+  void makeKeys(ReleasedBuild release) {
     String said =
-        release.tasuki("keys", "new", "--id", "team", "--file", folder.resolve("key").toString());
-    this.keys = said.substring(said.indexOf("keys:"));
+        tasuki(release, "keys", "new", "--id", "team", "--file", folder.resolve("key").toString());
+    keys = said.substring(said.indexOf("keys:"));
+  }
+
+  /**
+   * The settings of keys and journal, as {@link #addToKeys} takes them for a copy of the folder.
+   */
+  String keys() {
+    return keys.replace(folder.toString(), "${team}");
+  }
+
+  /** What this version's {@code tasuki} prints. */
+  String tasuki(String... arguments) {
+    Cli.Said said = Cli.run(List.of(arguments), environment);
+    assertThat(said.code()).as(said.text()).isZero();
+    return said.text();
+  }
+
+  /** What a release's {@code tasuki} prints. */
+  String tasuki(ReleasedBuild release, String... arguments) {
+    ProcessBuilder command = release.tasuki(arguments);
+    command.environment().putAll(environment);
+    return ProgramOutput.of(command).ofSuccess();
   }
 
   /** A folder of runbooks, which {@code tasuki.yml} names. */
@@ -80,7 +112,7 @@ final class TeamServers implements AutoCloseable {
     return folder.resolve("evidence");
   }
 
-  ChildProcess releasedWorker(String name) throws IOException {
+  ChildProcess worker(ReleasedBuild release, String name) throws IOException {
     Own own = own(name);
     return ready(release.worker(own.configuration(), own.log()), own.workerManagement());
   }
@@ -91,7 +123,7 @@ final class TeamServers implements AutoCloseable {
   }
 
   /** Callers reach this one once it is ready. */
-  ChildProcess releasedStarter(String name) throws IOException {
+  ChildProcess starter(ReleasedBuild release, String name) throws IOException {
     Own own = own(name);
     return reached(own, release.starter(own.configuration(), own.log()));
   }
@@ -107,28 +139,34 @@ final class TeamServers implements AutoCloseable {
     process.stop(STOP);
   }
 
-  private ChildProcess reached(Own own, ChildProcess starter) {
-    var _ = ready(starter, own.starterManagement());
+  private ChildProcess reached(Own own, ChildProcess.Launch launch) {
+    ChildProcess starter = ready(launch, own.starterManagement());
     String url = "http://127.0.0.1:" + own.starter();
     sandbox.api().moveTo(url);
     sandbox.slack().fake().connect(URI.create(url));
     return starter;
   }
 
-  private ChildProcess ready(ChildProcess process, int management) {
+  private ChildProcess ready(ChildProcess.Launch launch, int management) {
+    SortedMap<String, String> variables = new TreeMap<>(launch.environment());
+    variables.putAll(environment);
+    ChildProcess process =
+        ChildProcess.start(
+            new ChildProcess.Launch(launch.name(), launch.command(), variables, launch.log()));
     started.push(process);
     String url = "http://127.0.0.1:" + management + "/health/ready";
     return process.awaitReady(READY, () -> Http.ok(url));
   }
 
-  private ChildProcess launch(Application application, Own own, int management) {
-    return application.launch(
+  private ChildProcess.Launch launch(Application application, Own own, int management) {
+    return application.describe(
         new Application.Place(
             Installation.at(ReleasedBuild.HOME),
             own.configuration(),
             management,
             System.getenv(),
-            own.log()));
+            own.log()),
+        false);
   }
 
   /** What one process has for itself. */
@@ -145,9 +183,10 @@ final class TeamServers implements AutoCloseable {
             Ports.free());
     DemoPerson hanako = sandbox.person(DemoPerson.HANAKO);
     DemoPerson taro = sandbox.person(DemoPerson.TARO);
-    String text = ResourceText.of(TeamServers.class, "tasuki.yml");
+    String text = ResourceText.of(TeamServers.class, "tasuki.yml") + keys;
     for (Map.Entry<String, String> value :
         Map.ofEntries(
+                Map.entry("team", folder.toString()),
                 Map.entry("temporal", sandbox.temporalAddress()),
                 Map.entry("secrets", String.valueOf(sandbox.tokenFile(hanako.name()).getParent())),
                 Map.entry("aws", sandbox.aws().url()),
@@ -163,7 +202,7 @@ final class TeamServers implements AutoCloseable {
             .entrySet()) {
       text = text.replace("${" + value.getKey() + "}", value.getValue());
     }
-    var _ = Files.writeString(own.configuration(), text + keys);
+    var _ = Files.writeString(own.configuration(), text);
     return own;
   }
 

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,20 +40,21 @@ final class UpgradeIT {
     ReleasedBuild release = ReleasedBuild.fetch(format);
     SandboxOptions options = SandboxOptions.quiet(ReleasedBuild.HOME, folder.resolve("sandbox"));
     try (Sandbox sandbox = Sandbox.prepare(options.withNodes(NODES));
-        TeamServers team = new TeamServers(folder.resolve("team"), sandbox, release)) {
+        TeamServers team = new TeamServers(folder.resolve("team"), sandbox, Map.of())) {
+      team.makeKeys(release);
       if (format == 1) {
         OldNamespace.make(sandbox.temporalAddress());
       }
       writeRunbooks(team, release);
-      ChildProcess first = team.releasedWorker("released-worker-1");
-      ChildProcess starter = team.releasedStarter("released-starter");
+      ChildProcess first = team.worker(release, "released-worker-1");
+      ChildProcess starter = team.starter(release, "released-starter");
       OpenRuns open = new OpenRuns(sandbox);
       assertThat(team.payloads()).as("large values").isNotEmptyDirectory();
 
       first.kill();
       open.loseRequests();
       open.click();
-      ChildProcess second = team.releasedWorker("released-worker-2");
+      ChildProcess second = team.worker(release, "released-worker-2");
       ChildProcess worker = team.worker("worker");
       Recovery between = Recovery.ofSomeNode(sandbox);
       String run = between.begin();

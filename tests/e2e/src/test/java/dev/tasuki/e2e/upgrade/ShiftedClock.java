@@ -1,0 +1,89 @@
+package dev.tasuki.e2e.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tasuki.harness.TestTools;
+import dev.tasuki.sandbox.Sandbox;
+import dev.tasuki.sandbox.process.ChildProcess;
+import dev.tasuki.sandbox.process.TemporalServer;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/**
+ * Shows another date to the processes of one test, on Linux for x86-64. Their time passes at the
+ * usual speed, and the machine's clock is not touched.
+ *
+ * @param seconds by which it is ahead of the machine's clock
+ */
+record ShiftedClock(long seconds) {
+  /** What Go's {@code time.Now} adds to Unix time, because it counts seconds from 1885. */
+  private static final long GO_EPOCH = 2_682_288_000L;
+
+  /** A clock that has just passed this time. */
+  static ShiftedClock after(Instant time) {
+    return new ShiftedClock(time.getEpochSecond() + 1 - Instant.now().getEpochSecond());
+  }
+
+  Instant now() {
+    return Instant.now().plusSeconds(seconds);
+  }
+
+  /** The variables that put a JVM on this clock. */
+  Map<String, String> environment() {
+    return Map.of(
+        "LD_PRELOAD", TestTools.fetchFaketime(ReleasedBuild.TOOLS).toString(),
+        "FAKETIME", String.format(Locale.ROOT, "%+d", seconds),
+        // Without these two, the JVM's timed waits return at once.
+        "FAKETIME_DONT_FAKE_MONOTONIC", "1",
+        "FAKETIME_FORCE_MONOTONIC_FIX", "0",
+        // A class archive is only valid while its jars keep their times.
+        "NO_FAKE_STAT", "1");
+  }
+
+  /** Replaces the sandbox's Temporal with one on this clock and this database. */
+  ChildProcess replaceTemporal(Sandbox sandbox, Path database) throws IOException {
+    sandbox.killTemporal();
+    // The pinned version, since one on the PATH may expect another schema.
+    Path pinned = ReleasedBuild.TOOLS.fetch().python().resolveSibling("temporal");
+    Path copy = Files.copy(pinned, sandbox.folder().resolve("shifted-temporal"));
+    shift(copy);
+    return TemporalServer.start(
+        new TemporalServer.Options(
+            copy,
+            database,
+            sandbox.folder().resolve("shifted-temporal.log"),
+            sandbox.ports().temporal(),
+            sandbox.ports().temporalHttp(),
+            0));
+  }
+
+  /**
+   * Temporal has no setting for its clock, and libfaketime cannot reach a static Go program. So
+   * this changes the one place where the program holds {@link #GO_EPOCH}.
+   */
+  private void shift(Path program) throws IOException {
+    int[] places;
+    try (FileChannel file = FileChannel.open(program)) {
+      ByteBuffer code =
+          file.map(FileChannel.MapMode.READ_ONLY, 0, file.size()).order(ByteOrder.LITTLE_ENDIAN);
+      places =
+          IntStream.rangeClosed(0, code.limit() - Integer.BYTES)
+              .filter(at -> code.getInt(at) == (int) GO_EPOCH)
+              .toArray();
+    }
+    assertThat(places).as("places of the constant of Go's time.Now in %s", program).hasSize(1);
+    ByteBuffer shifted = ByteBuffer.allocate(Integer.BYTES).order(ByteOrder.LITTLE_ENDIAN);
+    try (FileChannel file = FileChannel.open(program, StandardOpenOption.WRITE)) {
+      file.write(shifted.putInt(0, (int) (GO_EPOCH + seconds)), places[0]);
+    }
+  }
+}
