@@ -205,7 +205,7 @@ final class FailedAttempts {
     if (run.step(node).unknown && run.facts(node).repeat() != Repeat.SAFE) {
       lost.askWhatHappened(node, Text.of("attempt.lost"));
     } else {
-      run.ends.stopped(node, failure.message());
+      run.ends.interrupted(node, failure.message());
     }
   }
 
@@ -227,7 +227,7 @@ final class FailedAttempts {
       return;
     }
     if (run.ends.stopping(node)) {
-      run.ends.stopped(node, Text.of("attempt.never-started"));
+      run.ends.interrupted(node, Text.of("attempt.never-started"));
       return;
     }
     boolean expired = step.deadline.map(d -> !run.now.isBefore(d)).orElse(false);

@@ -62,7 +62,7 @@ final class LostAttempts {
     switch (run.facts(node).repeat()) {
       case SAFE -> {
         if (run.ends.stopping(node)) {
-          run.ends.stopped(node, Text.of("lost-attempt.interrupted"));
+          run.ends.interrupted(node, Text.of("lost-attempt.interrupted"));
         } else {
           again(node);
         }

@@ -1,5 +1,6 @@
 package dev.tasuki.workflows.interpreter.context;
 
+import dev.tasuki.catalogue.systems.LongOperations;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.LiveLine;
@@ -45,6 +46,29 @@ public final class StepEnds {
     step.say(Run.cut(detail, 300));
     step.hold = Optional.empty();
     step.newGroup();
+  }
+
+  /** Ends a step that was interrupted, unless an undo has to wait for its target. */
+  public void interrupted(Node node, Text detail) {
+    if (!holdIfStillWorking(node)) {
+      stopped(node, detail);
+    }
+  }
+
+  /**
+   * Asks before an undo if no worker has seen the end of a long operation. Returns whether it did.
+   */
+  public boolean holdIfStillWorking(Node node) {
+    boolean working =
+        run.memory.follows(RuleChange.NOTHING_IS_LEFT_OPEN)
+            && run.step(node).unknown
+            && node.step instanceof Step.Action action
+            && LongOperations.include(action.action())
+            && run.memory.ending.map(RunMemory.Ending::undo).orElse(true);
+    if (working) {
+      holdUnknown(node, Text.of("left-open.still-working"));
+    }
+    return working;
   }
 
   public void late(Node node, Text because) {

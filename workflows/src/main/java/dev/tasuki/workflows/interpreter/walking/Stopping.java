@@ -48,7 +48,7 @@ final class Stopping {
       run.ends.holdUnknown(node, Text.of("stopping.attempt-lost"));
       return held(node, step);
     }
-    return true;
+    return step.over() || !run.ends.holdIfStillWorking(node);
   }
 
   private boolean stop(Node node) {
