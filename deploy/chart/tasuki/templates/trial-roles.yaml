@@ -26,11 +26,12 @@ metadata:
   labels:
     {{- $labels | nindent 4 }}
 {{- if $.Values.thisCluster.createRoles }}
+{{- /* These names differ from those that "tasuki permissions" prints, so applying its output takes no right away. */}}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
-  name: {{ $name }}-{{ $kind }}
+  name: {{ $name }}-trial-{{ $kind }}
   labels:
     {{- $labels | nindent 4 }}
 rules:
@@ -39,10 +40,10 @@ rules:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata:
-  name: {{ $name }}-{{ $kind }}
+  name: {{ $name }}-trial-{{ $kind }}
   labels:
     {{- $labels | nindent 4 }}
-roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: {{ $name }}-{{ $kind }} }
+roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: {{ $name }}-trial-{{ $kind }} }
 subjects: [{ kind: ServiceAccount, name: {{ $account }}, namespace: {{ $.Release.Namespace }} }]
 {{- range $namespace, $rules := get (include "tasuki.trialRunnerRights" $ | fromJson) $kind }}
 ---

@@ -79,13 +79,13 @@ class IamPermissionsTest {
         Files.writeString(folder.resolve("tasuki.yml"), ACCOUNTS + LocalCommandsTest.PEOPLE);
     return CommandRun.of(
         Map.of("TASUKI_CONFIG", config.toString()),
-        ("permissions sample --replace " + options).split(" ", -1));
+        ("permissions sample " + options).split(" ", -1));
   }
 
   /** One line for each effect, action and resource. */
   private List<String> rights(String identity) throws IOException {
     CommandRun run = run("--format iam");
-    assertThat(run.err).isEmpty();
+    assertThat(run.err).startsWith("This output covers only the named runbooks").hasLineCount(1);
     return rights(run, identity);
   }
 

@@ -9,7 +9,6 @@ import dev.tasuki.cli.author.LibraryCommand;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.targets.Account;
 import dev.tasuki.problem.RunbookError;
-import dev.tasuki.protocol.policy.RoleSource;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.iam.FurtherRights;
 import dev.tasuki.runbook.iam.LeastRights;
@@ -57,15 +56,13 @@ public final class PermissionsCommand extends LibraryCommand {
   @Option(
       names = "--name",
       paramLabel = "NAME",
-      description =
-          "Prefix of the role names. Default: tasuki, or tasuki-for-RUNBOOK if you name runbooks.")
+      description = "Prefix of the role names. Default: tasuki, or tasuki-for-RUNBOOK with --add.")
   Optional<String> name = Optional.empty();
 
   @Option(
-      names = "--replace",
-      description =
-          "Prints the installation's own roles, with only the rights of the named runbooks. Without it, their rights are printed as an addition.")
-  boolean replace;
+      names = "--add",
+      description = "Prints the rights of the named runbooks as an addition to the existing roles.")
+  boolean add;
 
   @Option(
       names = "--account",
@@ -104,12 +101,15 @@ public final class PermissionsCommand extends LibraryCommand {
               case terraform -> roles().terraform();
               case runners -> runners(runnerLines(wanted()));
             });
+    if (!runbooks.isEmpty() && !add && format != Format.list && format != Format.runners) {
+      terminal().complain(text("cli.permissions.only-named"));
+    }
     return ExitCode.DONE;
   }
 
   /** The name of what is printed for some runbooks, which must not replace the rights of others. */
   private Optional<String> addition() {
-    if (runbooks.isEmpty() || replace) {
+    if (runbooks.isEmpty() || !add) {
       return Optional.empty();
     }
     SortedSet<String> ids = new TreeSet<>(runbooks);
@@ -120,22 +120,13 @@ public final class PermissionsCommand extends LibraryCommand {
             + (ids.size() == 1 ? "" : "-" + digest.substring(digest.length() - 8)));
   }
 
-  /** The trial's own roles belong to Helm, and have rights that no runbook asks for. */
   private String prefix() {
-    String whole =
-        !replace && configuration().filter(this::isTrial).isPresent() ? USUAL + "-all" : USUAL;
-    return name.or(() -> addition().map(part -> USUAL + "-" + part)).orElse(whole);
-  }
-
-  private boolean isTrial(TasukiConfiguration file) {
-    return file.clusters().values().stream()
-        .filter(one -> cluster.map(one.name()::equals).orElse(true))
-        .anyMatch(one -> RoleSource.of(file, one) == RoleSource.TRIAL);
+    return name.or(() -> addition().map(part -> USUAL + "-" + part)).orElse(USUAL);
   }
 
   private RunnerLines runnerLines(Collection<CheckedRunbook> wanted) {
     RunnerLines lines = new RunnerLines(pinned(wanted));
-    if (addition().isPresent()) {
+    if (!runbooks.isEmpty()) {
       configuration().ifPresent(file -> lines.keepEntriesOf(file.runners().values()));
     }
     return lines;

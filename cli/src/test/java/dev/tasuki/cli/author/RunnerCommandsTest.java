@@ -219,30 +219,17 @@ final class RunnerCommandsTest {
   }
 
   @Test
-  void theRolesOfNamedRunbooksAreNeverEmptyAndReplaceOthersOnlyOnRequest() {
-    CommandRun added = run("permissions", "tidy", "--format=rbac", "--cluster=lab");
+  void theRolesOfNamedRunbooksAreNeverEmptyAndCanBeAddedToOthers() {
+    CommandRun added = run("permissions", "tidy", "--add", "--format=rbac", "--cluster=lab");
 
     assertThat(added.out)
         .contains("name: tasuki-for-tidy-read", "name: tasuki-for-tidy-change")
         .doesNotContain("ClusterRole", "tasuki-read", "tasuki-change");
     assertThat(added.err).contains("Bind those");
-    assertThat(run("permissions", "tidy", "--format=rbac", "--cluster=lab", "--replace").out)
+    assertThat(run("permissions", "tidy", "--format=rbac", "--cluster=lab").out)
         .isEqualTo(run("permissions", "--format=rbac", "--cluster=lab").out);
-    assertThat(run("permissions", "tidy", "--format=rbac", "--cluster=lab", "--name=ours").err)
-        .contains("removes the rights of all other runbooks");
-  }
-
-  @Test
-  void inTheTrialNoPrintedRoleHasANameOfTheChart() throws IOException {
-    write(
-        "tasuki.yml",
-        SETTINGS.replace("lab: {", "lab: { in-cluster: true,").replace("@sre", "@team")
-            + "policy: { gates: [{ approvers: ['@owner'] }], may: [{ verbs: [command], who: ['@team'] }] }\n");
-    write("own/tidy.yaml", TIDY.replace("@sre", "@team"));
-
-    assertThat(run("permissions", "--format=rbac", "--cluster=lab").out)
-        .contains("tasuki-all-change")
-        .doesNotContain("tasuki-read", "tasuki-change");
+    assertThat(run("permissions", "tidy", "--format=rbac", "--cluster=lab").err)
+        .contains("all other runbooks lose their rights");
   }
 
   @ParameterizedTest
@@ -258,10 +245,10 @@ final class RunnerCommandsTest {
             "main: {",
             "main: { read: { role: 'arn:aws:iam::123456789012:role/reads' }, change: { role: 'arn:aws:iam::123456789012:role/changes' },"));
 
-    assertThat(run("permissions", "tidy", "--format", format).out)
+    assertThat(run("permissions", "tidy", "--format", format, "--add").out)
         .contains("ssm:SendCommand", addition)
         .doesNotContain(role);
-    assertThat(run("permissions", "tidy", "--format", format, "--replace").out)
+    assertThat(run("permissions", "tidy", "--format", format).out)
         .contains(role)
         .doesNotContain(addition);
   }

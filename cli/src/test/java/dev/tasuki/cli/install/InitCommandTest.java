@@ -187,10 +187,7 @@ final class InitCommandTest {
     assertThat(Objects.requireNonNull(written().clusters().get("hub")).change()).isPresent();
     assertThat(written().policy().may().getLast().targets()).containsExactly("lab");
     assertThat(CommandRun.of(environment, "permissions", "gitops-fix", "--format", "argocd").out)
-        .contains(
-            "tasuki-for-gitops-fix-argocd-read",
-            "tasuki-for-gitops-fix-argocd-change",
-            "applicationsets")
+        .contains("tasuki-argocd-read", "tasuki-argocd-change", "applicationsets")
         .doesNotContain("pods", "secrets", "rollouts");
   }
 

@@ -93,7 +93,8 @@ final class ChartPageIT {
   @Test
   void theTrialCreatesTheRolesOfTheManualsRunner() throws IOException {
     assertThat(trial(ShownConfiguration.TRIAL_RUNNER_VALUES.text()))
-        .contains("name: tasuki-runners-change", "- pods/exec", "mountPath: /run/secrets/changes");
+        .contains("name: tasuki-runners-change", "- pods/exec", "mountPath: /run/secrets/changes")
+        .doesNotContainPattern("name: tasuki-(read|change)\\s");
   }
 
   private String trial(String values) throws IOException {
