@@ -138,6 +138,14 @@ final class AlteredValuesTest {
   }
 
   @Test
+  void aFinallyAroundTheGateHoldsTheRunBeforeItAsks() {
+    String last = "{ action: kubernetes.uncordon, with: { node: \"${steps.read.stdout}\" } }";
+    assertRefused(
+        world(MASKED, READ, "{ steps: [" + gate(change("1")) + "], finally: [" + last + "] }")
+            .go());
+  }
+
+  @Test
   void theResultsOfALoopStayAltered() {
     String use = change("steps.each[0].steps.read.value().stdout");
     assertRefused(world(MASKED, loop("['a', 'b']", READ), gate(use)).go());

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Refuses a change or a loop that would take an altered value. It also looks ahead, so that nobody
@@ -47,11 +48,17 @@ public final class AlteredInputs {
       return;
     }
     refuse(ofChange(run.altered, node));
-    if (!node.aside() && !Quotations.onlyQuotes(node.action().action())) {
-      List<Node> cleanup = new ArrayList<>(node.undo);
-      node.outwards().forEach(around -> cleanup.addAll(around.lastly));
-      refuse(inCleanup(cleanup).map(Refused::why));
+    refuse(inCleanup(cleanupAround(node)).map(Refused::why));
+  }
+
+  /** The undo of a change of a system, and every {@code finally} around it. */
+  private List<Node> cleanupAround(Node node) {
+    if (node.aside() || !run.tree.changes(node) || Quotations.onlyQuotes(node.action().action())) {
+      return List.of();
     }
+    List<Node> cleanup = new ArrayList<>(node.undo);
+    node.outwards().forEach(around -> cleanup.addAll(around.lastly));
+    return cleanup;
   }
 
   /**
@@ -76,8 +83,12 @@ public final class AlteredInputs {
     if (!run.memory.hasAltered) {
       return Optional.empty();
     }
-    return first(steps, this::foresee)
-        .or(() -> first(steps, node -> inCleanup(node.undo).or(() -> inCleanup(node.lastly))));
+    List<Node> cleanup =
+        steps.stream()
+            .flatMap(node -> Stream.concat(cleanupAround(node).stream(), node.lastly.stream()))
+            .distinct()
+            .toList();
+    return first(steps, this::foresee).or(() -> inCleanup(cleanup));
   }
 
   private static <T, R> Optional<R> first(List<T> all, Function<T, Optional<R>> check) {
