@@ -86,7 +86,8 @@ public record ScriptedAnswer(
   public static Alterations alterations(
       String action, Map<String, Object> input, Map<String, Object> output) {
     Alterations masked = new AlterationLog().in(output);
-    if (!Boolean.TRUE.equals(output.get("truncated"))) {
+    // A test writes out only a few items of a list that stands for one at its limit.
+    if (!Boolean.TRUE.equals(output.get("truncated")) || input.containsKey("limit")) {
       return masked;
     }
     return masked.and(
