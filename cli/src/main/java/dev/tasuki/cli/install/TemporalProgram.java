@@ -4,11 +4,11 @@ import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.SecretFile;
 import dev.tasuki.cli.TerminalCommand;
+import dev.tasuki.cli.admin.Demonstration;
 import dev.tasuki.configuration.installation.UserFolder;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.sandbox.tools.SearchPath;
-import dev.tasuki.sandbox.tools.ToolsCache;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;
@@ -59,8 +59,7 @@ public record TemporalProgram(Path path, String server) {
         Stream.of(
                 Stream.of(shipped, cached).filter(Files::isExecutable),
                 SearchPath.all(path, "temporal").stream(),
-                new ToolsCache(home, environment, _ -> {}, command.terminal().language())
-                    .installedTemporal().stream())
+                Demonstration.installedTemporal(home, command.terminal()).stream())
             .flatMap(programs -> programs)
             .toList();
     if (found.isEmpty()) {

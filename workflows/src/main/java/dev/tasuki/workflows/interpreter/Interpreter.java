@@ -18,7 +18,6 @@ import dev.tasuki.runs.view.StepState;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.Kept;
 import dev.tasuki.workflows.interpreter.attempts.Attempts;
-import dev.tasuki.workflows.interpreter.attempts.CleanUpCalls;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.context.StepBindings;
@@ -227,7 +226,7 @@ public final class Interpreter {
           go();
         }
       }
-      new CleanUpCalls(run).startDue();
+      attempts.startDueCleanUps();
       countIdle();
     }
     return List.copyOf(run.orders);

@@ -3,7 +3,6 @@ package dev.tasuki.workflows.interpreter;
 import dev.tasuki.runs.view.UndoState;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.attempts.Attempts;
-import dev.tasuki.workflows.interpreter.attempts.CleanUpCalls;
 import dev.tasuki.workflows.interpreter.context.LeftOpenWarnings;
 import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.context.StepBindings;
@@ -28,7 +27,6 @@ final class RunEnd {
   private final Guards guards;
   private final Locks locks;
   private final Attempts attempts;
-  private final CleanUpCalls cleanUps;
   private final Walk walk;
   private final Unwinder unwinder;
 
@@ -45,7 +43,6 @@ final class RunEnd {
     this.guards = guards;
     this.locks = locks;
     this.attempts = attempts;
-    this.cleanUps = new CleanUpCalls(run);
     this.walk = walk;
     this.unwinder = unwinder;
   }
@@ -56,8 +53,8 @@ final class RunEnd {
       if (!walk.cancel(run.tree.root())) {
         return;
       }
-      cleanUps.startDue();
-      if (cleanUps.delayUndo()) {
+      attempts.startDueCleanUps();
+      if (attempts.cleanUpsDelayUndo()) {
         return;
       }
       run.memory.unwinding = true;
@@ -75,8 +72,8 @@ final class RunEnd {
     boolean over = ending.leave() ? unwinder.cancel() : unwinder.advance(ending.undo());
     if (over) {
       attempts.releaseAbandoned();
-      cleanUps.startDue();
-      cleanUps.startLast();
+      attempts.startDueCleanUps();
+      attempts.startLastCleanUps();
     }
     // A call that is under way dies with the run, and a review must be asked for.
     if (over && run.memory.pending.values().stream().noneMatch(p -> p.purpose().outlives())) {

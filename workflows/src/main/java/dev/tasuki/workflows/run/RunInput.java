@@ -5,9 +5,7 @@ import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.values.altered.Alterations;
-import dev.tasuki.workflows.interpreter.context.StepTree;
 import dev.tasuki.workflows.interpreter.state.RunMemory;
-import dev.tasuki.workflows.interpreter.state.StepMemory;
 import java.util.Optional;
 
 /**
@@ -40,16 +38,9 @@ public record RunInput(
 
   /** What the run remembers when this execution begins. */
   RunMemory memory() {
-    if (carried.isPresent()) {
-      return carried.get().memory();
-    }
-    RunMemory memory = new RunMemory();
-    if (altered.isPresent()) {
-      StepMemory root = new StepMemory();
-      root.alteredInput = altered.get();
-      memory.steps.put(StepTree.ROOT, root);
-      memory.hasAltered = true;
-    }
-    return memory;
+    return carried
+        .map(Carried::memory)
+        .or(() -> altered.map(RunMemory::withAlteredParameters))
+        .orElseGet(RunMemory::new);
   }
 }

@@ -30,6 +30,7 @@ public final class Attempts {
   private final LostAttempts lost;
   private final FailedAttempts failedAttempts;
   private final Executions executions;
+  private final CleanUpCalls cleanUps;
 
   public Attempts(Run run, Gatekeeper gates, Guards guards, Locks locks, Forms forms) {
     this.run = run;
@@ -40,7 +41,7 @@ public final class Attempts {
     this.lost = new LostAttempts(run, actions, results, resets);
     this.failedAttempts = new FailedAttempts(run, gates, actions, lost, resets, standstills);
     this.executions = new Executions(run, results, failedAttempts, standstills);
-    CleanUpCalls cleanUps = new CleanUpCalls(run);
+    this.cleanUps = new CleanUpCalls(run);
     Receivers on = run.receivers;
     on.callAbout(
         Purpose.CLEAN_UP,
@@ -194,5 +195,17 @@ public final class Attempts {
       // Re-enter the step: its approval may have expired, or the target may have changed.
       step.enter();
     }
+  }
+
+  public void startDueCleanUps() {
+    cleanUps.startDue();
+  }
+
+  public void startLastCleanUps() {
+    cleanUps.startLast();
+  }
+
+  public boolean cleanUpsDelayUndo() {
+    return cleanUps.delayUndo();
   }
 }

@@ -29,7 +29,7 @@ import java.util.TreeMap;
  * Has any worker close, stop or remove what an attempt has {@link LeftOpen}. No pause, hold or
  * {@code abort --leave} prevents that.
  */
-public final class CleanUpCalls {
+final class CleanUpCalls {
   private static final Duration ATTEMPT = Duration.ofMinutes(2);
   private static final Duration HEARTBEAT = Duration.ofSeconds(10);
   private static final Duration UNTIL_REPORTED = Duration.ofMinutes(3);
@@ -38,7 +38,7 @@ public final class CleanUpCalls {
   private final Run run;
   private final LeftOpenWarnings warnings;
 
-  public CleanUpCalls(Run run) {
+  CleanUpCalls(Run run) {
     this.run = run;
     this.warnings = new LeftOpenWarnings(run);
   }
@@ -92,7 +92,7 @@ public final class CleanUpCalls {
   }
 
   /** Starts the cleanups that the last event has made due. */
-  public void startDue() {
+  void startDue() {
     new TreeMap<>(run.memory.cleanUps)
         .forEach(
             (key, item) -> {
@@ -127,7 +127,7 @@ public final class CleanUpCalls {
   }
 
   /** Tries once more before the run ends, since an undo or a responder may have closed it. */
-  public void startLast() {
+  void startLast() {
     new TreeMap<>(run.memory.cleanUps)
         .forEach(
             (key, item) -> {
@@ -192,7 +192,7 @@ public final class CleanUpCalls {
   }
 
   /** Whether a cleanup is running, or responders have to say that an undo may begin without it. */
-  public boolean delayUndo() {
+  boolean delayUndo() {
     return run.memory.cleanUps.entrySet().stream()
         .anyMatch(
             it ->

@@ -9,6 +9,7 @@ import dev.tasuki.runs.view.UndoState;
 import dev.tasuki.runs.view.parts.GivenAnswer;
 import dev.tasuki.runs.view.parts.RunProposal;
 import dev.tasuki.runs.view.parts.StoredEvidence;
+import dev.tasuki.values.altered.Alterations;
 import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.Kept;
@@ -229,5 +230,15 @@ public final class RunMemory {
 
     /** Unwinding has passed this entry. */
     public boolean settled;
+  }
+
+  /**
+   * The memory of a new child run. Its parameters are the inputs of its root, whose path is empty.
+   */
+  public static RunMemory withAlteredParameters(Alterations parameters) {
+    RunMemory memory = new RunMemory();
+    memory.steps.computeIfAbsent("", _ -> new StepMemory()).alteredInput = parameters;
+    memory.hasAltered = true;
+    return memory;
   }
 }
