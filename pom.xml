@@ -31,11 +31,13 @@
     <module>libs/protocol</module>
     <module>libs/slack</module>
     <module>libs/journal</module>
+    <module>libs/processes</module>
     <module>workflows</module>
     <module>libs/aws-services</module>
     <module>activities</module>
     <module>worker</module>
     <module>starter</module>
+    <module>test-runner</module>
     <module>sandbox</module>
     <module>tests/harness</module>
     <module>tests/activities-tests</module>
@@ -107,7 +109,7 @@
     <!-- JVMs that share the test classes of a module. Each must warm up by itself, so only the large modules have more. -->
     <test.forks>1</test.forks>
     <it.forks>2</it.forks>
-    <tasuki.kill-matrix>false</tasuki.kill-matrix>
+    <tasuki.long-suite>false</tasuki.long-suite>
     <tasuki.model.runbooks>50</tasuki.model.runbooks>
     <tasuki.browser>false</tasuki.browser>
     <tasuki.pictures>${project.build.directory}/pictures</tasuki.pictures>
@@ -248,6 +250,16 @@
       <dependency>
         <groupId>dev.tasuki</groupId>
         <artifactId>starter</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.tasuki</groupId>
+        <artifactId>processes</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.tasuki</groupId>
+        <artifactId>test-runner</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -626,7 +638,7 @@
             </environmentVariables>
             <systemPropertyVariables>
               <tasuki.home>${maven.multiModuleProjectDirectory}</tasuki.home>
-              <tasuki.kill-matrix>${tasuki.kill-matrix}</tasuki.kill-matrix>
+              <tasuki.long-suite>${tasuki.long-suite}</tasuki.long-suite>
               <tasuki.browser>${tasuki.browser}</tasuki.browser>
               <tasuki.model.runbooks>${tasuki.model.runbooks}</tasuki.model.runbooks>
               <tasuki.pictures>${tasuki.pictures}</tasuki.pictures>
@@ -770,7 +782,7 @@
     <profile>
       <id>kill-matrix</id>
       <properties>
-        <tasuki.kill-matrix>true</tasuki.kill-matrix>
+        <tasuki.long-suite>true</tasuki.long-suite>
         <tasuki.model.runbooks>3000</tasuki.model.runbooks>
         <it.watchdog>PT40M</it.watchdog>
       </properties>

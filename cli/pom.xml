@@ -22,6 +22,10 @@
     </dependency>
     <dependency>
       <groupId>dev.tasuki</groupId>
+      <artifactId>processes</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.tasuki</groupId>
       <artifactId>sandbox</artifactId>
     </dependency>
     <dependency>

@@ -39,9 +39,8 @@
       </exclusions>
     </dependency>
     <dependency>
-      <!-- For "tasuki test"; optional in the sandbox. -->
-      <groupId>io.temporal</groupId>
-      <artifactId>temporal-testing</artifactId>
+      <groupId>dev.tasuki</groupId>
+      <artifactId>test-runner</artifactId>
     </dependency>
   </dependencies>
 

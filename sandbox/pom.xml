@@ -22,13 +22,12 @@
     </dependency>
     <dependency>
       <groupId>dev.tasuki</groupId>
-      <artifactId>workflows</artifactId>
-      <!-- For tests of runbooks, in a JVM of their own; optional, so that the command line never sees it. -->
-      <optional>true</optional>
+      <artifactId>processes</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.temporal</groupId>
-      <artifactId>temporal-testing</artifactId>
+      <groupId>dev.tasuki</groupId>
+      <artifactId>test-runner</artifactId>
+      <!-- Only for a released main class. It is optional, so that the command line never sees it. -->
       <optional>true</optional>
     </dependency>
     <dependency>

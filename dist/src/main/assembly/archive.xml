@@ -39,6 +39,11 @@
       <fileMode>0644</fileMode>
     </file>
     <file>
+      <source>../test-runner/target/test-runner.classpath</source>
+      <outputDirectory>lib</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
       <source>../sandbox/target/sandbox.classpath</source>
       <outputDirectory>lib</outputDirectory>
       <fileMode>0644</fileMode>

@@ -1,5 +1,9 @@
 package dev.tasuki.sandbox;
 
+import dev.tasuki.processes.Await;
+import dev.tasuki.processes.ChildProcess;
+import dev.tasuki.processes.Supervisor;
+import dev.tasuki.processes.TemporalServer;
 import dev.tasuki.runbook.testing.RunbookTestAlert;
 import dev.tasuki.sandbox.alert.SourcePost;
 import dev.tasuki.sandbox.aws.FakeAws;
@@ -7,11 +11,7 @@ import dev.tasuki.sandbox.aws.wire.WireModels;
 import dev.tasuki.sandbox.controlplane.RealCluster;
 import dev.tasuki.sandbox.kubernetes.KubernetesCluster;
 import dev.tasuki.sandbox.process.Application;
-import dev.tasuki.sandbox.process.Await;
-import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.sandbox.process.MotoServer;
-import dev.tasuki.sandbox.process.Supervisor;
-import dev.tasuki.sandbox.process.TemporalServer;
 import dev.tasuki.sandbox.systems.FakeSystems;
 import dev.tasuki.sandbox.tools.Tools;
 import dev.tasuki.sandbox.tools.ToolsCache;

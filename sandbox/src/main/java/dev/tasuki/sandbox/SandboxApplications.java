@@ -1,10 +1,10 @@
 package dev.tasuki.sandbox;
 
 import dev.tasuki.configuration.installation.Installation;
+import dev.tasuki.processes.Await;
+import dev.tasuki.processes.ChildProcess;
+import dev.tasuki.processes.Supervisor;
 import dev.tasuki.sandbox.process.Application;
-import dev.tasuki.sandbox.process.Await;
-import dev.tasuki.sandbox.process.ChildProcess;
-import dev.tasuki.sandbox.process.Supervisor;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,7 @@
 package dev.tasuki.sandbox;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.processes.Await;
 import dev.tasuki.sandbox.aws.ClusterController;
 import dev.tasuki.sandbox.aws.FakeAws;
 import dev.tasuki.sandbox.containers.ContainerCluster;
@@ -8,7 +9,6 @@ import dev.tasuki.sandbox.controlplane.RealCluster;
 import dev.tasuki.sandbox.kubernetes.FakeKubernetes;
 import dev.tasuki.sandbox.kubernetes.KubernetesCluster;
 import dev.tasuki.sandbox.kubernetes.Manifests;
-import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.tools.ToolsCache;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package dev.tasuki.sandbox;
 
-import dev.tasuki.sandbox.tools.SearchPath;
+import dev.tasuki.processes.SearchPath;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.Pattern;

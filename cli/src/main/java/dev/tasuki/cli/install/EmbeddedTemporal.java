@@ -2,8 +2,8 @@ package dev.tasuki.cli.install;
 
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.temporal.TemporalSettings;
+import dev.tasuki.processes.TemporalServer;
 import dev.tasuki.runs.view.RunAttribute;
-import dev.tasuki.sandbox.process.TemporalServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -8,7 +8,7 @@ import dev.tasuki.cli.admin.Demonstration;
 import dev.tasuki.configuration.installation.UserFolder;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.sandbox.tools.SearchPath;
+import dev.tasuki.processes.SearchPath;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;

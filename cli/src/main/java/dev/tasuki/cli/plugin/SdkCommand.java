@@ -7,7 +7,7 @@ import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.TerminalCommand;
 import dev.tasuki.configuration.installation.Installation;
 import dev.tasuki.configuration.installation.Release;
-import dev.tasuki.sandbox.process.ProgramOutput;
+import dev.tasuki.processes.ProgramOutput;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

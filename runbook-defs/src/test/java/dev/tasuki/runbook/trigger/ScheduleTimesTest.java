@@ -4,17 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.tasuki.runbook.definition.Schedule;
+import dev.tasuki.testing.LongSuite;
 import dev.tasuki.values.json.Json;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag(LongSuite.RANDOM)
 class ScheduleTimesTest {
   private static ScheduleTimes times(String cron, String zone) {
     return new ScheduleTimes(CronFields.of(cron), ZoneId.of(zone));
@@ -83,7 +86,7 @@ class ScheduleTimesTest {
     List<String> pieces =
         List.of("* , - / | || 0 1 5 7 12 31 59 60 SUN FRI JAN ? L # @ é".split(" ", -1));
     Random random = new Random(Long.getLong("tasuki.fuzz.seed", 1));
-    int rounds = Boolean.getBoolean("tasuki.kill-matrix") ? 20_000 : 1_000;
+    int rounds = LongSuite.isRunning() ? 20_000 : 1_000;
     int refused = 0;
 
     for (int round = 0; round < rounds; round++) {

@@ -1,12 +1,12 @@
 package dev.tasuki.sandbox.aws;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.processes.Http;
 import dev.tasuki.sandbox.aws.wire.MemberTrees;
 import dev.tasuki.sandbox.aws.wire.WireCall;
 import dev.tasuki.sandbox.fake.Content;
 import dev.tasuki.sandbox.fake.LoopbackHttp.Request;
 import dev.tasuki.sandbox.fake.LoopbackHttp.Response;
-import dev.tasuki.sandbox.process.Http;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.net.URI;

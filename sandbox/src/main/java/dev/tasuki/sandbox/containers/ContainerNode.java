@@ -1,6 +1,6 @@
 package dev.tasuki.sandbox.containers;
 
-import dev.tasuki.sandbox.process.ProgramOutput;
+import dev.tasuki.processes.ProgramOutput;
 import java.nio.file.Path;
 import java.util.List;
 

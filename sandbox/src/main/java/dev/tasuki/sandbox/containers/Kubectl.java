@@ -1,8 +1,8 @@
 package dev.tasuki.sandbox.containers;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.sandbox.process.Await;
-import dev.tasuki.sandbox.process.ProgramOutput;
+import dev.tasuki.processes.Await;
+import dev.tasuki.processes.ProgramOutput;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -2,7 +2,7 @@ package dev.tasuki.sandbox.controlplane;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.sandbox.process.Http;
+import dev.tasuki.processes.Http;
 import dev.tasuki.values.json.Json;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package dev.tasuki.sandbox.controlplane;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.processes.Await;
 import dev.tasuki.values.json.Json;
 import java.time.Duration;
 import java.util.List;

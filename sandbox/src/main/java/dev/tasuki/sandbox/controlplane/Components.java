@@ -3,7 +3,7 @@ package dev.tasuki.sandbox.controlplane;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import dev.tasuki.configuration.installation.Ports;
-import dev.tasuki.sandbox.process.ChildProcess;
+import dev.tasuki.processes.ChildProcess;
 import dev.tasuki.sandbox.recorded.KwokTemplates;
 import dev.tasuki.sandbox.tools.KubernetesPrograms;
 import dev.tasuki.values.message.ResourceText;

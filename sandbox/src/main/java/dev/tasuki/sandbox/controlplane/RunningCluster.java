@@ -1,8 +1,8 @@
 package dev.tasuki.sandbox.controlplane;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.processes.ChildProcess;
 import dev.tasuki.sandbox.kubernetes.KubernetesCluster;
-import dev.tasuki.sandbox.process.ChildProcess;
 import java.util.List;
 
 /** A real control plane, and whatever acts as its nodes: kwok, or real kubelets. */

@@ -2,7 +2,7 @@ package dev.tasuki.sandbox.controlplane;
 
 import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.permission.ClusterRoles;
-import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.processes.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.tasuki.sandbox.controlplane;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tasuki.processes.ChildProcess;
 import dev.tasuki.sandbox.kubernetes.KubernetesCluster;
-import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.sandbox.recorded.RecordedStatus;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,5 +1,6 @@
 package dev.tasuki.sandbox.demo;
 
+import dev.tasuki.processes.Await;
 import dev.tasuki.runs.view.StartCommandLine;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
@@ -7,7 +8,6 @@ import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.SandboxOptions.Cluster;
 import dev.tasuki.sandbox.aws.scenario.AwsScenario;
 import dev.tasuki.sandbox.fake.LoopbackHttp;
-import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.scenario.OpenSandbox;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;

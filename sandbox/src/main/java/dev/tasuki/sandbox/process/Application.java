@@ -4,6 +4,8 @@ import dev.tasuki.configuration.installation.Installation;
 import dev.tasuki.configuration.installation.Program;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.processes.ChildProcess;
+import dev.tasuki.processes.Http;
 import dev.tasuki.runbook.library.FileWatch;
 import java.nio.file.Path;
 import java.time.Duration;

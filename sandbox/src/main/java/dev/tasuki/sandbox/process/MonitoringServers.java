@@ -1,5 +1,7 @@
 package dev.tasuki.sandbox.process;
 
+import dev.tasuki.processes.ChildProcess;
+import dev.tasuki.processes.Http;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package dev.tasuki.sandbox.process;
 
+import dev.tasuki.processes.ChildProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -1,10 +1,4 @@
-/**
- * Processes of a sandbox or of {@code tasuki server}: started, awaited, stopped, killed, and never
- * left behind, whatever becomes of the process that started them.
- *
- * <p>Enter by {@link dev.tasuki.sandbox.process.ChildProcess}, or by the servers and applications
- * made of it. {@link dev.tasuki.sandbox.process.Supervisor} notices when one crashes.
- */
+/** The servers and applications that a sandbox starts as child processes. */
 @NullMarked
 package dev.tasuki.sandbox.process;
 

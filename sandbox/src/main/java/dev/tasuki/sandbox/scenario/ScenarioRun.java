@@ -2,6 +2,7 @@ package dev.tasuki.sandbox.scenario;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.processes.Await;
 import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.record.Mode;
 import dev.tasuki.runbook.testing.RunbookTestAlert;
@@ -22,7 +23,6 @@ import dev.tasuki.sandbox.fake.ChangingRequest;
 import dev.tasuki.sandbox.fake.Effect;
 import dev.tasuki.sandbox.fake.Moment;
 import dev.tasuki.sandbox.git.FakeGitServer;
-import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.values.json.Json;
 import java.time.Duration;
 import java.time.Instant;

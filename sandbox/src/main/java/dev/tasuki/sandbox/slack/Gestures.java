@@ -1,7 +1,7 @@
 package dev.tasuki.sandbox.slack;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.processes.Await;
 import dev.tasuki.sandbox.slack.FakeSlack.Answer;
 import dev.tasuki.slack.app.SlackApp;
 import dev.tasuki.values.json.Json;

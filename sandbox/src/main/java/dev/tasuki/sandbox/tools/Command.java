@@ -1,7 +1,7 @@
 package dev.tasuki.sandbox.tools;
 
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.sandbox.process.ChildProcess;
+import dev.tasuki.processes.ChildProcess;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.tasuki.sandbox.tools;
 
+import dev.tasuki.processes.SearchPath;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,6 +2,7 @@ package dev.tasuki.sandbox.tools;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.processes.SearchPath;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.nio.file.Files;

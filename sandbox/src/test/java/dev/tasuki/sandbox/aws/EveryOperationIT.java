@@ -18,6 +18,7 @@ import dev.tasuki.catalogue.aws.operation.AwsServices;
 import dev.tasuki.catalogue.aws.operation.AwsShape;
 import dev.tasuki.catalogue.aws.operation.AwsShape.Member;
 import dev.tasuki.catalogue.value.AnswerCompletion;
+import dev.tasuki.testing.LongSuite;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.ShortText;
 import java.net.URI;
@@ -31,6 +32,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
@@ -38,8 +40,9 @@ import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 /**
  * Three descriptions of each operation agree: the catalogue's makes the parameters, the SDK's sends
  * them, and botocore's, in the fake, reads them and answers. The sample is a few services with
- * different protocols; {@code -Pkill-matrix} walks all.
+ * different protocols; the long suite walks all.
  */
+@Tag(LongSuite.AWS)
 final class EveryOperationIT {
   private static final List<String> SAMPLE =
       List.of("sts", "budgets", "kinesis", "eks", "s3", "arc-region-switch");
@@ -78,7 +81,7 @@ final class EveryOperationIT {
                   AwsBasicCredentials.create("AKIATEST", "secret")));
 
   static List<String> services() {
-    return Boolean.getBoolean("tasuki.kill-matrix")
+    return LongSuite.isRunning()
         ? AwsServices.names()
         : List.of(System.getProperty("tasuki.services", String.join(",", SAMPLE)).split(",", -1));
   }

@@ -3,10 +3,10 @@ package dev.tasuki.sandbox.aws;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.processes.Await;
 import dev.tasuki.sandbox.fake.Content;
 import dev.tasuki.sandbox.fake.Effect;
 import dev.tasuki.sandbox.fake.LoopbackHttp.Request;
-import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,9 +3,9 @@ package dev.tasuki.sandbox.git;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.processes.ProgramOutput;
 import dev.tasuki.sandbox.git.FakeGitServer.Product;
 import dev.tasuki.sandbox.git.HostedProject.Method;
-import dev.tasuki.sandbox.process.ProgramOutput;
 import dev.tasuki.values.json.Json;
 import java.net.URI;
 import java.net.http.HttpClient;

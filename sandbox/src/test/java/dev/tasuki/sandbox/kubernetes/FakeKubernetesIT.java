@@ -3,11 +3,11 @@ package dev.tasuki.sandbox.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.tasuki.processes.Await;
 import dev.tasuki.sandbox.fake.Barrier;
 import dev.tasuki.sandbox.fake.ChangingRequest;
 import dev.tasuki.sandbox.fake.Effect;
 import dev.tasuki.sandbox.fake.Moment;
-import dev.tasuki.sandbox.process.Await;
 import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.api.model.Node;

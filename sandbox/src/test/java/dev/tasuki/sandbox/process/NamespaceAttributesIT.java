@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tasuki.configuration.installation.Ports;
+import dev.tasuki.processes.ChildProcess;
+import dev.tasuki.processes.TemporalServer;
 import dev.tasuki.runs.view.RunAttribute;
 import dev.tasuki.sandbox.tools.ToolsCache;
 import dev.tasuki.workflows.namespace.NamespaceAttributes;

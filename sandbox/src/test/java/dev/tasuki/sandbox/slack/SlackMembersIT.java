@@ -2,9 +2,9 @@ package dev.tasuki.sandbox.slack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.processes.Await;
 import dev.tasuki.protocol.api.DecisionRequest;
 import dev.tasuki.runs.signed.ApprovalReference;
-import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.slack.run.RunButtons;
 import java.io.IOException;
 import java.time.Duration;

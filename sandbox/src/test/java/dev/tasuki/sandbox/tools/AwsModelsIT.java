@@ -2,15 +2,18 @@ package dev.tasuki.sandbox.tools;
 
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import dev.tasuki.testing.LongSuite;
 import dev.tasuki.values.message.Text;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.core.util.VersionInfo;
 
+@Tag(LongSuite.AWS)
 class AwsModelsIT {
   @Test
   void theCommittedModelsAreWhatBotocoreAndTheSdkGive() throws URISyntaxException {
@@ -28,7 +31,7 @@ class AwsModelsIT {
                 "--cache=" + python.resolve("../../..").normalize()));
     if (Boolean.getBoolean("tasuki.write-models")) {
       command.add("--write");
-    } else if (!Boolean.getBoolean("tasuki.kill-matrix")) {
+    } else if (!LongSuite.isRunning()) {
       command.addAll(List.of("--only", "autoscaling", "cloudwatch", "eks", "iam", "rds", "s3"));
     }
 

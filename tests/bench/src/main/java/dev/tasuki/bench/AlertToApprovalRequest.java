@@ -1,12 +1,12 @@
 package dev.tasuki.bench;
 
+import dev.tasuki.processes.Await;
 import dev.tasuki.protocol.api.CommandRequest;
 import dev.tasuki.runs.signed.ApprovalReference;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepView;
 import dev.tasuki.sandbox.Sandbox;
-import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.slack.FakeSlack;
 import dev.tasuki.testing.SampleAlert;
 import dev.tasuki.values.json.Json;

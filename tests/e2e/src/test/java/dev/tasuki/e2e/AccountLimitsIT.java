@@ -13,6 +13,8 @@ import dev.tasuki.sandbox.aws.wire.WireModels;
 import dev.tasuki.sandbox.fake.Barrier;
 import dev.tasuki.sandbox.fake.Moment;
 import dev.tasuki.sandbox.tools.Tools;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import dev.tasuki.values.message.ResourceText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,11 +24,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs in an account with roles and limits, on a real Temporal server, over a killed worker. */
-@OnlyInKillMatrix
+@OnlyInLongSuite
+@Tag(LongSuite.AWS)
 final class AccountLimitsIT {
 
   private static String runbook(String steps) {

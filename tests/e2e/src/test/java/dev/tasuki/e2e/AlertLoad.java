@@ -3,10 +3,10 @@ package dev.tasuki.e2e;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.processes.Await;
+import dev.tasuki.processes.ChildProcess;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.StarterApi;
-import dev.tasuki.sandbox.process.Await;
-import dev.tasuki.sandbox.process.ChildProcess;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

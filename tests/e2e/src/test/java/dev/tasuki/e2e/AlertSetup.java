@@ -1,6 +1,7 @@
 package dev.tasuki.e2e;
 
 import dev.tasuki.sandbox.Sandbox;
+import dev.tasuki.testing.LongSuite;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,7 +13,7 @@ import java.util.stream.IntStream;
 
 /** Gives a sandbox a runbook for each source, and integrations of SNS, SQS and an HMAC. */
 final class AlertSetup {
-  static final boolean FULL = Boolean.getBoolean("tasuki.kill-matrix");
+  static final boolean FULL = LongSuite.isRunning();
   static final List<String> SOURCES =
       List.of(
           "alertmanager",

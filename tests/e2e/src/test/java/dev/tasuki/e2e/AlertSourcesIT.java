@@ -8,6 +8,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.processes.Await;
 import dev.tasuki.protocol.api.AlertEntry;
 import dev.tasuki.protocol.api.RunSummary;
 import dev.tasuki.record.Mode;
@@ -20,10 +21,10 @@ import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.StarterApi;
 import dev.tasuki.sandbox.alert.SourcePost;
-import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.slack.ChannelMessage;
 import dev.tasuki.sandbox.slack.FakeSlack;
 import dev.tasuki.slack.run.RunButtons;
+import dev.tasuki.testing.LongSuite;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,10 +42,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** All sources, storms and bad posts, on one sandbox. In full size with {@code -Pkill-matrix}. */
+/** All sources, storms and bad posts, on one sandbox. In full size in the long suite. */
+@Tag(LongSuite.LOAD)
 final class AlertSourcesIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 

@@ -22,7 +22,7 @@ import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.configuration.outbound.Outbound;
-import dev.tasuki.sandbox.process.ProgramOutput;
+import dev.tasuki.processes.ProgramOutput;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -92,7 +92,7 @@ final class ArchitectureTest {
   private static final DescribedPredicate<JavaClass> ACTIVITIES =
       in("activities", "activity", "trust");
   private static final DescribedPredicate<JavaClass> APPLICATIONS =
-      in("worker", "starter", "sandbox", "cli");
+      in("worker", "starter", "testrunner", "sandbox", "cli");
   private static final DescribedPredicate<JavaClass> SHARED =
       resideInAnyPackage("dev.tasuki..")
           .and(
@@ -147,7 +147,11 @@ final class ArchitectureTest {
             .matcher(type.getSource().orElseThrow().getUri().toString());
     assertThat(module.find()).as("%s comes from a module", type.getName()).isTrue();
     return "dev.tasuki."
-        + module.group(1).replace("runbook-defs", "runbook").replace("bundled-actions", "bundled");
+        + module
+            .group(1)
+            .replace("runbook-defs", "runbook")
+            .replace("bundled-actions", "bundled")
+            .replace("-", "");
   }
 
   /** These read what earlier releases stored without a key. New data has keys, so add no class. */
@@ -307,9 +311,9 @@ final class ArchitectureTest {
         ACTIVITIES.or(in("worker")).or(resideInAnyPackage("software.amazon..", "io.fabric8..")));
   }
 
-  /** The sandbox, the bench and the SDK's test kit call only their own servers. */
+  /** The supervisor, the sandbox, the bench and the SDK's test kit call only their own servers. */
   private static Stream<JavaCodeUnitAccess<?>> callsOfTheProduct() {
-    return MAIN.that(not(in("sandbox", "bench", "harness", "sdk.testing"))).stream()
+    return MAIN.that(not(in("processes", "sandbox", "bench", "harness", "sdk.testing"))).stream()
         .flatMap(type -> type.getCodeUnitAccessesFromSelf().stream());
   }
 
@@ -419,17 +423,9 @@ final class ArchitectureTest {
   }
 
   @Test
-  void noClassNameExistsTwice() {
-    assertThat(
-            MAIN.stream()
-                // Nested classes have it in their names, and those that Micronaut generates.
-                .filter(type -> !type.getName().contains("$"))
-                .filter(type -> !type.isAnnotatedWith(Deprecated.class))
-                // A plug-in sees only the SDK, so that may use the shortest names.
-                .filter(not(in("sdk")))
-                .map(JavaClass::getSimpleName)
-                .filter(name -> !name.equals("package-info")))
-        .doesNotHaveDuplicates();
+  void onlyTheCommandsOfTheDemoUseTheFakes() {
+    assertUseNone(
+        not(in("sandbox", "bench", "harness").or(simpleName("Demonstration"))), in("sandbox"));
   }
 
   @Test

@@ -6,7 +6,7 @@ import dev.tasuki.catalogue.aws.operation.SdkJars;
 import dev.tasuki.configuration.installation.Release;
 import dev.tasuki.e2e.documents.OtherPrograms;
 import dev.tasuki.harness.TestTools;
-import dev.tasuki.sandbox.process.ProgramOutput;
+import dev.tasuki.processes.ProgramOutput;
 import dev.tasuki.testing.MarkdownPage;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -98,7 +98,7 @@ final class ArchiveIT {
   @Test
   void eachJarIsThereOnceAndForAnApplicationThatTakesIt() throws Exception {
     Set<String> taken = new TreeSet<>();
-    for (String module : List.of("cli", "worker", "starter", "sandbox")) {
+    for (String module : List.of("cli", "worker", "starter", "test-runner", "sandbox")) {
       taken.add("lib/" + module + "-" + Release.VERSION + ".jar");
       String list = Files.readString(installed.resolve("lib/" + module + ".classpath"));
       taken.addAll(List.of(list.strip().split(":")));

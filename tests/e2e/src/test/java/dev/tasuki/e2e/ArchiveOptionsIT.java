@@ -10,6 +10,8 @@ import dev.tasuki.sandbox.controlplane.ControlPlane;
 import dev.tasuki.sandbox.slack.FakeSlack;
 import dev.tasuki.sandbox.slack.SlackUser;
 import dev.tasuki.sandbox.tools.ToolsCache;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,6 +24,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,7 +33,8 @@ import org.junit.jupiter.api.io.TempDir;
  * The options that need running services, typed from the built archives. SmallArchiveIT has the
  * others.
  */
-@OnlyInKillMatrix
+@OnlyInLongSuite
+@Tag(LongSuite.ARCHIVES)
 final class ArchiveOptionsIT {
   private static final String AGENT_TOKEN = "token-of-the-agent";
 

@@ -13,6 +13,9 @@ import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.incidents.model.ListedIncident;
 import dev.tasuki.incidents.rule.IncidentSeverity;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.processes.Await;
+import dev.tasuki.processes.ChildProcess;
+import dev.tasuki.processes.TemporalServer;
 import dev.tasuki.protocol.incident.IncidentAccess;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.journal.JournalEntry;
@@ -20,10 +23,9 @@ import dev.tasuki.protocol.journal.UsedIds;
 import dev.tasuki.runs.signature.HistoryKey;
 import dev.tasuki.runs.signature.HistoryKeys;
 import dev.tasuki.runs.signature.SigningKeys;
-import dev.tasuki.sandbox.process.Await;
-import dev.tasuki.sandbox.process.ChildProcess;
-import dev.tasuki.sandbox.process.TemporalServer;
 import dev.tasuki.sandbox.tools.ToolsCache;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.worker.incident.IncidentsOfRuns;
 import dev.tasuki.worker.incident.WorkerIncidentActivities;
@@ -58,6 +60,7 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -65,7 +68,8 @@ import org.junit.jupiter.api.io.TempDir;
  * A restricted incident on the real server, with encrypted histories. Commands arrive from several
  * threads while its history is begun anew again and again, and while its worker is exchanged.
  */
-@OnlyInKillMatrix
+@OnlyInLongSuite
+@Tag(LongSuite.INCIDENTS)
 final class BusyIncidentIT {
   private static final SigningKeys KEYS = SigningKeys.make("starter-1");
   private static final Duration PATIENCE = Duration.ofMinutes(4);

@@ -2,6 +2,7 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.processes.Await;
 import dev.tasuki.protocol.api.DecisionRequest;
 import dev.tasuki.protocol.api.StartAnswer;
 import dev.tasuki.runs.signed.Verdict;
@@ -15,7 +16,6 @@ import dev.tasuki.sandbox.StarterApi;
 import dev.tasuki.sandbox.fake.Barrier;
 import dev.tasuki.sandbox.fake.LoopbackHttp;
 import dev.tasuki.sandbox.fake.Moment;
-import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.testing.SampleAlert;
 import dev.tasuki.values.json.Json;
 import io.temporal.client.WorkflowStub;

@@ -2,12 +2,14 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.processes.Await;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.fake.LoopbackHttp;
-import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,11 +19,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An installation without Slack, whose only chat is the incoming webhook of Teams. */
-@OnlyInKillMatrix
+@OnlyInLongSuite
+@Tag(LongSuite.INCIDENTS)
 final class ChatWebhookIT {
   private static final String SIGNATURE = "sig=planted-signature";
   private static final String CONSOLE = "https://tasuki.example.com";

@@ -8,15 +8,17 @@ import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.configuration.installation.Program;
 import dev.tasuki.e2e.outbound.ClosedNetwork;
 import dev.tasuki.e2e.outbound.CompanyProxy;
+import dev.tasuki.processes.Await;
+import dev.tasuki.processes.ChildProcess;
+import dev.tasuki.processes.Http;
+import dev.tasuki.processes.ProgramOutput;
 import dev.tasuki.runs.signed.ApprovalReference;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.SandboxPorts;
-import dev.tasuki.sandbox.process.Await;
-import dev.tasuki.sandbox.process.ChildProcess;
-import dev.tasuki.sandbox.process.Http;
-import dev.tasuki.sandbox.process.ProgramOutput;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.net.URI;
@@ -34,6 +36,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,7 +44,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Worker, starter and command line in a network namespace whose only way out is a real proxy with a
  * login. They know it from {@code HTTPS_PROXY} alone, and only the proxy resolves the servers.
  */
-@OnlyInKillMatrix
+@OnlyInLongSuite
+@Tag(LongSuite.CLUSTER)
 final class ClosedNetworkIT {
   private static final Duration PATIENCE = Duration.ofMinutes(4);
 

@@ -9,6 +9,7 @@ import dev.tasuki.runs.view.parts.GivenAnswer;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.StarterApi;
+import dev.tasuki.testing.LongSuite;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -18,16 +19,18 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Decisions on one gate, from fifty threads at once: 200, and 1,000 with {@code -Pkill-matrix}. */
+/** Decisions on one gate, from fifty threads at once: 200, and 1,000 in the long suite. */
 @ExtendWith(SharedSandbox.class)
+@Tag(LongSuite.LOAD)
 final class DecisionStormIT {
   private static final int THREADS = 50;
 
   /** Each kind of decision is sent so many times more than its share of 200. */
-  private static final int TIMES = Boolean.getBoolean("tasuki.kill-matrix") ? 5 : 1;
+  private static final int TIMES = LongSuite.isRunning() ? 5 : 1;
 
   private static final int EVENTS = 500;
   private static final long SEED = 20_261_128;

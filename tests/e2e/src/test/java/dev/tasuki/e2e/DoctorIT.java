@@ -11,13 +11,15 @@ import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.journal.store.PayloadStores;
 import dev.tasuki.journal.store.SharedJournal;
+import dev.tasuki.processes.Await;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.runs.signature.SigningKeys;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.kubernetes.FakeKubernetes;
-import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.slack.FakeSlack;
 import dev.tasuki.sandbox.slack.SlackUser;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import dev.tasuki.testing.PluginJars;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.workflows.namespace.sharing.SharingCheckup;
@@ -36,12 +38,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a team runs before its first runbook: {@code tasuki setup} and {@code tasuki doctor}. */
 @ExtendWith(SharedSandbox.class)
+@Tag(LongSuite.UPGRADE)
 final class DoctorIT {
   private static final String TOKEN = "xoxb-of-this-test";
   private static final long THREE_DAYS = 3L * 24 * 60 * 60;
@@ -254,7 +258,7 @@ final class DoctorIT {
   }
 
   @Test
-  @OnlyInKillMatrix
+  @OnlyInLongSuite
   void setupAddsWhatANamespaceLacksAndTheNextTimeNothing(Sandbox sandbox) throws IOException {
     Path configuration =
         file(

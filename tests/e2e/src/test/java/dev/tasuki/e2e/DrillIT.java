@@ -6,11 +6,13 @@ import dev.tasuki.incidents.drill.DrillProgress;
 import dev.tasuki.incidents.drill.DrillScore;
 import dev.tasuki.incidents.model.IncidentRun;
 import dev.tasuki.incidents.model.IncidentView;
+import dev.tasuki.processes.Await;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.StarterApi;
-import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.slack.ChannelMessage;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
@@ -25,11 +27,13 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A drill from its file to its score and report, on real parts, as users type it. */
-@OnlyInKillMatrix
+@OnlyInLongSuite
+@Tag(LongSuite.INCIDENTS)
 final class DrillIT {
   @TempDir Path folder;
 

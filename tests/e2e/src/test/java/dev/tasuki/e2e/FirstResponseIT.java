@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.processes.ChildProcess;
 import dev.tasuki.protocol.api.FreezeRequest;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.parts.HeldStep;
@@ -11,7 +12,6 @@ import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.aws.AwsRequest;
-import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.net.DatagramSocket;

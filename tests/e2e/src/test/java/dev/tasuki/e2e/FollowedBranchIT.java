@@ -7,6 +7,7 @@ import dev.tasuki.cli.SecretFile;
 import dev.tasuki.e2e.documents.OtherPrograms;
 import dev.tasuki.harness.GiteaServer;
 import dev.tasuki.harness.TestTools;
+import dev.tasuki.processes.Await;
 import dev.tasuki.protocol.api.PlanAnswer;
 import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.runs.view.RunState;
@@ -14,7 +15,8 @@ import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.StarterApi;
-import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,12 +33,14 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A team merges pull requests on a real Gitea, and the starter follows its branch. */
-@OnlyInKillMatrix
+@OnlyInLongSuite
+@Tag(LongSuite.GIT)
 final class FollowedBranchIT {
   private static final String REPOSITORY = "/repos/acme/runbooks";
   private static final Duration PATIENCE = Duration.ofMinutes(2);

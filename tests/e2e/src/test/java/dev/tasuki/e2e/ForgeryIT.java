@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tasuki.processes.Await;
+import dev.tasuki.processes.ChildProcess;
+import dev.tasuki.processes.ProgramOutput;
 import dev.tasuki.runs.signature.SigningKeys;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.sandbox.Sandbox;
-import dev.tasuki.sandbox.process.Await;
-import dev.tasuki.sandbox.process.ChildProcess;
-import dev.tasuki.sandbox.process.ProgramOutput;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.workflows.run.TaskQueues;
 import io.temporal.activity.ActivityOptions;

@@ -2,8 +2,8 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.processes.ProgramOutput;
 import dev.tasuki.sandbox.Sandbox;
-import dev.tasuki.sandbox.process.ProgramOutput;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.workflows.payload.TasukiData;
 import dev.tasuki.workflows.run.TaskQueues;

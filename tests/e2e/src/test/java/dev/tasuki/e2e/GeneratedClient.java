@@ -1,9 +1,9 @@
 package dev.tasuki.e2e;
 
 import dev.tasuki.configuration.installation.Installation;
+import dev.tasuki.processes.ProgramOutput;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
-import dev.tasuki.sandbox.process.ProgramOutput;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

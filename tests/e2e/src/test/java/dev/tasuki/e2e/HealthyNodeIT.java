@@ -2,19 +2,23 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.processes.Await;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.Sandbox;
-import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import dev.tasuki.testing.SampleAlert;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A node that is healthy again, or gone, is not replaced, whatever users say by then. */
 @ExtendWith(SharedSandbox.class)
+@Tag(LongSuite.INCIDENTS)
 final class HealthyNodeIT {
   @Test
   void aNodeThatIsReadyAgainWhenPeopleApproveIsLeftAlone(Sandbox sandbox) {
@@ -82,7 +86,7 @@ final class HealthyNodeIT {
   }
 
   @Test
-  @OnlyInKillMatrix
+  @OnlyInLongSuite
   void alertsOfANodeThatIsReplacedMeanwhileEndByThemselves(Sandbox sandbox) {
     Recovery recovery = Recovery.ofSomeNode(sandbox);
     String first = recovery.alert();

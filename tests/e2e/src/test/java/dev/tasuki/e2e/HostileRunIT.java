@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.e2e.browser.Chromium;
+import dev.tasuki.processes.Await;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.kubernetes.Manifests;
-import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.values.json.Json;
 import java.nio.file.Path;
 import java.time.Duration;

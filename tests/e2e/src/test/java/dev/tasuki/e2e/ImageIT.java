@@ -3,9 +3,9 @@ package dev.tasuki.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.configuration.installation.Ports;
-import dev.tasuki.sandbox.process.ChildProcess;
-import dev.tasuki.sandbox.process.Http;
-import dev.tasuki.sandbox.process.ProgramOutput;
+import dev.tasuki.processes.ChildProcess;
+import dev.tasuki.processes.Http;
+import dev.tasuki.processes.ProgramOutput;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;

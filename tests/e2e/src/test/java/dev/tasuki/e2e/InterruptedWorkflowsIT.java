@@ -4,13 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.configuration.console.ConsoleLinks;
 import dev.tasuki.e2e.console.Visitor;
+import dev.tasuki.processes.Await;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
-import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import dev.tasuki.values.json.Json;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -31,13 +33,15 @@ import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whole runs of the manual's runbook, whose workflow is aborted, deleted, moved or forgotten. */
-@OnlyInKillMatrix
+@OnlyInLongSuite
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag(LongSuite.TEMPORAL)
 final class InterruptedWorkflowsIT {
   private static final String DRAINED = "{\"moved\": 3, \"batch\": \"b7\"}";
 

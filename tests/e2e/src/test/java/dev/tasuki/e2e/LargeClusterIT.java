@@ -3,13 +3,17 @@ package dev.tasuki.e2e;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.kubernetes.Manifests;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The expressions of a shipped runbook cope with the lists of a large cluster. */
-@OnlyInKillMatrix
+@OnlyInLongSuite
+@Tag(LongSuite.CLUSTER)
 final class LargeClusterIT {
   /** Comparing each node with each takes more rounds than an expression has. */
   private static final int NODES = 400;

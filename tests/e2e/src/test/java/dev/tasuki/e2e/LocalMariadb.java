@@ -2,7 +2,7 @@ package dev.tasuki.e2e;
 
 import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.harness.TestTools;
-import dev.tasuki.sandbox.process.ChildProcess;
+import dev.tasuki.processes.ChildProcess;
 import dev.tasuki.sandbox.tools.ToolsCache;
 import java.io.IOException;
 import java.io.UncheckedIOException;

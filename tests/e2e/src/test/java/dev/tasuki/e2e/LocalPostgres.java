@@ -1,7 +1,7 @@
 package dev.tasuki.e2e;
 
 import dev.tasuki.configuration.installation.Ports;
-import dev.tasuki.sandbox.process.ChildProcess;
+import dev.tasuki.processes.ChildProcess;
 import dev.tasuki.sandbox.process.PostgresServer;
 import dev.tasuki.sandbox.tools.ToolsCache;
 import java.io.IOException;

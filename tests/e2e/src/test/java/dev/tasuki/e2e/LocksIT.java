@@ -3,13 +3,13 @@ package dev.tasuki.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.processes.Await;
 import dev.tasuki.protocol.api.LockSummary;
 import dev.tasuki.protocol.api.TakeRequest;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.parts.RunLock;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.StarterApi;
-import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.values.json.Json;
 import java.time.Duration;
 import java.util.Optional;

@@ -2,10 +2,12 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.processes.Await;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
-import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.run.RunTags;
 import io.temporal.api.enums.v1.WorkflowExecutionStatus;
@@ -15,11 +17,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** On a server to which every history is long: to users, its executions are one run. */
-@OnlyInKillMatrix
+@OnlyInLongSuite
+@Tag(LongSuite.KILLS)
 final class LongRunIT {
   /** Events; the shipped recovery takes a good hundred. */
   private static final int LONG = 24;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tasuki.processes.Await;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.controlplane.Fault;
@@ -13,7 +14,6 @@ import dev.tasuki.sandbox.fake.Effect;
 import dev.tasuki.sandbox.fake.Moment;
 import dev.tasuki.sandbox.kubernetes.KubernetesRequest;
 import dev.tasuki.sandbox.kubernetes.Manifests;
-import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.recorded.RecordedStatus;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;

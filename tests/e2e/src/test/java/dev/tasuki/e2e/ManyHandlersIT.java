@@ -3,16 +3,19 @@ package dev.tasuki.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.processes.Await;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.controlplane.RealCluster;
 import dev.tasuki.sandbox.fake.Barrier;
 import dev.tasuki.sandbox.fake.Moment;
 import dev.tasuki.sandbox.kubernetes.Manifests;
-import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,7 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
  * one approval and a killed worker, and taken back since it did not help.
  */
 @ExtendWith(NeedsAControlPlane.class)
-@OnlyInKillMatrix
+@OnlyInLongSuite
+@Tag(LongSuite.CLUSTER)
 final class ManyHandlersIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final String SHOP = "shop-of-many";

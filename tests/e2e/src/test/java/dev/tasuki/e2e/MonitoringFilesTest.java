@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.sandbox.process.ProgramOutput;
+import dev.tasuki.processes.ProgramOutput;
 import dev.tasuki.sandbox.tools.PrometheusPrograms;
 import dev.tasuki.starter.alert.rules.RuleSet;
 import dev.tasuki.values.json.Json;

@@ -2,9 +2,11 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.processes.Await;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
-import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import io.temporal.worker.MetricsType;
 import java.io.IOException;
 import java.lang.reflect.Field;
@@ -25,11 +27,13 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Rules and dashboards of {@code deploy/monitoring} against the metrics that processes print. */
-@OnlyInKillMatrix
+@OnlyInLongSuite
+@Tag(LongSuite.INCIDENTS)
 final class MonitoringIT {
   private static final Path MONITORING =
       SharedSandbox.home().resolve("deploy").resolve("monitoring");

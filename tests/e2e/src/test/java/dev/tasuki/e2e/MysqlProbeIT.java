@@ -5,17 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.catalogue.probe.SqlProbe;
 import dev.tasuki.configuration.systems.ProbeSettings.DatabaseTls;
 import dev.tasuki.e2e.documents.ShownConfiguration;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The handler of {@code sql.probe} on a real MariaDB, whose users may do everything. */
-@OnlyInKillMatrix
+@OnlyInLongSuite
+@Tag(LongSuite.CLUSTER)
 final class MysqlProbeIT {
   private static final String PASSWORD = "pass:word-of-mariadb";
 

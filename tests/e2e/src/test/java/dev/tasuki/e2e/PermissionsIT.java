@@ -6,19 +6,22 @@ import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.catalogue.permission.ClusterRoles;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.processes.Await;
 import dev.tasuki.runbook.library.Library;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.controlplane.RealCluster;
 import dev.tasuki.sandbox.kubernetes.Manifests;
-import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,7 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
  * none of it is too much.
  */
 @ExtendWith(NeedsAControlPlane.class)
-@OnlyInKillMatrix
+@OnlyInLongSuite
+@Tag(LongSuite.CLUSTER)
 final class PermissionsIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final String SPREAD = "spread";

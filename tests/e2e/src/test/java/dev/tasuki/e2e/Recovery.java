@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.processes.Await;
 import dev.tasuki.protocol.api.CommandRequest;
 import dev.tasuki.protocol.api.DecisionRequest;
 import dev.tasuki.protocol.api.RunPage;
@@ -20,7 +21,6 @@ import dev.tasuki.sandbox.fake.Barrier;
 import dev.tasuki.sandbox.fake.Effect;
 import dev.tasuki.sandbox.fake.Moment;
 import dev.tasuki.sandbox.kubernetes.KubernetesRequest;
-import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.testing.SampleAlert;
 import dev.tasuki.values.json.Json;
 import java.time.Duration;

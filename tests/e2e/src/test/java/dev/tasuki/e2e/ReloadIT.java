@@ -3,6 +3,7 @@ package dev.tasuki.e2e;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.processes.Await;
 import dev.tasuki.protocol.api.DecisionRequest;
 import dev.tasuki.protocol.api.SwitchRequest;
 import dev.tasuki.runs.signed.Verdict;
@@ -11,7 +12,8 @@ import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.StarterApi;
-import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,12 +30,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** tasuki.yml and who is on call change under a worker and a starter that keep running. */
-@OnlyInKillMatrix
+@OnlyInLongSuite
+@Tag(LongSuite.INCIDENTS)
 final class ReloadIT {
   private static final String SCHEDULES =
       """

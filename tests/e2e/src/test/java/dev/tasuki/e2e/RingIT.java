@@ -11,6 +11,8 @@ import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.aws.AwsRequest;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,11 +25,13 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A shipped runbook goes over a ring of accounts, with starter, worker and Temporal for real. */
-@OnlyInKillMatrix
+@OnlyInLongSuite
+@Tag(LongSuite.AWS)
 final class RingIT {
   private static final String RUNBOOK = "cloud-audit-restore";
   private static final String RINGS =

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.harness.ConsoleVisitor;
 import dev.tasuki.journal.bundle.EvidenceBundle;
+import dev.tasuki.processes.Await;
 import dev.tasuki.protocol.api.PlanAnswer;
 import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.runs.view.RunState;
@@ -14,7 +15,8 @@ import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.StarterApi;
-import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,6 +33,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -40,8 +43,9 @@ import org.junit.jupiter.api.io.TempDir;
  * Three of ten nodes are NotReady, which the shipped node-replace refuses. Its team allows that in
  * tasuki.yml; later it gets another version of the runbook, and sets more.
  */
-@OnlyInKillMatrix
+@OnlyInLongSuite
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag(LongSuite.UPGRADE)
 final class RunbookSettingsIT {
   private static final String RUNBOOK = "node-replace";
   private static final DemoPerson AGENT = new DemoPerson("api:holmes", "", "token-of-holmes");

@@ -2,6 +2,7 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.processes.Await;
 import dev.tasuki.protocol.api.DecisionRequest;
 import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.view.RunState;
@@ -9,7 +10,8 @@ import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.StarterApi;
-import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import dev.tasuki.testing.SampleAlert;
 import dev.tasuki.values.json.Json;
 import java.time.Duration;
@@ -21,11 +23,13 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** What a run promises to the users and systems around it, on real parts. */
 @ExtendWith(SharedSandbox.class)
+@Tag(LongSuite.KILLS)
 final class RunsIT {
   @Test
   void theSameAlertFiveTimesAtOnceAndAgainLaterIsOneRun(Sandbox sandbox) throws Exception {
@@ -172,7 +176,7 @@ final class RunsIT {
   }
 
   @Test
-  @OnlyInKillMatrix
+  @OnlyInLongSuite
   void aBudgetThatForbidsEvictionIsNamedAndTheRunGoesOnByItself(Sandbox sandbox) {
     Recovery recovery = Recovery.ofSomeNode(sandbox);
     String run = recovery.beginBlocked();
@@ -204,7 +208,7 @@ final class RunsIT {
   }
 
   @Test
-  @OnlyInKillMatrix
+  @OnlyInLongSuite
   void withTemporalDownAPostIsToldToComeAgainAndNothingIsLost(Sandbox sandbox) {
     Recovery recovery = Recovery.ofSomeNode(sandbox);
     sandbox.killTemporal();

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import dev.tasuki.workflows.run.RunAttributes;
 import dev.tasuki.workflows.run.RunTags;
 import io.temporal.api.enums.v1.IndexedValueType;
@@ -23,6 +25,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,7 +34,8 @@ import org.junit.jupiter.api.io.TempDir;
  * attributes Temporal's namespace has: as it comes to be with a team that has its own, with one
  * that comes from the first release, and after {@code tasuki setup}.
  */
-@OnlyInKillMatrix
+@OnlyInLongSuite
+@Tag(LongSuite.UPGRADE)
 final class SearchAttributesIT {
   private static final int NODES = 30;
   private static final SortedMap<String, IndexedValueType> OURS =

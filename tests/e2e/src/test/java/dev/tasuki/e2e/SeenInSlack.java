@@ -1,7 +1,7 @@
 package dev.tasuki.e2e;
 
+import dev.tasuki.processes.Await;
 import dev.tasuki.sandbox.Sandbox;
-import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.slack.ChannelMessage;
 import dev.tasuki.sandbox.slack.FakeSlack;
 import dev.tasuki.sandbox.slack.Gestures;

@@ -1,6 +1,6 @@
 package dev.tasuki.e2e;
 
-import dev.tasuki.sandbox.process.ProgramOutput;
+import dev.tasuki.processes.ProgramOutput;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.http.HttpClient;

@@ -2,13 +2,15 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.processes.Await;
 import dev.tasuki.runs.signed.ApprovalReference;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
-import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.slack.ChannelMessage;
 import dev.tasuki.sandbox.slack.FakeSlack;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +23,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,7 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
  * click to the effect of the next step, while the messages of other runs wait for their turns.
  * {@code -Dtasuki.slack.runs} and {@code .clicks} set the sizes.
  */
-@OnlyInKillMatrix
+@OnlyInLongSuite
+@Tag(LongSuite.LOAD)
 final class SlackLoadIT {
   private static final int RUNS = Integer.getInteger("tasuki.slack.runs", 300);
   private static final int CLICKS = Integer.getInteger("tasuki.slack.clicks", 100);

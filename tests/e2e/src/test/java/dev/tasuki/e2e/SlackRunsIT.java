@@ -3,6 +3,7 @@ package dev.tasuki.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.processes.Await;
 import dev.tasuki.runs.signed.ApprovalReference;
 import dev.tasuki.runs.view.ChatNotes;
 import dev.tasuki.runs.view.RunState;
@@ -12,10 +13,11 @@ import dev.tasuki.runs.view.parts.RunChange;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.StarterApi;
-import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.slack.ChannelMessage;
 import dev.tasuki.sandbox.slack.Gestures;
 import dev.tasuki.slack.run.RunButtons;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import dev.tasuki.testing.SampleAlert;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
@@ -26,11 +28,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Whole runs on real parts, by users who never leave Slack. */
 @ExtendWith(SharedSandbox.class)
+@Tag(LongSuite.INCIDENTS)
 final class SlackRunsIT {
   private static final Duration SOON = Duration.ofMinutes(2);
 
@@ -186,7 +190,7 @@ final class SlackRunsIT {
   }
 
   @Test
-  @OnlyInKillMatrix
+  @OnlyInLongSuite
   void formsAndTasksAreAnsweredAndTheEndArrivesThoughSlackRefusesIt(Sandbox sandbox)
       throws Exception {
     SeenInSlack seen = new SeenInSlack(sandbox);

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import dev.tasuki.catalogue.probe.SqlProbe;
 import dev.tasuki.configuration.systems.ProbeSettings.DatabaseTls;
 import dev.tasuki.e2e.documents.ShownConfiguration;
-import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.processes.Await;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -3,6 +3,7 @@ package dev.tasuki.e2e;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.processes.ChildProcess;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.DemoPerson;
@@ -14,7 +15,6 @@ import dev.tasuki.sandbox.fake.Content;
 import dev.tasuki.sandbox.fake.Effect;
 import dev.tasuki.sandbox.fake.LoopbackHttp;
 import dev.tasuki.sandbox.fake.Moment;
-import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.sandbox.systems.FakeSystems;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;

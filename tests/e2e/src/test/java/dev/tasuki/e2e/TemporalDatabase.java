@@ -1,7 +1,7 @@
 package dev.tasuki.e2e;
 
+import dev.tasuki.processes.ProgramOutput;
 import dev.tasuki.sandbox.Sandbox;
-import dev.tasuki.sandbox.process.ProgramOutput;
 import io.temporal.api.history.v1.History;
 import io.temporal.api.history.v1.HistoryEvent;
 import java.io.IOException;

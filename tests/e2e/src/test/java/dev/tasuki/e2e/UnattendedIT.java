@@ -16,6 +16,8 @@ import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.StarterApi;
 import dev.tasuki.sandbox.kubernetes.FakeKubernetes;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import dev.tasuki.values.json.Json;
 import io.temporal.client.schedules.Schedule;
 import io.temporal.client.schedules.ScheduleActionStartWorkflow;
@@ -38,6 +40,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -47,6 +50,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs that the clock and other systems start, on a real Temporal server. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag(LongSuite.INCIDENTS)
 final class UnattendedIT {
   private static final String PREFIX = "tasuki-schedule:";
   private static final Duration JITTER = Duration.ofMinutes(5);
@@ -177,7 +181,7 @@ final class UnattendedIT {
 
   @Test
   @Order(4)
-  @OnlyInKillMatrix
+  @OnlyInLongSuite
   void aGeneratedClientStartsARunOnceAndIsCalledBackForEachState() throws Exception {
     String run =
         GeneratedClient.run(
@@ -315,7 +319,7 @@ final class UnattendedIT {
 
   @Test
   @Order(9)
-  @OnlyInKillMatrix
+  @OnlyInLongSuite
   void aNewBundleIsPlannedAndThenKeptAndEditsInTemporalArePutBack() throws IOException {
     String changed = here.in("Europe/Berlin").id();
     String removed = here.in("America/New_York").id();

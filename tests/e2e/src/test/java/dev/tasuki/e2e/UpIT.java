@@ -3,8 +3,10 @@ package dev.tasuki.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.e2e.console.Visitor;
+import dev.tasuki.processes.Await;
 import dev.tasuki.sandbox.fake.LoopbackHttp;
-import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -18,11 +20,13 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The page "Your first runbook" and then a scenario and a drill, as a new user types them. */
-@OnlyInKillMatrix
+@OnlyInLongSuite
+@Tag(LongSuite.TEMPORAL)
 final class UpIT {
   private static final Duration PATIENCE = Duration.ofMinutes(4);
   private static final String DRILL =

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.journal.chain.JournalSearch;
 import dev.tasuki.journal.store.JournalFolder;
+import dev.tasuki.processes.Await;
 import dev.tasuki.sandbox.Sandbox;
-import dev.tasuki.sandbox.process.Await;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -2,8 +2,8 @@ package dev.tasuki.harness;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.configuration.installation.Ports;
-import dev.tasuki.sandbox.process.ChildProcess;
-import dev.tasuki.sandbox.process.Http;
+import dev.tasuki.processes.ChildProcess;
+import dev.tasuki.processes.Http;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -2,6 +2,7 @@ package dev.tasuki.workflows.run;
 
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
+import dev.tasuki.testing.LongSuite;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
@@ -10,7 +11,7 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
 /**
  * Runs every construct in a process of its own, whose histories are kept by {@code
- * -Dtasuki.histories}. With {@code -Dtasuki.kill-matrix=true} it replays the stored ones too.
+ * -Dtasuki.histories}. With {@code -Dtasuki.long-suite=true} it replays the stored ones too.
  */
 final class OtherJvm {
   private OtherJvm() {}
@@ -23,7 +24,7 @@ final class OtherJvm {
                 selectClass(RunbookWorkflowTest.class),
                 selectClass(StandingRunsTest.class),
                 selectClass(BegunAnewTest.class));
-    if (Boolean.getBoolean("tasuki.kill-matrix")) {
+    if (LongSuite.isRunning()) {
       request.selectors(selectClass(StoredHistoriesTest.class));
     }
     SummaryGeneratingListener summary = new SummaryGeneratingListener();

@@ -2,11 +2,13 @@ package dev.tasuki.workflows.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.testing.LongSuite;
 import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -14,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * What one process has run, another one replays: nothing hangs on the order of a hash, on the
  * identity of an object, or on which thread was first.
  */
+@Tag(LongSuite.RANDOM)
 final class TwoJvmsIT {
   @TempDir Path folder;
 
@@ -34,7 +37,7 @@ final class TwoJvmsIT {
                     "--sun-misc-unsafe-memory-access=allow",
                     "-XX:+UnlockDiagnosticVMOptions",
                     "-XX:-BytecodeVerificationRemote",
-                    "-Dtasuki.kill-matrix=" + Boolean.getBoolean("tasuki.kill-matrix"),
+                    "-Dtasuki.long-suite=" + LongSuite.isRunning(),
                     "-Dbasedir=" + System.getProperty("basedir", "."),
                     "-Dtasuki.histories=" + folder.resolve("played"),
                     "-cp",

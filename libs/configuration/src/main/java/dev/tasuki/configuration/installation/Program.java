@@ -25,7 +25,7 @@ public enum Program {
   /** Says what a starter would do to the schedules in Temporal. */
   SCHEDULE_PLAN("starter", "dev.tasuki.starter.schedule.SchedulePlanApplication"),
   /** Runs the tests of runbooks. */
-  RUNBOOK_TESTS("sandbox", "dev.tasuki.sandbox.testing.RunbookTestApplication");
+  RUNBOOK_TESTS("test-runner", "dev.tasuki.testrunner.RunbookTestApplication");
 
   private final String module;
   private final String mainClass;

@@ -19,6 +19,7 @@ import dev.tasuki.configuration.alert.Integration;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.starter.alert.sender.AlertDelivery;
+import dev.tasuki.testing.LongSuite;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.type.Values;
 import java.io.IOException;
@@ -28,17 +29,18 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
 /** Whatever is made of a sample is read or refused, and never a mistake of Tasuki. */
+@Tag(LongSuite.RANDOM)
 final class FuzzedPostsIT {
   static final List<String> NAMES =
       Stream.concat(AlertSettings.SOURCES.stream(), Stream.of("cloudwatch", "mapped")).toList();
   static final int ROUNDS =
-      Integer.getInteger(
-          "tasuki.fuzz.rounds", Boolean.getBoolean("tasuki.kill-matrix") ? 100_000 : 1_000);
+      Integer.getInteger("tasuki.fuzz.rounds", LongSuite.isRunning() ? 100_000 : 1_000);
   private static final JsonNode ODD =
       Json.read(
           """

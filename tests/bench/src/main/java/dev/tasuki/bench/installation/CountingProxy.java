@@ -2,7 +2,7 @@ package dev.tasuki.bench.installation;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.processes.Await;
 import dev.tasuki.workflows.pause.SwitchesWorkflow;
 import io.grpc.CallOptions;
 import io.grpc.HandlerRegistry;

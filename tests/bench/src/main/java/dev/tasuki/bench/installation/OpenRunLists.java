@@ -2,9 +2,9 @@ package dev.tasuki.bench.installation;
 
 import dev.tasuki.bench.Measurements;
 import dev.tasuki.harness.ConsoleVisitor;
+import dev.tasuki.processes.Await;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
-import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.slack.Gestures;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -1,6 +1,7 @@
 package dev.tasuki.bench.installation;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.processes.Await;
 import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
@@ -8,7 +9,6 @@ import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.StarterApi;
-import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.workflows.run.RunTags;
 import io.temporal.client.WorkflowClient;

@@ -2,13 +2,13 @@ package dev.tasuki.bench.installation;
 
 import dev.tasuki.bench.JournalYear;
 import dev.tasuki.harness.ConsoleVisitor;
+import dev.tasuki.processes.Await;
+import dev.tasuki.processes.ChildProcess;
 import dev.tasuki.protocol.api.DecisionRequest;
 import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
-import dev.tasuki.sandbox.process.Await;
-import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -5,10 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.Lists;
 import dev.tasuki.e2e.SecretSearch;
 import dev.tasuki.e2e.aws.InterruptedAwsRun.PlannedAwsRun;
+import dev.tasuki.processes.Await;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
-import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.testing.LongSuite;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.ResourceText;
 import java.io.IOException;
@@ -29,19 +30,21 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Whole runs of {@code aws.call} on a real Temporal server. {@code -Pkill-matrix} runs each case
- * with each interruption.
+ * Whole runs of {@code aws.call} on a real Temporal server. The long suite runs each case with each
+ * interruption.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag(LongSuite.AWS)
 final class AwsRunsIT {
-  private static final boolean ALL = Boolean.getBoolean("tasuki.kill-matrix");
+  private static final boolean ALL = LongSuite.isRunning();
 
   /** Narrows the whole matrix, such as to {@code rds:.* KILLED_AFTER}. */
   private static final Pattern ONLY = Pattern.compile(System.getProperty("tasuki.aws-cases", ""));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.e2e.ManualStart;
 import dev.tasuki.e2e.Recovery;
+import dev.tasuki.processes.Await;
 import dev.tasuki.protocol.api.CommandRequest;
 import dev.tasuki.protocol.api.SwitchRequest;
 import dev.tasuki.runs.signed.WayOn;
@@ -14,7 +15,6 @@ import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.StarterApi;
 import dev.tasuki.sandbox.aws.FakeAws;
 import dev.tasuki.sandbox.aws.wire.WireModels;
-import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.tools.Tools;
 import dev.tasuki.sandbox.tools.ToolsCache;
 import dev.tasuki.values.json.Json;

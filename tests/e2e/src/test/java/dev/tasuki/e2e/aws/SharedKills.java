@@ -2,10 +2,10 @@ package dev.tasuki.e2e.aws;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.processes.Await;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.fake.Barrier;
 import dev.tasuki.sandbox.fake.Moment;
-import dev.tasuki.sandbox.process.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

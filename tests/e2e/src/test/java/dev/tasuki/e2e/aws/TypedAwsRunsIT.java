@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.io.Resources;
 import dev.tasuki.e2e.ManualStart;
-import dev.tasuki.e2e.OnlyInKillMatrix;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunView;
@@ -14,6 +13,8 @@ import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.aws.FakeAws;
 import dev.tasuki.sandbox.fake.Effect;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
@@ -31,7 +33,8 @@ import org.junit.jupiter.params.provider.FieldSource;
  * What an approval rests on makes its way through Temporal here, and not in the tests of the
  * handlers.
  */
-@OnlyInKillMatrix
+@OnlyInLongSuite
+@Tag(LongSuite.AWS)
 final class TypedAwsRunsIT {
   /**
    * One step.

@@ -1,7 +1,7 @@
 package dev.tasuki.e2e.browser;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.processes.Await;
 import dev.tasuki.values.json.Json;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package dev.tasuki.e2e.browser;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.processes.Await;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.time.LoadAwareDeadline;
 import java.io.IOException;

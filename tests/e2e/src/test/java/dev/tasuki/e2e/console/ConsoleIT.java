@@ -9,16 +9,17 @@ import static dev.tasuki.sandbox.DemoPerson.JIRO;
 import static dev.tasuki.sandbox.DemoPerson.TARO;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.e2e.OnlyInKillMatrix;
 import dev.tasuki.e2e.Recovery;
 import dev.tasuki.e2e.browser.Chromium;
 import dev.tasuki.e2e.browser.Device;
 import dev.tasuki.e2e.console.Visitor.Form;
 import dev.tasuki.e2e.console.Visitor.Seen;
+import dev.tasuki.processes.Await;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.ShownLinks;
-import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import dev.tasuki.testing.SampleAlert;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -33,10 +34,12 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The console of a whole installation whose Slack is down, in a real Chromium and without one. */
+@Tag(LongSuite.INCIDENTS)
 final class ConsoleIT {
   private static final String MARKUP =
       "<img src=x onerror=alert(1)><script>alert(2)</script> \"><a href=//evil.example>x</a> &lt;b&gt;";
@@ -49,8 +52,7 @@ final class ConsoleIT {
 
   @BeforeAll
   static void start() throws IOException {
-    console =
-        ConsoleSandbox.start(folder, Locale.ENGLISH, Boolean.getBoolean("tasuki.kill-matrix"));
+    console = ConsoleSandbox.start(folder, Locale.ENGLISH, LongSuite.isRunning());
     console.sandbox().slack().close();
   }
 
@@ -176,7 +178,7 @@ final class ConsoleIT {
   }
 
   @Test
-  @OnlyInKillMatrix
+  @OnlyInLongSuite
   void anAgentsProposalIsMarkedAndNoGetOrStrangerDecidesIt() {
     Visitor hanako = console.as(HANAKO);
     Visitor jiro = console.as(JIRO);
@@ -215,7 +217,7 @@ final class ConsoleIT {
   }
 
   @Test
-  @OnlyInKillMatrix
+  @OnlyInLongSuite
   void aRunbookIsFoundPlannedAndStartedAndItsFormsAreAnswered() {
     Visitor taro = console.as(TARO);
     assertThat(taro.get("/console/runbooks?q=KubeNodeNotReady").html())
@@ -299,7 +301,7 @@ final class ConsoleIT {
   }
 
   @Test
-  @OnlyInKillMatrix
+  @OnlyInLongSuite
   void anIncidentIsLedClosedAndItsReportSignedAsItWasShown() {
     Visitor taro = console.as(TARO);
     String incident = declare(taro, MARKUP);
@@ -361,7 +363,7 @@ final class ConsoleIT {
   }
 
   @Test
-  @OnlyInKillMatrix
+  @OnlyInLongSuite
   void theKillSwitchTakesOneMemberToThrowAndTwoToLift() {
     Visitor hanako = console.as(HANAKO);
     Visitor taro = console.as(TARO);
@@ -384,7 +386,7 @@ final class ConsoleIT {
   }
 
   @Test
-  @OnlyInKillMatrix
+  @OnlyInLongSuite
   void everyPageAndEveryShippedRunbookRendersInBothLanguages() {
     Visitor hanako = console.as(HANAKO);
     List<String> runbooks =

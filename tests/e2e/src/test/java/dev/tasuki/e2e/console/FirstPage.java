@@ -2,7 +2,7 @@ package dev.tasuki.e2e.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.processes.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

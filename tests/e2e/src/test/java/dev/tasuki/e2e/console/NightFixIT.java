@@ -5,16 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.configuration.console.ConsoleLinks;
 import dev.tasuki.e2e.NeedsAControlPlane;
-import dev.tasuki.e2e.OnlyInKillMatrix;
 import dev.tasuki.e2e.browser.Chromium;
 import dev.tasuki.e2e.browser.Device;
+import dev.tasuki.processes.Await;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.SandboxPorts;
-import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.scenario.FailureScenario;
 import dev.tasuki.sandbox.scenario.OpenSandbox;
 import dev.tasuki.sandbox.scenario.ScenarioFiles;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import java.util.Locale;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,7 +36,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * left as pictures in {@code target/pictures/night}.
  */
 @ExtendWith(NeedsAControlPlane.class)
-@OnlyInKillMatrix
+@OnlyInLongSuite
+@Tag(LongSuite.CONSOLE)
 final class NightFixIT {
   private static final Path PICTURES = Path.of("target/pictures/night");
   private static final Locale LANGUAGE = Locale.of(System.getProperty("tasuki.language", "en"));

@@ -6,20 +6,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.configuration.installation.Ports;
-import dev.tasuki.e2e.OnlyInKillMatrix;
 import dev.tasuki.harness.TestTools;
+import dev.tasuki.processes.Await;
+import dev.tasuki.processes.ChildProcess;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.containers.ContainerCluster;
-import dev.tasuki.sandbox.process.Await;
-import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.sandbox.process.MonitoringServers;
 import dev.tasuki.sandbox.scenario.ScenarioSandbox;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,8 +33,9 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>{@code -Dtasuki.rules=FILE} loads a PrometheusRule, such as kube-prometheus's, unchanged; that
  * one fires after 15 minutes. Without it, a rule of the same name fires at once.
  */
-@OnlyInKillMatrix
+@OnlyInLongSuite
 @ExtendWith(NeedsContainers.class)
+@Tag(LongSuite.CONTAINERS)
 final class AlertChainIT {
   private static final Duration PATIENCE = Duration.ofMinutes(25);
   private static final String LAST_WORDS = "FATAL: unknown setting pool.size";

@@ -3,12 +3,13 @@ package dev.tasuki.e2e.containers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.e2e.OnlyInKillMatrix;
+import dev.tasuki.processes.Await;
+import dev.tasuki.processes.ProgramOutput;
 import dev.tasuki.sandbox.containers.ContainerCluster;
 import dev.tasuki.sandbox.containers.ContainerNode;
 import dev.tasuki.sandbox.containers.Kubectl;
-import dev.tasuki.sandbox.process.Await;
-import dev.tasuki.sandbox.process.ProgramOutput;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -27,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The cluster that the other tests of this package rely on. */
 @ExtendWith(NeedsContainers.class)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag(LongSuite.CONTAINERS)
 final class ContainerClusterIT {
   @TempDir private static Path folder;
   @AutoClose private static ContainerCluster cluster;
@@ -84,19 +87,19 @@ final class ContainerClusterIT {
   }
 
   @Test
-  @OnlyInKillMatrix
+  @OnlyInLongSuite
   void aFullDiskEvictsPods() {
     assertEvicts("disk", ContainerNode::fillDisk, "DiskPressure", "ephemeral-storage");
   }
 
   @Test
-  @OnlyInKillMatrix
+  @OnlyInLongSuite
   void aFullMemoryEvictsPods() {
     assertEvicts("full", ContainerNode::fillMemory, "MemoryPressure", "memory");
   }
 
   @Test
-  @OnlyInKillMatrix
+  @OnlyInLongSuite
   void containersGoOnRunningWhileTheirKubeletIsStopped() {
     kubectl.apply("kubelet", pod("idle", "n2", "app:v1", "sleep 4242"));
     kubectl.awaitCondition("kubelet", "pod/idle", "Ready");

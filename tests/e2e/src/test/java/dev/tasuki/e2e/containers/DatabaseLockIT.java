@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.configuration.installation.Ports;
-import dev.tasuki.e2e.OnlyInKillMatrix;
+import dev.tasuki.processes.Await;
+import dev.tasuki.processes.ChildProcess;
 import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.runs.view.FindingCard;
 import dev.tasuki.runs.view.FixOffer;
@@ -15,10 +16,10 @@ import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.containers.ContainerCluster;
 import dev.tasuki.sandbox.containers.Kubectl;
-import dev.tasuki.sandbox.process.Await;
-import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.sandbox.scenario.OnCallResponders;
 import dev.tasuki.sandbox.scenario.ScenarioSandbox;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,13 +33,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A Job locks a table of the real shop. One approval leads from the alert to served customers. */
 @ExtendWith(NeedsContainers.class)
-@OnlyInKillMatrix
+@OnlyInLongSuite
+@Tag(LongSuite.CONTAINERS)
 final class DatabaseLockIT {
   private static final Duration PATIENCE = Duration.ofMinutes(4);
   private static final String SHOP = "locked";

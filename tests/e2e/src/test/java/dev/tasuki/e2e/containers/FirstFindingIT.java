@@ -7,15 +7,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.configuration.installation.Release;
-import dev.tasuki.e2e.OnlyInKillMatrix;
 import dev.tasuki.e2e.TraceReceiver;
 import dev.tasuki.e2e.console.FirstPage;
+import dev.tasuki.processes.ChildProcess;
+import dev.tasuki.processes.ProgramOutput;
 import dev.tasuki.sandbox.containers.ContainerCluster;
 import dev.tasuki.sandbox.containers.ImageRegistry;
 import dev.tasuki.sandbox.containers.Kubectl;
-import dev.tasuki.sandbox.process.ChildProcess;
-import dev.tasuki.sandbox.process.ProgramOutput;
+import dev.tasuki.testing.LongSuite;
 import dev.tasuki.testing.MarkdownPage;
+import dev.tasuki.testing.OnlyInLongSuite;
 import dev.tasuki.values.json.Json;
 import io.opentelemetry.proto.trace.v1.Span;
 import java.io.IOException;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,8 +40,9 @@ import org.junit.jupiter.api.io.TempDir;
  * A new user types the commands of the install page. The cluster has real kubelets, Prometheus and
  * Alertmanager, and two workloads whose latest release crashes.
  */
-@OnlyInKillMatrix
+@OnlyInLongSuite
 @ExtendWith(NeedsContainers.class)
+@Tag(LongSuite.IN_CLUSTER)
 final class FirstFindingIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final String API =

@@ -4,16 +4,17 @@ import static dev.tasuki.e2e.containers.InstallShell.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.e2e.OnlyInKillMatrix;
 import dev.tasuki.e2e.console.FirstPage;
 import dev.tasuki.e2e.console.Visitor;
+import dev.tasuki.processes.Await;
+import dev.tasuki.processes.ChildProcess;
 import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.runs.view.RunText;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.containers.ContainerCluster;
 import dev.tasuki.sandbox.containers.Kubectl;
-import dev.tasuki.sandbox.process.Await;
-import dev.tasuki.sandbox.process.ChildProcess;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,6 +30,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -42,8 +44,9 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>The alerts have the names and labels of kube-prometheus, and fire at once. KubePodCrashLooping
  * fires on a failed scrape here; {@link AlertChainIT} has kube-state-metrics.
  */
-@OnlyInKillMatrix
+@OnlyInLongSuite
 @ExtendWith(NeedsContainers.class)
+@Tag(LongSuite.BUTTONS)
 final class FixButtonsIT {
   private static final Duration PATIENCE = Duration.ofMinutes(4);
   private static final Duration WATCHED = Duration.ofMinutes(15);

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.e2e.ManualStart;
-import dev.tasuki.e2e.OnlyInKillMatrix;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.processes.Await;
+import dev.tasuki.processes.ChildProcess;
+import dev.tasuki.processes.ProgramOutput;
 import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
@@ -16,9 +18,8 @@ import dev.tasuki.sandbox.StarterApi;
 import dev.tasuki.sandbox.containers.ContainerCluster;
 import dev.tasuki.sandbox.containers.Kubectl;
 import dev.tasuki.sandbox.fake.Effect;
-import dev.tasuki.sandbox.process.Await;
-import dev.tasuki.sandbox.process.ChildProcess;
-import dev.tasuki.sandbox.process.ProgramOutput;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import dev.tasuki.testing.SampleAlert;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -48,9 +50,10 @@ import org.junit.jupiter.api.io.TempDir;
  * Tasuki runs in the cluster that it looks after: the image of the Dockerfile, installed by the
  * chart, with a worker and a starter on each of two nodes. Temporal and the fakes run beside it.
  */
-@OnlyInKillMatrix
+@OnlyInLongSuite
 @ExtendWith(NeedsContainers.class)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag(LongSuite.IN_CLUSTER)
 final class InClusterIT {
   private static final Duration PATIENCE = Duration.ofMinutes(10);
 

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.harness.TestTools;
+import dev.tasuki.processes.Await;
+import dev.tasuki.processes.ChildProcess;
+import dev.tasuki.processes.ProgramOutput;
 import dev.tasuki.sandbox.containers.ImageRegistry;
 import dev.tasuki.sandbox.containers.Kubectl;
-import dev.tasuki.sandbox.process.Await;
-import dev.tasuki.sandbox.process.ChildProcess;
-import dev.tasuki.sandbox.process.ProgramOutput;
 import dev.tasuki.testing.MarkdownPage;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.processes.Await;
 import dev.tasuki.sandbox.containers.ContainerCluster;
 import dev.tasuki.sandbox.containers.ImageRegistry;
 import dev.tasuki.sandbox.containers.Kubectl;
-import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.net.URI;

@@ -6,20 +6,21 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.e2e.Cli;
-import dev.tasuki.e2e.OnlyInKillMatrix;
 import dev.tasuki.e2e.console.RecoveryPage;
+import dev.tasuki.processes.Await;
+import dev.tasuki.processes.ChildProcess;
+import dev.tasuki.processes.Http;
 import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.record.Mode;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.containers.ContainerCluster;
 import dev.tasuki.sandbox.containers.Kubectl;
-import dev.tasuki.sandbox.process.Await;
-import dev.tasuki.sandbox.process.ChildProcess;
-import dev.tasuki.sandbox.process.Http;
 import dev.tasuki.sandbox.process.MonitoringServers;
 import dev.tasuki.sandbox.scenario.OnCallResponders;
 import dev.tasuki.sandbox.scenario.ScenarioSandbox;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -49,8 +51,9 @@ import org.junit.jupiter.api.io.TempDir;
  * side by side. The last snapshot of each is left in {@code target/metered}.
  */
 @ExtendWith(NeedsContainers.class)
-@OnlyInKillMatrix
+@OnlyInLongSuite
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag(LongSuite.METRICS)
 final class RealMetricsIT {
   private static final Duration PATIENCE = Duration.ofMinutes(6);
   private static final Path SNAPSHOTS = NeedsContainers.HOME.resolve("tests/e2e/target/metered");

@@ -4,11 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.e2e.Cli;
-import dev.tasuki.e2e.OnlyInKillMatrix;
 import dev.tasuki.harness.TestTools;
+import dev.tasuki.processes.Await;
 import dev.tasuki.sandbox.containers.ContainerCluster;
 import dev.tasuki.sandbox.containers.Kubectl;
-import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -28,8 +30,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code tasuki diagnose} on a noisy shop of nginx, Java and PostgreSQL, whose pods stay Ready. */
 @ExtendWith(NeedsContainers.class)
-@OnlyInKillMatrix
+@OnlyInLongSuite
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag(LongSuite.CONTAINERS)
 final class RealShopIT {
   private static final String HEALTHY = "healthy";
   private static final String READ_ONLY = "read-only";

@@ -3,9 +3,9 @@ package dev.tasuki.e2e.containers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.configuration.installation.Release;
+import dev.tasuki.processes.Await;
 import dev.tasuki.sandbox.containers.ImageRegistry;
 import dev.tasuki.sandbox.containers.Kubectl;
-import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.testing.MarkdownPage;
 import java.time.Duration;
 import java.util.function.UnaryOperator;

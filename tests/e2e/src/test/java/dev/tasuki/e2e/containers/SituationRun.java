@@ -2,11 +2,11 @@ package dev.tasuki.e2e.containers;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tasuki.processes.Await;
 import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.sandbox.Sandbox;
-import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.scenario.OnCallResponders;
 import dev.tasuki.values.json.Json;
 import java.time.Duration;

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Throwables;
 import dev.tasuki.sandbox.containers.ContainerCluster;
 import dev.tasuki.sandbox.scenario.ScenarioSandbox;
+import dev.tasuki.testing.LongSuite;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * the roles that {@code tasuki permissions} prints. {@code -Dtasuki.situations=a,b} chooses some.
  */
 @ExtendWith(NeedsContainers.class)
+@Tag(LongSuite.SITUATIONS)
 final class SituationsIT {
   private static final int AT_ONCE = 8;
   private static final ExecutorService THREADS = Executors.newFixedThreadPool(AT_ONCE);
@@ -65,8 +68,7 @@ final class SituationsIT {
     String names = System.getProperty("tasuki.situations", "");
     Stream<Situation> chosen =
         names.isEmpty()
-            ? Situation.all().stream()
-                .filter(one -> one.sample() || Boolean.getBoolean("tasuki.kill-matrix"))
+            ? Situation.all().stream().filter(one -> one.sample() || LongSuite.isRunning())
             : Stream.of(names.split(",")).map(Situation::named);
     return chosen.sorted(Comparator.comparing(Situation::alone)).toList();
   }

@@ -12,7 +12,7 @@ import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.harness.TestTools;
-import dev.tasuki.sandbox.process.ProgramOutput;
+import dev.tasuki.processes.ProgramOutput;
 import dev.tasuki.starter.alert.sender.AlertDelivery;
 import dev.tasuki.starter.alert.source.Alert;
 import dev.tasuki.starter.alert.source.AlertSources;

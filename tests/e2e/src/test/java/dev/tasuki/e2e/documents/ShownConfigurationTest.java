@@ -70,7 +70,7 @@ final class ShownConfigurationTest {
         Files.walk(MarkdownPage.CHECKOUT.resolve("tests/e2e/src/test/java"))) {
       for (Path file : files.filter(one -> one.toString().matches(".*(Test|IT)\\.java")).toList()) {
         String source = Files.readString(file);
-        if (!source.contains("\n@OnlyInKillMatrix")) {
+        if (!source.contains("\n@OnlyInLongSuite")) {
           tests.append(source.replaceAll("\\s", ""));
         }
       }

@@ -4,7 +4,6 @@ import static dev.tasuki.runs.view.RunState.DONE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.configuration.ConfigurationReader;
-import dev.tasuki.e2e.OnlyInKillMatrix;
 import dev.tasuki.e2e.containers.NeedsContainers;
 import dev.tasuki.runbook.runner.RunnerRoles;
 import dev.tasuki.runs.view.RunView;
@@ -13,6 +12,8 @@ import dev.tasuki.sandbox.containers.ContainerCluster;
 import dev.tasuki.sandbox.containers.ImageRegistry;
 import dev.tasuki.sandbox.controlplane.ApiAccess;
 import dev.tasuki.sandbox.controlplane.Logins;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.ResourceText;
 import java.io.IOException;
@@ -25,13 +26,15 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The examples that run in Jobs and pods, on real kubelets. */
 @ExtendWith(NeedsContainers.class)
-@OnlyInKillMatrix
+@OnlyInLongSuite
+@Tag(LongSuite.SCRIPT_EXAMPLES)
 final class ClusterExamplesIT {
   @TempDir private static Path folder;
   @AutoClose private static Sandbox sandbox;

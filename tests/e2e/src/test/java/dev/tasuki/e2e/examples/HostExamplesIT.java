@@ -6,17 +6,18 @@ import static dev.tasuki.runs.view.RunState.NO_ACTION;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.tasuki.e2e.OnlyInKillMatrix;
 import dev.tasuki.e2e.Recovery;
 import dev.tasuki.harness.aws.FakeSsmAgent;
 import dev.tasuki.harness.ssh.SshHost;
 import dev.tasuki.harness.ssh.SshHosts;
+import dev.tasuki.processes.ProgramOutput;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.fake.LoopbackHttp;
 import dev.tasuki.sandbox.git.FakeGitServer;
 import dev.tasuki.sandbox.git.HostedProject;
-import dev.tasuki.sandbox.process.ProgramOutput;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,11 +26,13 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The examples that need no cluster, on hosts with real OpenSSH, sudo, OpenSSL and PostgreSQL. */
-@OnlyInKillMatrix
+@OnlyInLongSuite
+@Tag(LongSuite.SCRIPT_EXAMPLES)
 final class HostExamplesIT {
   /** The hosts have no systemd. This service fails with more workers than its host's limit. */
   private static final String SYSTEMCTL =

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.e2e.documents.OtherPrograms;
-import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.processes.Await;
 import dev.tasuki.sandbox.tools.ToolsCache;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;

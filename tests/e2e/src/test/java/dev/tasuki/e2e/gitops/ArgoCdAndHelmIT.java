@@ -1,14 +1,16 @@
 package dev.tasuki.e2e.gitops;
 
-import dev.tasuki.e2e.OnlyInKillMatrix;
 import dev.tasuki.e2e.containers.NeedsContainers;
 import dev.tasuki.e2e.gitops.OutageCase.Access;
 import dev.tasuki.e2e.gitops.OutageCase.Tool;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,8 +20,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Outages of teams that deploy with the real Argo CD or Helm 4. {@code
  * -Dtasuki.gitops=app-image,helm-.*} chooses cases.
  */
-@OnlyInKillMatrix
+@OnlyInLongSuite
 @ExtendWith(NeedsContainers.class)
+@Tag(LongSuite.GITOPS)
 final class ArgoCdAndHelmIT {
   @TempDir private static Path folder;
   @AutoClose private static Outages outages;

@@ -1,13 +1,15 @@
 package dev.tasuki.e2e.gitops;
 
-import dev.tasuki.e2e.OnlyInKillMatrix;
 import dev.tasuki.e2e.containers.NeedsContainers;
 import dev.tasuki.e2e.gitops.OutageCase.Tool;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,8 +19,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The stories under the real Flux, with real charts and kustomizations. {@code
  * -Dtasuki.gitops=flux-two-bumps} chooses cases.
  */
-@OnlyInKillMatrix
+@OnlyInLongSuite
 @ExtendWith(NeedsContainers.class)
+@Tag(LongSuite.FLUX)
 final class FluxLayoutsIT {
   @TempDir private static Path folder;
   @AutoClose private static Outages outages;

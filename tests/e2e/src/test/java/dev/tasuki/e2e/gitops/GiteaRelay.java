@@ -1,11 +1,11 @@
 package dev.tasuki.e2e.gitops;
 
+import dev.tasuki.processes.Http;
 import dev.tasuki.sandbox.fake.Barrier;
 import dev.tasuki.sandbox.fake.Barriers;
 import dev.tasuki.sandbox.fake.Content;
 import dev.tasuki.sandbox.fake.LoopbackHttp;
 import dev.tasuki.sandbox.fake.Moment;
-import dev.tasuki.sandbox.process.Http;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -2,8 +2,8 @@ package dev.tasuki.e2e.gitops;
 
 import dev.tasuki.e2e.containers.NeedsContainers;
 import dev.tasuki.harness.TestTools;
+import dev.tasuki.processes.ProgramOutput;
 import dev.tasuki.sandbox.containers.ContainerCluster;
-import dev.tasuki.sandbox.process.ProgramOutput;
 import java.util.List;
 import java.util.Map;
 

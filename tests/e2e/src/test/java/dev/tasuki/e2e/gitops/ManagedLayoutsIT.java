@@ -1,21 +1,24 @@
 package dev.tasuki.e2e.gitops;
 
-import dev.tasuki.e2e.OnlyInKillMatrix;
 import dev.tasuki.e2e.containers.NeedsContainers;
 import dev.tasuki.e2e.gitops.OutageCase.Tool;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Some stories under a real Argo CD that runs in another cluster than the shops. */
-@OnlyInKillMatrix
+@OnlyInLongSuite
 @ExtendWith(NeedsContainers.class)
+@Tag(LongSuite.LAYOUTS)
 final class ManagedLayoutsIT {
   @TempDir private static Path folder;
   @AutoClose private static Outages outages;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.e2e.documents.ShownConfiguration;
+import dev.tasuki.processes.Await;
 import dev.tasuki.sandbox.controlplane.RealCluster;
-import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.values.json.Json;
 import java.time.Duration;
 import java.time.Instant;

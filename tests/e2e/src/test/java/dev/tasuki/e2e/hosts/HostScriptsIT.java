@@ -7,16 +7,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.tasuki.e2e.OnlyInKillMatrix;
 import dev.tasuki.harness.ssh.HostLink;
 import dev.tasuki.harness.ssh.SshHost;
 import dev.tasuki.harness.ssh.SshHosts;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.processes.ProgramOutput;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.parts.HeldStep;
-import dev.tasuki.sandbox.process.ProgramOutput;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,8 +39,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Scripts on real OpenSSH servers run exactly once, or the run asks. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag(LongSuite.SCRIPTS)
 final class HostScriptsIT {
-  private static final boolean FULL = Boolean.getBoolean("tasuki.kill-matrix");
+  private static final boolean FULL = LongSuite.isRunning();
 
   @TempDir private static Path folder;
   private static HostsSandbox world;
@@ -130,7 +133,7 @@ final class HostScriptsIT {
    * Each run of a round is held at another turn of its SSH traffic, and one outage hits them all.
    * The rounds go on until a run has ended before its turn came.
    */
-  @OnlyInKillMatrix
+  @OnlyInLongSuite
   @ParameterizedTest
   @EnumSource
   @Order(Integer.MAX_VALUE)
@@ -156,7 +159,7 @@ final class HostScriptsIT {
     assertThat(filesOfScripts()).isSubsetOf(before);
   }
 
-  @OnlyInKillMatrix
+  @OnlyInLongSuite
   @ParameterizedTest
   @EnumSource(names = {"CONNECTION_CUT", "TEMPORAL_KILLED"})
   void aRunningScriptIsFollowedThroughAnOutage(Interruption outage) {
@@ -167,7 +170,7 @@ final class HostScriptsIT {
     runs.forEach(AppendingRun::assertRanOnceWithItsResult);
   }
 
-  @OnlyInKillMatrix
+  @OnlyInLongSuite
   @Test
   void afterARebootTheProbeAnswersOrTheRunAsks() {
     AppendingRun unwritten = begin("append-line").runUntil(BEFORE);
@@ -192,7 +195,7 @@ final class HostScriptsIT {
     unwritten.assertLines(1);
   }
 
-  @OnlyInKillMatrix
+  @OnlyInLongSuite
   @Test
   void theRunAsksIfTheHostDoesNotComeBack() {
     AppendingRun run = begin("append-briefly").runUntil(AFTER);
@@ -206,7 +209,7 @@ final class HostScriptsIT {
     }
   }
 
-  @OnlyInKillMatrix
+  @OnlyInLongSuite
   @Test
   void anAbortAndATimeoutEndTheScriptWithItsChildren() {
     AppendingRun aborted = begin("append-line").runUntil(AFTER);
@@ -224,7 +227,7 @@ final class HostScriptsIT {
     late.assertLines(1);
   }
 
-  @OnlyInKillMatrix
+  @OnlyInLongSuite
   @Test
   void aRunThatIsResetAfterItsReservationTakesTheResult() {
     AppendingRun run = begin("append-line").runUntil(AFTER);
@@ -234,7 +237,7 @@ final class HostScriptsIT {
     run.assertRanOnceWithItsResult();
   }
 
-  @OnlyInKillMatrix
+  @OnlyInLongSuite
   @Test
   void aRunThatHasForgottenItsReservationAsksAndStartsNoSecondScriptBesideTheFirst() {
     AppendingRun run = begin("append-line").runUntil(AFTER);
@@ -251,7 +254,7 @@ final class HostScriptsIT {
   }
 
   /** The waves end after 1, 5, 14, 23, 32, 41 and 50 hosts. */
-  @OnlyInKillMatrix
+  @OnlyInLongSuite
   @Test
   void wavesOverFiftyHostsGoOnAfterAKilledWorkerAndStopAtTheFirstFailedCheck() throws IOException {
     SshHost slow = world.fleet.get(8);

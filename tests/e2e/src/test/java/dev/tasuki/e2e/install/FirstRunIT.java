@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.e2e.NeedsAControlPlane;
 import dev.tasuki.e2e.documents.OtherPrograms;
+import dev.tasuki.processes.Await;
 import dev.tasuki.sandbox.controlplane.ControlPlane;
-import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.tools.KubernetesPrograms;
 import dev.tasuki.sandbox.tools.ToolsCache;
 import dev.tasuki.testing.MarkdownPage;

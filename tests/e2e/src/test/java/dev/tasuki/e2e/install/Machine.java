@@ -3,9 +3,9 @@ package dev.tasuki.e2e.install;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.configuration.installation.Release;
+import dev.tasuki.processes.ChildProcess;
+import dev.tasuki.processes.ProgramOutput;
 import dev.tasuki.sandbox.controlplane.ControlPlane;
-import dev.tasuki.sandbox.process.ChildProcess;
-import dev.tasuki.sandbox.process.ProgramOutput;
 import dev.tasuki.testing.MarkdownPage;
 import java.io.IOException;
 import java.nio.file.Files;

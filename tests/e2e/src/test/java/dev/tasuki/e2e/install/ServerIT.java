@@ -4,19 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.e2e.NeedsAControlPlane;
-import dev.tasuki.e2e.OnlyInKillMatrix;
 import dev.tasuki.e2e.documents.OtherPrograms;
 import dev.tasuki.harness.TestTools;
 import dev.tasuki.journal.bundle.EvidenceBundle;
+import dev.tasuki.processes.Await;
+import dev.tasuki.processes.ChildProcess;
+import dev.tasuki.processes.TemporalServer;
 import dev.tasuki.sandbox.controlplane.ControlPlane;
-import dev.tasuki.sandbox.process.Await;
-import dev.tasuki.sandbox.process.ChildProcess;
-import dev.tasuki.sandbox.process.TemporalServer;
 import dev.tasuki.sandbox.slack.FakeSlack;
 import dev.tasuki.sandbox.slack.SlackUser;
 import dev.tasuki.sandbox.tools.KubernetesPrograms;
 import dev.tasuki.sandbox.tools.ToolsCache;
+import dev.tasuki.testing.LongSuite;
 import dev.tasuki.testing.MarkdownPage;
+import dev.tasuki.testing.OnlyInLongSuite;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -28,13 +29,15 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The life of an installation of {@code tasuki init}, from the archive and without root. */
-@OnlyInKillMatrix
+@OnlyInLongSuite
 @ExtendWith(NeedsAControlPlane.class)
+@Tag(LongSuite.TEMPORAL)
 final class ServerIT {
   private static final Duration PATIENCE = Duration.ofMinutes(3);
   private static final MarkdownPage MOVING = MarkdownPage.of("docs/operate/moving.md");

@@ -3,7 +3,7 @@ package dev.tasuki.e2e.install;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.processes.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

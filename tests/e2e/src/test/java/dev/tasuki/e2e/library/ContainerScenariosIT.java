@@ -1,23 +1,26 @@
 package dev.tasuki.e2e.library;
 
-import dev.tasuki.e2e.OnlyInKillMatrix;
 import dev.tasuki.e2e.containers.NeedsContainers;
 import dev.tasuki.sandbox.scenario.ScenarioFiles;
 import dev.tasuki.sandbox.scenario.ScenarioSandbox;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** As {@link ScenariosIT}, for the scenarios whose pods run in real containers. */
-@OnlyInKillMatrix
+@OnlyInLongSuite
 @ExtendWith(NeedsContainers.class)
+@Tag(LongSuite.CONTAINERS)
 final class ContainerScenariosIT {
   @TempDir private static Path folder;
   @AutoClose private static ScenarioSandbox scenarios;

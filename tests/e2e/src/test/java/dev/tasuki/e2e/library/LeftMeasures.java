@@ -2,12 +2,12 @@ package dev.tasuki.e2e.library;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.processes.Await;
 import dev.tasuki.protocol.api.TemporaryMeasure;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
-import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.scenario.OnCallResponders;
 import dev.tasuki.values.json.Json;
 import java.time.Duration;

@@ -2,15 +2,16 @@ package dev.tasuki.e2e.library;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.e2e.OnlyInKillMatrix;
 import dev.tasuki.e2e.SecretSearch;
 import dev.tasuki.e2e.containers.NeedsContainers;
 import dev.tasuki.harness.TestTools;
+import dev.tasuki.processes.ChildProcess;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.containers.ContainerCluster;
 import dev.tasuki.sandbox.containers.ImageRegistry;
-import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.sandbox.scenario.ScenarioSandbox;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,8 +31,9 @@ import org.junit.jupiter.api.io.TempDir;
  * Scenarios on real nodes that need kube-router or the External Secrets Operator, and so are not
  * shipped.
  */
-@OnlyInKillMatrix
+@OnlyInLongSuite
 @ExtendWith(NeedsContainers.class)
+@Tag(LongSuite.POLICIES)
 final class PoliciesAndSecretsIT {
   @TempDir private static Path folder;
   @AutoClose private static ScenarioSandbox scenarios;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.e2e.NeedsAControlPlane;
-import dev.tasuki.e2e.OnlyInKillMatrix;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.library.Library;
 import dev.tasuki.runs.view.RunView;
@@ -14,6 +13,8 @@ import dev.tasuki.sandbox.scenario.FinishedScenario;
 import dev.tasuki.sandbox.scenario.ScenarioAudience;
 import dev.tasuki.sandbox.scenario.ScenarioFiles;
 import dev.tasuki.sandbox.scenario.ScenarioSandbox;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -23,6 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * -Dtasuki.scenarios.share=2/3} the second third.
  */
 @ExtendWith(NeedsAControlPlane.class)
+@Tag(LongSuite.LIBRARY)
 final class ScenariosIT {
   private static final String SAMPLE = "crashloop";
 
@@ -58,8 +61,7 @@ final class ScenariosIT {
 
   /** Those with the same configuration follow each other, which saves starts of the programs. */
   static List<String> chosen() {
-    String usual =
-        Boolean.getBoolean("tasuki.kill-matrix") ? String.join(",", ScenarioFiles.names()) : SAMPLE;
+    String usual = LongSuite.isRunning() ? String.join(",", ScenarioFiles.names()) : SAMPLE;
     List<String> all =
         Stream.of(System.getProperty("tasuki.scenarios", usual).split(","))
             .filter(name -> !ScenarioFiles.read(name).containers())
@@ -82,7 +84,7 @@ final class ScenariosIT {
     return chosen().stream().filter(name -> ScenarioFiles.read(name).undo().isPresent()).toList();
   }
 
-  @OnlyInKillMatrix
+  @OnlyInLongSuite
   @ParameterizedTest(allowZeroInvocations = true)
   @MethodSource("undoable")
   void anUndoFromTheMiddleLeavesThingsAsTheyWere(String name) throws IOException {

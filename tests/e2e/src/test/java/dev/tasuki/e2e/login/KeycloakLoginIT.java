@@ -6,13 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.e2e.Cli;
-import dev.tasuki.e2e.OnlyInKillMatrix;
 import dev.tasuki.harness.TestTools;
-import dev.tasuki.sandbox.process.Await;
-import dev.tasuki.sandbox.process.ChildProcess;
-import dev.tasuki.sandbox.process.Http;
-import dev.tasuki.sandbox.process.ProgramOutput;
+import dev.tasuki.processes.Await;
+import dev.tasuki.processes.ChildProcess;
+import dev.tasuki.processes.Http;
+import dev.tasuki.processes.ProgramOutput;
 import dev.tasuki.sandbox.tools.ToolsCache;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
@@ -37,13 +38,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The real command and starter with a real Keycloak, on whose pages a user confirms the code. */
-@OnlyInKillMatrix
+@OnlyInLongSuite
+@Tag(LongSuite.INCIDENTS)
 final class KeycloakLoginIT {
   private static final Path HOME = Path.of("../..").toAbsolutePath().normalize();
   private static final Duration PATIENCE = Duration.ofMinutes(2);

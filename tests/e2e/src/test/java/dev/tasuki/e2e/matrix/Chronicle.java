@@ -1,6 +1,6 @@
 package dev.tasuki.e2e.matrix;
 
-import dev.tasuki.sandbox.process.ProgramOutput;
+import dev.tasuki.processes.ProgramOutput;
 import dev.tasuki.workflows.lock.LockWorkflow;
 import io.grpc.StatusRuntimeException;
 import io.temporal.api.enums.v1.EventType;

@@ -2,17 +2,20 @@ package dev.tasuki.e2e.matrix;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.e2e.OnlyInKillMatrix;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The matrix on a server to which every history is long: each run goes on in a new execution every
  * few steps, and so does each lock.
  */
+@Tag(LongSuite.KILLS)
 final class ContinuedMatrixIT {
   private static final boolean ALL = KillMatrixIT.ALL;
 
@@ -81,7 +84,7 @@ final class ContinuedMatrixIT {
   }
 
   @Test
-  @OnlyInKillMatrix
+  @OnlyInLongSuite
   void aKilledTemporalServer() {
     Round.parts(Round.inTurn(List.of(Construct.values()), MOMENTS)).forEach(round::killServer);
   }
@@ -92,7 +95,7 @@ final class ContinuedMatrixIT {
   }
 
   @Test
-  @OnlyInKillMatrix
+  @OnlyInLongSuite
   void aResetToEveryWorkflowTaskOfEveryExecution() {
     List<Setback> all = new ArrayList<>();
     Construct.repeatable().forEach(construct -> all.addAll(round.everyTask(construct)));

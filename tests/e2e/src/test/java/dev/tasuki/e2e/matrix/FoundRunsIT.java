@@ -2,9 +2,10 @@ package dev.tasuki.e2e.matrix;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.e2e.OnlyInKillMatrix;
+import dev.tasuki.processes.Await;
 import dev.tasuki.runs.view.RunState;
-import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import dev.tasuki.workflows.payload.TasukiData;
 import dev.tasuki.workflows.run.RunAttributes;
 import dev.tasuki.workflows.run.RunTags;
@@ -22,13 +23,15 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A real server says the state of a run and of its child to who does not ask them, whichever search
  * attributes the namespace had when the run started. To it every history is long.
  */
-@OnlyInKillMatrix
+@OnlyInLongSuite
+@Tag(LongSuite.UPGRADE)
 final class FoundRunsIT {
   private static final int LONG = 16;
   private static final Duration PATIENCE = Duration.ofMinutes(1);

@@ -3,7 +3,6 @@ package dev.tasuki.e2e.matrix;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.catalogue.StandardCatalogue;
-import dev.tasuki.e2e.OnlyInKillMatrix;
 import dev.tasuki.runbook.check.RunbookChecker;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.view.RunState;
@@ -15,6 +14,8 @@ import dev.tasuki.sandbox.git.CommitStore;
 import dev.tasuki.sandbox.git.FakeGitServer;
 import dev.tasuki.sandbox.git.FakeGitServer.Product;
 import dev.tasuki.sandbox.git.HostedProject;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import dev.tasuki.values.yaml.SourceText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,11 +28,13 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A worker is killed at each change of a fix in Git, and of its undo. Nobody has to be asked. */
-@OnlyInKillMatrix
+@OnlyInLongSuite
+@Tag(LongSuite.KILLS)
 final class GitMatrixIT {
   private static final List<String> FIX =
       List.of("create branches", "open pull-requests", "merge pull-requests");

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.systems.NamedSystems;
-import dev.tasuki.e2e.OnlyInKillMatrix;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.check.RunbookChecker;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
@@ -18,6 +17,8 @@ import dev.tasuki.sandbox.fake.LoopbackHttp;
 import dev.tasuki.sandbox.fake.LoopbackHttp.Request;
 import dev.tasuki.sandbox.fake.LoopbackHttp.Response;
 import dev.tasuki.sandbox.fake.Moment;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import dev.tasuki.values.yaml.SourceText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,11 +34,13 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The shipped {@code http.request} on an API that counts every request that it carries out. */
-@OnlyInKillMatrix
+@OnlyInLongSuite
+@Tag(LongSuite.KILLS)
 final class HttpRequestMatrixIT {
   private static final String SYSTEMS =
       """

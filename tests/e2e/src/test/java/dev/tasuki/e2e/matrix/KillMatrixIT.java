@@ -2,9 +2,10 @@ package dev.tasuki.e2e.matrix;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.e2e.OnlyInKillMatrix;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.parts.HeldStep;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -12,14 +13,16 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A change of each repeat class, in every construct around it, interrupted at every moment. By
  * default a sample; {@code .ci/long kills} runs everything.
  */
+@Tag(LongSuite.KILLS)
 final class KillMatrixIT {
-  static final boolean ALL = Boolean.getBoolean("tasuki.kill-matrix");
+  static final boolean ALL = LongSuite.isRunning();
 
   private static final List<LedgerAction> KINDS = List.of(LedgerAction.values());
   private static final List<At> MOMENTS = List.of(At.values());
@@ -118,7 +121,7 @@ final class KillMatrixIT {
   }
 
   @Test
-  @OnlyInKillMatrix
+  @OnlyInLongSuite
   void aLockThatIsHandedOver() {
     for (LedgerAction kind : KINDS) {
       new Handover(rig, kind).whileItsHolderIsHit();
@@ -173,7 +176,7 @@ final class KillMatrixIT {
   }
 
   @Test
-  @OnlyInKillMatrix
+  @OnlyInLongSuite
   void aChildThatIsResetWhileAChangeOfItIsOnItsWay() {
     List<Standing> all = round.standing(Round.all(Construct.CHILD, KINDS, List.of(At.ON_ITS_WAY)));
     all.forEach(

@@ -2,25 +2,28 @@ package dev.tasuki.e2e.matrix;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.e2e.OnlyInKillMatrix;
+import dev.tasuki.processes.Await;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.sandbox.fake.Barrier;
 import dev.tasuki.sandbox.fake.Moment;
-import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import dev.tasuki.workflows.lock.LockState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * 200 runs want one lock. A tenth of them is terminated and a tenth deleted, two while they have it
  * and a change of theirs is in the wire; the worker is killed once.
  */
-@OnlyInKillMatrix
+@OnlyInLongSuite
+@Tag(LongSuite.KILLS)
 final class LockStormIT {
   private static final int RUNS = 200;
 

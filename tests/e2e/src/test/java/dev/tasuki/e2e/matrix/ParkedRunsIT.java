@@ -2,11 +2,12 @@ package dev.tasuki.e2e.matrix;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.e2e.OnlyInKillMatrix;
+import dev.tasuki.processes.Await;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.parts.OpenApproval;
-import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -17,13 +18,15 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Many more runs wait for approval than the worker keeps in memory: 2,000 over 600. What it
  * measured is printed.
  */
-@OnlyInKillMatrix
+@OnlyInLongSuite
+@Tag(LongSuite.LOAD)
 final class ParkedRunsIT {
   private static final int RUNS = 2_000;
   private static final int CACHED = 600;

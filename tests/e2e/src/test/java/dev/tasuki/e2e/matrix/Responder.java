@@ -1,6 +1,7 @@
 package dev.tasuki.e2e.matrix;
 
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.processes.Await;
 import dev.tasuki.runs.signature.Signer;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.AnswerRecord;
@@ -14,7 +15,6 @@ import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.parts.OpenForm;
-import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.workflows.run.RunOperations;
 import io.grpc.StatusRuntimeException;
 import io.temporal.client.UpdateOptions;

@@ -3,12 +3,15 @@ package dev.tasuki.e2e.matrix;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.testing.LongSuite;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Temporal's database comes back from a backup that is older than what the runs have done. */
+@Tag(LongSuite.KILLS)
 final class RestoredDatabaseIT {
   @Test
   void whatWasDoneAfterTheBackupIsNeverDoneAgain() {

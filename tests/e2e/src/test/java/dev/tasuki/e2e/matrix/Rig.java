@@ -1,6 +1,10 @@
 package dev.tasuki.e2e.matrix;
 
 import dev.tasuki.configuration.installation.Ports;
+import dev.tasuki.processes.Await;
+import dev.tasuki.processes.ChildProcess;
+import dev.tasuki.processes.Http;
+import dev.tasuki.processes.TemporalServer;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
@@ -8,10 +12,6 @@ import dev.tasuki.runs.signature.SigningKeys;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunState;
-import dev.tasuki.sandbox.process.Await;
-import dev.tasuki.sandbox.process.ChildProcess;
-import dev.tasuki.sandbox.process.Http;
-import dev.tasuki.sandbox.process.TemporalServer;
 import dev.tasuki.sandbox.tools.ToolsCache;
 import dev.tasuki.workflows.lock.LockState;
 import dev.tasuki.workflows.lock.LockWorkflow;

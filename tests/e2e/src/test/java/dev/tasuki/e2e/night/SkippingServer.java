@@ -1,7 +1,7 @@
 package dev.tasuki.e2e.night;
 
 import com.google.protobuf.ByteString;
-import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.processes.Await;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Grpc;

@@ -1,16 +1,19 @@
 package dev.tasuki.e2e.night;
 
-import dev.tasuki.e2e.OnlyInKillMatrix;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The report of the night is left in {@code target/night-report.md}, to be read. */
-@OnlyInKillMatrix
+@OnlyInLongSuite
 @TestMethodOrder(MethodOrderer.MethodName.class)
+@Tag(LongSuite.INCIDENTS)
 final class WholeNightIT {
   @TempDir private Path folder;
 

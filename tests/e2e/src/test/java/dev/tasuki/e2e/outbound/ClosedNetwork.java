@@ -1,7 +1,7 @@
 package dev.tasuki.e2e.outbound;
 
-import dev.tasuki.sandbox.process.ChildProcess;
-import dev.tasuki.sandbox.process.ProgramOutput;
+import dev.tasuki.processes.ChildProcess;
+import dev.tasuki.processes.ProgramOutput;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.file.Files;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.harness.TestTools;
-import dev.tasuki.sandbox.process.ChildProcess;
-import dev.tasuki.sandbox.process.ProgramOutput;
+import dev.tasuki.processes.ChildProcess;
+import dev.tasuki.processes.ProgramOutput;
 import dev.tasuki.sandbox.tools.ToolsCache;
 import java.io.IOException;
 import java.io.UncheckedIOException;

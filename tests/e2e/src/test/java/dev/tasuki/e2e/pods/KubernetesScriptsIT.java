@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.e2e.ManualStart;
-import dev.tasuki.e2e.OnlyInKillMatrix;
 import dev.tasuki.e2e.Recovery;
 import dev.tasuki.e2e.SecretSearch;
 import dev.tasuki.e2e.containers.NeedsContainers;
+import dev.tasuki.processes.Await;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.parts.HeldStep;
@@ -15,7 +15,8 @@ import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.StarterApi;
 import dev.tasuki.sandbox.fake.Barrier;
 import dev.tasuki.sandbox.fake.Moment;
-import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -33,6 +34,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,7 +45,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Scripts in Jobs and in running pods, with real kubelets, a real Temporal and a real worker. */
 @ExtendWith(NeedsContainers.class)
-@OnlyInKillMatrix
+@OnlyInLongSuite
+@Tag(LongSuite.SCRIPTS_KUBERNETES)
 final class KubernetesScriptsIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final List<String> PLACES = List.of("job", "pod");

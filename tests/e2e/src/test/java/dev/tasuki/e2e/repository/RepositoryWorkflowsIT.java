@@ -8,7 +8,7 @@ import dev.tasuki.e2e.Cli;
 import dev.tasuki.e2e.documents.OtherPrograms;
 import dev.tasuki.e2e.documents.ShownConfiguration;
 import dev.tasuki.harness.TestTools;
-import dev.tasuki.sandbox.process.ProgramOutput;
+import dev.tasuki.processes.ProgramOutput;
 import dev.tasuki.testing.MarkdownPage;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,14 +3,15 @@ package dev.tasuki.e2e.temporal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.e2e.Cli;
-import dev.tasuki.e2e.OnlyInKillMatrix;
 import dev.tasuki.e2e.Recovery;
+import dev.tasuki.processes.Await;
+import dev.tasuki.processes.ProgramOutput;
 import dev.tasuki.runs.payload.PayloadFolder;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
-import dev.tasuki.sandbox.process.Await;
-import dev.tasuki.sandbox.process.ProgramOutput;
+import dev.tasuki.testing.LongSuite;
 import dev.tasuki.testing.MarkdownPage;
+import dev.tasuki.testing.OnlyInLongSuite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,13 +22,15 @@ import java.util.Optional;
 import java.util.SortedMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
 /** From an alert to an approved change, on a real server that requires mTLS or a token. */
-@OnlyInKillMatrix
+@OnlyInLongSuite
+@Tag(LongSuite.TEMPORAL)
 final class SecuredTemporalIT {
   private static final String TLS =
       "certificate-authority: HERE/ca.crt, server-name: temporal.example.com";

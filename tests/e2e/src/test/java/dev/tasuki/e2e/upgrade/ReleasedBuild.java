@@ -1,8 +1,8 @@
 package dev.tasuki.e2e.upgrade;
 
 import dev.tasuki.harness.TestTools;
-import dev.tasuki.sandbox.process.ChildProcess;
-import dev.tasuki.sandbox.process.ProgramOutput;
+import dev.tasuki.processes.ChildProcess;
+import dev.tasuki.processes.ProgramOutput;
 import dev.tasuki.sandbox.tools.ToolsCache;
 import java.io.File;
 import java.io.IOException;

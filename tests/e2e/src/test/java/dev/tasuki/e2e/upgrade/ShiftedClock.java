@@ -3,9 +3,9 @@ package dev.tasuki.e2e.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.harness.TestTools;
+import dev.tasuki.processes.ChildProcess;
+import dev.tasuki.processes.TemporalServer;
 import dev.tasuki.sandbox.Sandbox;
-import dev.tasuki.sandbox.process.ChildProcess;
-import dev.tasuki.sandbox.process.TemporalServer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

@@ -3,10 +3,10 @@ package dev.tasuki.e2e.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.processes.Await;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.StarterApi;
-import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.values.json.Json;
 import java.time.Duration;
 import java.util.UUID;

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.e2e.HistoryLines;
 import dev.tasuki.e2e.Recovery;
+import dev.tasuki.processes.Await;
+import dev.tasuki.processes.ChildProcess;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
-import dev.tasuki.sandbox.process.Await;
-import dev.tasuki.sandbox.process.ChildProcess;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import dev.tasuki.values.message.ResourceText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,7 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,7 +27,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * A team upgrades from each release while runs are open: new worker beside the old one, old one
  * stopped, and the starters likewise. {@code .ci/long upgrade}.
  */
-@EnabledIfSystemProperty(named = "tasuki.upgrade", matches = "true")
+@OnlyInLongSuite
+@Tag(LongSuite.UPGRADE)
 final class UpgradeIT {
   /** A fifth of them may be unhealthy at once before a run refuses. */
   private static final int NODES = 60;

@@ -1,8 +1,8 @@
 package dev.tasuki.harness.aws;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.processes.Await;
 import dev.tasuki.sandbox.aws.FakeAws;
-import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.values.json.Json;
 import java.time.Duration;
 import java.util.ArrayList;

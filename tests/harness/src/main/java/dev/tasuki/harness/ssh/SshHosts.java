@@ -1,7 +1,7 @@
 package dev.tasuki.harness.ssh;
 
 import dev.tasuki.harness.TestTools;
-import dev.tasuki.sandbox.process.ProgramOutput;
+import dev.tasuki.processes.ProgramOutput;
 import dev.tasuki.sandbox.tools.ToolsCache;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -13,6 +13,7 @@ import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.attempt.Look;
 import dev.tasuki.catalogue.aws.procedure.UpdateAddon;
 import dev.tasuki.catalogue.aws.state.ComposedRead;
+import dev.tasuki.testing.LongSuite;
 import dev.tasuki.values.message.Sentences;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -27,6 +28,7 @@ import java.util.stream.Stream;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,12 +36,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Wherever a typed AWS action is interrupted, it has one effect, and can be undone. {@code
- * -Pkill-matrix} tries every mishap at every request; otherwise one change of each row loses its
- * answer.
+ * Wherever a typed AWS action is interrupted, it has one effect, and can be undone. The long suite
+ * tries every mishap at every request; otherwise one change of each row loses its answer.
  */
+@Tag(LongSuite.AWS)
 class InterruptedAwsActionsIT {
-  private static final boolean WHOLE = Boolean.getBoolean("tasuki.kill-matrix");
+  private static final boolean WHOLE = LongSuite.isRunning();
 
   @AutoClose private static RehearsedAccount account;
 

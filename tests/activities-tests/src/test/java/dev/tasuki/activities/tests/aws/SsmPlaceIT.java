@@ -23,6 +23,8 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Mode;
 import dev.tasuki.sandbox.aws.AwsRequest;
 import dev.tasuki.sandbox.aws.FakeAwsSetup;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,11 +35,12 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Scripts through the real SDK, a fake that holds requests to AWS's model, and a real shell. */
+@Tag(LongSuite.AWS)
 class SsmPlaceIT {
   private static final String WEB = "i-0123456789abcdef0";
   private static final String OFFLINE = "i-0fedcba9876543210";
@@ -212,7 +215,7 @@ class SsmPlaceIT {
   }
 
   @Test
-  @EnabledIfSystemProperty(named = "tasuki.kill-matrix", matches = "true")
+  @OnlyInLongSuite
   void motoAcceptsTheRequestsAndItsEmptySuccessIsNotBelieved() throws IOException {
     shop.close();
     shop = new AccountUnderTest(FakeAwsSetup.beforeMoto(), home, AccountUnderTest.ROLES);

@@ -19,6 +19,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.sandbox.fake.Moment;
 import dev.tasuki.sandbox.git.FakeGitServer;
+import dev.tasuki.testing.LongSuite;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.util.List;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -33,6 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * The Git actions do the same on the fake GitHub, the fake GitLab and, in the long suite, Gitea.
  */
+@Tag(LongSuite.GIT)
 final class GitActionsIT {
   @AutoClose private static final GitHosts HOSTS = new GitHosts();
 
@@ -42,8 +45,7 @@ final class GitActionsIT {
   private @interface OnEachServer {}
 
   static Stream<GitFixture> servers() {
-    return (Boolean.getBoolean("tasuki.kill-matrix") ? GitHosts.ALL : GitHosts.FAKES)
-        .stream().map(HOSTS::on);
+    return (LongSuite.isRunning() ? GitHosts.ALL : GitHosts.FAKES).stream().map(HOSTS::on);
   }
 
   @OnEachServer

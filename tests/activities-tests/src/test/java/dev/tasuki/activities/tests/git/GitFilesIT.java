@@ -12,26 +12,27 @@ import dev.tasuki.catalogue.git.ReadGitFile;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.sandbox.fake.Moment;
 import dev.tasuki.sandbox.git.FakeGitServer;
+import dev.tasuki.testing.LongSuite;
 import dev.tasuki.values.altered.AlterationLog;
 import dev.tasuki.values.altered.Alterations;
 import dev.tasuki.values.json.Json;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Reads and edits files on the fake GitHub or, in the long suite, on Gitea. */
+@Tag(LongSuite.GIT)
 final class GitFilesIT {
   @AutoClose private static final GitHosts HOSTS = new GitHosts();
 
   private static final Map<String, Object> SCALE =
       Map.of("file", API, "op", "set", "field", "spec.replicas", "value", 5);
 
-  @AutoClose
-  private final GitFixture on =
-      HOSTS.on(Boolean.getBoolean("tasuki.kill-matrix") ? "gitea" : "github");
+  @AutoClose private final GitFixture on = HOSTS.on(LongSuite.isRunning() ? "gitea" : "github");
 
   @ParameterizedTest
   @EnumSource(Moment.class)

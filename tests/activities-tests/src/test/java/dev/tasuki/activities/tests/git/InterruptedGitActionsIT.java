@@ -9,9 +9,11 @@ import dev.tasuki.activities.dispatch.TargetFailure;
 import dev.tasuki.activities.outbound.SystemFailure;
 import dev.tasuki.sandbox.fake.Moment;
 import dev.tasuki.sandbox.git.FakeGitServer;
+import dev.tasuki.testing.LongSuite;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -21,8 +23,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The line is cut before or after a request, and a new worker repeats the step. That leaves one
  * branch, one pull request and one merge, and the run knows that it has made each of them.
  */
+@Tag(LongSuite.GIT)
 final class InterruptedGitActionsIT {
-  private static final boolean WHOLE = Boolean.getBoolean("tasuki.kill-matrix");
+  private static final boolean WHOLE = LongSuite.isRunning();
 
   @AutoClose private static final GitHosts HOSTS = new GitHosts();
 

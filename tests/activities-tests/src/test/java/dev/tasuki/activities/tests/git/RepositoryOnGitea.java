@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.harness.GiteaServer;
-import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.processes.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;

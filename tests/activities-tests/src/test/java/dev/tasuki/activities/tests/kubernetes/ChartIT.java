@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.LiveSettings;
+import dev.tasuki.processes.ProgramOutput;
 import dev.tasuki.protocol.policy.WorkloadFixes;
-import dev.tasuki.sandbox.process.ProgramOutput;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.tasuki.activities.kubernetes.container.PodWorks;
 import dev.tasuki.harness.TestTools;
+import dev.tasuki.processes.Await;
 import dev.tasuki.sandbox.containers.ContainerCluster;
 import dev.tasuki.sandbox.containers.ImageRegistry;
-import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.tools.ToolsCache;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.Pod;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tasuki.catalogue.Permission;
+import dev.tasuki.processes.ChildProcess;
 import dev.tasuki.sandbox.controlplane.ApiAccess;
 import dev.tasuki.sandbox.controlplane.ControlPlane;
-import dev.tasuki.sandbox.process.ChildProcess;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.policy.v1.EvictionBuilder;
 import io.fabric8.kubernetes.client.Config;

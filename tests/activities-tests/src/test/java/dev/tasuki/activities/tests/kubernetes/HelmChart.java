@@ -1,7 +1,7 @@
 package dev.tasuki.activities.tests.kubernetes;
 
 import dev.tasuki.harness.TestTools;
-import dev.tasuki.sandbox.process.ProgramOutput;
+import dev.tasuki.processes.ProgramOutput;
 import dev.tasuki.sandbox.tools.NeededTool;
 import java.io.IOException;
 import java.nio.file.Path;

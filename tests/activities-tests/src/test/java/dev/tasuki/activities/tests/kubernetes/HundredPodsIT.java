@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.tasuki.catalogue.kubernetes.node.DrainNode;
 import dev.tasuki.catalogue.kubernetes.node.DrainNode.Blocked;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.sandbox.process.ProgramOutput;
+import dev.tasuki.processes.ProgramOutput;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,8 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,7 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Everything that a node may hold, a hundred of it: {@code kubectl drain} beside ours. Every build
  * has its samples: {@link KubectlComparisonIT}, and the hundred pods of {@code RealClusterIT}.
  */
-@EnabledIfSystemProperty(named = "tasuki.kill-matrix", matches = "true")
+@OnlyInLongSuite
+@Tag(LongSuite.CLUSTER)
 class HundredPodsIT {
   private static final Duration PATIENCE = Duration.ofSeconds(25);
 

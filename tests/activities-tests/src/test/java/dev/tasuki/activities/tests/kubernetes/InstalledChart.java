@@ -2,7 +2,7 @@ package dev.tasuki.activities.tests.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.sandbox.process.ProgramOutput;
+import dev.tasuki.processes.ProgramOutput;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,9 @@ package dev.tasuki.activities.tests.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.sandbox.process.ProgramOutput;
+import dev.tasuki.processes.ProgramOutput;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
@@ -17,16 +19,14 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * 5,000 pods in 200 namespaces. Under the profile {@code kill-matrix} alone: making them takes
- * minutes.
- */
-@EnabledIfSystemProperty(named = "tasuki.kill-matrix", matches = "true")
+/** 5,000 pods in 200 namespaces. Only the long suite runs it: making them takes minutes. */
+@OnlyInLongSuite
+@Tag(LongSuite.CLUSTER)
 class ManyPodsIT {
   private static final int NAMESPACES = 200;
   private static final int PODS = 5_000;

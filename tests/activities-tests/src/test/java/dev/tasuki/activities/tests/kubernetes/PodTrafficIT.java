@@ -13,18 +13,21 @@ import dev.tasuki.catalogue.kubernetes.traffic.TestConnection;
 import dev.tasuki.catalogue.kubernetes.usage.FindImageUsers;
 import dev.tasuki.configuration.targets.PodWork;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Connections between real pods, where kube-router enforces the policies. */
-@EnabledIfSystemProperty(named = "tasuki.kill-matrix", matches = "true")
+@OnlyInLongSuite
+@Tag(LongSuite.POLICIES)
 class PodTrafficIT {
   @RegisterExtension private final ContainerShop shop = new ContainerShop();
   private HandlersOnCluster handlers;

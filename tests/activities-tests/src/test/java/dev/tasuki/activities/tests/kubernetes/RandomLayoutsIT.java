@@ -18,6 +18,7 @@ import dev.tasuki.catalogue.gitops.TraceFault;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.sandbox.git.FakeGitServer;
+import dev.tasuki.testing.LongSuite;
 import dev.tasuki.testing.RenderTools;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
@@ -35,6 +36,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,9 +46,10 @@ import org.junit.jupiter.params.provider.MethodSource;
  * In generated layouts with one bad edit among harmless ones, the bad commit is named, and the fix
  * undoes that edit alone. {@code -Dtasuki.layouts=N -Dtasuki.layouts.seed=N} chooses the layouts.
  */
+@Tag(LongSuite.RANDOM)
 class RandomLayoutsIT {
   private static final int COUNT =
-      Integer.getInteger("tasuki.layouts", Boolean.getBoolean("tasuki.kill-matrix") ? 300 : 6);
+      Integer.getInteger("tasuki.layouts", LongSuite.isRunning() ? 300 : 6);
   private static final long FIRST = Long.getLong("tasuki.layouts.seed", 1);
   private static final String BRANCH = "tasuki/fix";
   private static final List<String> WITHOUT_A_FIX = new ArrayList<>();

@@ -11,6 +11,8 @@ import dev.tasuki.catalogue.kubernetes.workload.Rollout;
 import dev.tasuki.catalogue.kubernetes.workload.SetResources;
 import dev.tasuki.catalogue.kubernetes.workload.WorkloadHealth;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,12 +20,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Restarts, rollbacks, resizes and waits, where containers really run and crash. */
-@EnabledIfSystemProperty(named = "tasuki.kill-matrix", matches = "true")
+@OnlyInLongSuite
+@Tag(LongSuite.PODS)
 class ServingPodsContainersIT {
   private static final Duration TRIAL = Duration.ofSeconds(25);
   private static final String SERVES = "trap 'exit 0' TERM; sleep 3600 & wait";

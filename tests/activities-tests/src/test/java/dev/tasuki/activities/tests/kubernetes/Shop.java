@@ -3,8 +3,8 @@ package dev.tasuki.activities.tests.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tasuki.processes.Await;
 import dev.tasuki.sandbox.controlplane.ControlPlane;
-import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.recorded.RecordedStatus;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;

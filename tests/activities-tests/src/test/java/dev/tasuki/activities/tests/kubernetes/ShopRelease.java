@@ -1,7 +1,7 @@
 package dev.tasuki.activities.tests.kubernetes;
 
+import dev.tasuki.processes.ProgramOutput;
 import dev.tasuki.sandbox.controlplane.Logins;
-import dev.tasuki.sandbox.process.ProgramOutput;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -10,6 +10,8 @@ import dev.tasuki.catalogue.kubernetes.NetCheck;
 import dev.tasuki.catalogue.kubernetes.RunJob;
 import dev.tasuki.configuration.targets.PodWork;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -17,12 +19,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Jobs, checks and debugging with an image of BusyBox that names no user. */
-@EnabledIfSystemProperty(named = "tasuki.kill-matrix", matches = "true")
+@OnlyInLongSuite
+@Tag(LongSuite.PODS)
 class ToolContainersIT {
   @RegisterExtension private final ContainerShop shop = new ContainerShop();
   private HandlersOnCluster handlers;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Streams;
-import dev.tasuki.sandbox.process.ProgramOutput;
+import dev.tasuki.processes.ProgramOutput;
 import dev.tasuki.testing.RenderTools;
 import java.io.IOException;
 import java.nio.file.Files;

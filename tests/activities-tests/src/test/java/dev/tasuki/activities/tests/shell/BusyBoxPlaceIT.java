@@ -1,9 +1,12 @@
 package dev.tasuki.activities.tests.shell;
 
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import dev.tasuki.testing.LongSuite;
+import dev.tasuki.testing.OnlyInLongSuite;
+import org.junit.jupiter.api.Tag;
 
 /** The supervisor with nothing but BusyBox, as on Alpine Linux. */
-@EnabledIfSystemProperty(named = "tasuki.kill-matrix", matches = "true")
+@OnlyInLongSuite
+@Tag(LongSuite.SHELLS)
 class BusyBoxPlaceIT extends ShellCases {
   @Override
   String installation() {

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.tasuki.activities.script.shell.RemoteShell;
 import dev.tasuki.activities.script.shell.ShellResult;
-import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.processes.Await;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -17,7 +17,7 @@ import dev.tasuki.activities.script.shell.ShellPlace;
 import dev.tasuki.activities.script.shell.ShellResult;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.processes.Await;
 import dev.tasuki.values.message.Text;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tasuki.attempt.RunReference;
+import dev.tasuki.processes.Await;
 import dev.tasuki.protocol.activity.Announced;
 import dev.tasuki.protocol.activity.Announcement;
 import dev.tasuki.runs.view.RunState;
@@ -11,7 +12,6 @@ import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.sandbox.fake.Barrier;
 import dev.tasuki.sandbox.fake.Moment;
-import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.slack.SlackCall;
 import dev.tasuki.sandbox.slack.SlackFixture;
 import dev.tasuki.sandbox.slack.Views;

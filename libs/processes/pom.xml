@@ -1,0 +1,26 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>dev.tasuki</groupId>
+    <artifactId>tasuki</artifactId>
+    <version>0.5.0</version>
+    <relativePath>../..</relativePath>
+  </parent>
+
+  <artifactId>processes</artifactId>
+  <description>Starts and supervises child processes, such as those of "tasuki server".</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>dev.tasuki</groupId>
+      <artifactId>protocol</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.tasuki</groupId>
+      <artifactId>testing</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+</project>

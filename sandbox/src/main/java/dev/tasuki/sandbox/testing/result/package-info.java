@@ -1,5 +1,0 @@
-/** The results of tasuki test: comparison, coverage, and text, JSON and JUnit output. */
-@NullMarked
-package dev.tasuki.sandbox.testing.result;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,34 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>dev.tasuki</groupId>
+    <artifactId>tasuki</artifactId>
+    <version>0.5.0</version>
+  </parent>
+
+  <artifactId>test-runner</artifactId>
+  <description>"tasuki test", which runs the test cases of runbooks.</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>dev.tasuki</groupId>
+      <artifactId>workflows</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.temporal</groupId>
+      <artifactId>temporal-testing</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.tasuki</groupId>
+      <artifactId>starter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.tasuki</groupId>
+      <artifactId>testing</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+</project>

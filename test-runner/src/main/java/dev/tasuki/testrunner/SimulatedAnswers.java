@@ -1,0 +1,200 @@
+package dev.tasuki.testrunner;
+
+import dev.tasuki.catalogue.Catalogue;
+import dev.tasuki.runbook.input.ChangedInputs;
+import dev.tasuki.runbook.testing.PersonAct;
+import dev.tasuki.runbook.testing.PersonAct.Deed;
+import dev.tasuki.runs.signed.Answer;
+import dev.tasuki.runs.signed.AnswerRecord;
+import dev.tasuki.runs.signed.CommandRecord;
+import dev.tasuki.runs.signed.DecisionRecord;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.signed.SwitchRecord;
+import dev.tasuki.runs.signed.SwitchScope;
+import dev.tasuki.runs.signed.Verdict;
+import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.HeldStep;
+import dev.tasuki.runs.view.parts.OpenApproval;
+import dev.tasuki.runs.view.parts.OpenForm;
+import dev.tasuki.testrunner.result.CaseLog;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.pause.SwitchesWorkflow;
+import dev.tasuki.workflows.run.RunOperations;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/**
+ * Sends what the responders of a case do to its runs, as the records that the starter would sign.
+ */
+final class SimulatedAnswers {
+  private final ChangedInputs inputs;
+
+  private final List<String> groups;
+  private final RunsOfCase spokenTo;
+  private final SimulatedHandlers handlers;
+  private final CaseLog ledger;
+  private final Runnable stop;
+  private int clicks;
+
+  /**
+   * The answers of one case.
+   *
+   * @param groups that everybody is in: who may decide is a matter of policy, not of a runbook
+   * @param stop ends the run at once, since the case has failed
+   */
+  SimulatedAnswers(
+      List<String> groups,
+      Catalogue catalogue,
+      RunsOfCase spokenTo,
+      SimulatedHandlers handlers,
+      CaseLog ledger,
+      Runnable stop) {
+    this.groups = groups;
+    this.inputs = new ChangedInputs(catalogue);
+    this.spokenTo = spokenTo;
+    this.handlers = handlers;
+    this.ledger = ledger;
+    this.stop = stop;
+  }
+
+  void turn(String run, PersonAct act, boolean paused) {
+    SwitchRecord order =
+        new SwitchRecord(
+            SwitchScope.RUN,
+            run,
+            paused,
+            person(act),
+            Text.of("test.default-reason").english(),
+            click(),
+            Instant.EPOCH.plusSeconds(clicks));
+    spokenTo
+        .client()
+        .newUntypedWorkflowStub(run)
+        .signal(SwitchesWorkflow.SWITCHED, spokenTo.signer().sign(order));
+  }
+
+  Answer decide(RunView view, OpenApproval request, PersonAct act) {
+    return switch (act.deed()) {
+      case Deed.Approve _ -> decide(view, request, act, Verdict.APPROVE, "");
+      case Deed.Choose choose when aborts(choose) -> abort(view, act, choose);
+      case Deed.Deny deny -> decide(view, request, act, Verdict.DENY, deny.reason());
+      case Deed.Fill _, Deed.Choose _, Deed.Pause _, Deed.Silence _ ->
+          unfit(act, Text.of("test.expects-approval"));
+    };
+  }
+
+  private Answer decide(
+      RunView view, OpenApproval request, PersonAct act, Verdict verdict, String reason) {
+    DecisionRecord decision =
+        new DecisionRecord(
+            view.id(),
+            view.start().firstRunId(),
+            request.gate(),
+            request.revision(),
+            request.digest(),
+            person(act),
+            verdict,
+            reason,
+            click(),
+            Instant.EPOCH,
+            verdict == Verdict.APPROVE ? request.confirm() : "",
+            false);
+    return spokenTo.say(view.id(), RunOperations.DECIDE, decision);
+  }
+
+  Answer answer(RunView view, OpenForm form, PersonAct act) {
+    if (act.deed() instanceof Deed.Choose choose && aborts(choose)) {
+      return abort(view, act, choose);
+    }
+    if (!(act.deed() instanceof Deed.Fill fill)) {
+      return unfit(act, Text.of("test.expects-form"));
+    }
+    AnswerRecord answer =
+        new AnswerRecord(
+            view.id(),
+            view.start().firstRunId(),
+            form.path(),
+            form.revision(),
+            fill.fields(),
+            IntStream.rangeClosed(1, form.checklist().size()).boxed().toList(),
+            person(act),
+            click(),
+            Instant.EPOCH);
+    // Of a task, the answer says that it is done.
+    handlers.happenedSaysSomebody(act.at());
+    return spokenTo.say(view.id(), RunOperations.ANSWER, answer);
+  }
+
+  private static boolean aborts(Deed.Choose choose) {
+    return choose.way().equals(WayOn.ABORT.word());
+  }
+
+  /** Aborts a run that is not held. */
+  private Answer abort(RunView view, PersonAct act, Deed.Choose choose) {
+    CommandRecord command =
+        new CommandRecord(
+            view.id(),
+            view.start().firstRunId(),
+            "",
+            0,
+            WayOn.ABORT,
+            !choose.leave(),
+            person(act),
+            choose.reason(),
+            click(),
+            Instant.EPOCH,
+            new TreeMap<>(),
+            "");
+    return spokenTo.say(view.id(), RunOperations.COMMAND, command);
+  }
+
+  Answer command(RunView view, HeldStep held, PersonAct act) {
+    if (!(act.deed() instanceof Deed.Choose choose)) {
+      return unfit(act, Text.of("test.expects-order", String.join(", ", held.wayWords())));
+    }
+    WayOn way =
+        Arrays.stream(WayOn.values())
+            .filter(one -> one.word().equals(choose.way()))
+            .findFirst()
+            .orElseThrow();
+    CommandRecord command =
+        new CommandRecord(
+            view.id(),
+            view.start().firstRunId(),
+            held.path(),
+            held.revision(),
+            way,
+            way == WayOn.ABORT && !choose.leave(),
+            person(act),
+            choose.reason(),
+            click(),
+            Instant.EPOCH,
+            way == WayOn.RETRY
+                ? inputs.typed(held.action(), held.input(), choose.fields())
+                : choose.fields(),
+            choose.proof());
+    if (choose.way().equals("done")) {
+      handlers.happenedSaysSomebody(act.at());
+    }
+    return spokenTo.say(view.id(), RunOperations.COMMAND, command);
+  }
+
+  private Answer unfit(PersonAct act, Text what) {
+    ledger.failure(Text.of("test.other-response", act.at(), what, act.by(), act.place().line()));
+    stop.run();
+    return new Answer(false, Text.EMPTY);
+  }
+
+  private Person person(PersonAct act) {
+    return new Person(act.by(), groups);
+  }
+
+  private synchronized String click() {
+    clicks++;
+    return "click-" + clicks;
+  }
+}

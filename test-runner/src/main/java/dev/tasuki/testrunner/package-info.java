@@ -1,0 +1,12 @@
+/**
+ * Runs runbook tests: the real workflow on an in-process Temporal server with time skipping,
+ * simulated handlers and scripted responders.
+ *
+ * <p>Start at {@link dev.tasuki.testrunner.RunbookTestRunner}; the command is {@link
+ * dev.tasuki.testrunner.RunbookTestApplication}. Test files are parsed in {@code
+ * dev.tasuki.runbook.testing}.
+ */
+@NullMarked
+package dev.tasuki.testrunner;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** Tests of the runner of runbooks' tests. */
+@NullMarked
+package dev.tasuki.testrunner;
+
+import org.jspecify.annotations.NullMarked;
