@@ -99,18 +99,18 @@
     <google-java-format.version>1.33.0</google-java-format.version>
     <!-- From 3.6 on, it can share test classes among JVMs that are newer than Maven's own. -->
     <surefire.version>3.6.1</surefire.version>
-    <!-- The integration tests of "mvn verify": the shipped runbooks' tests, the replays and the main job. The profile "integration" has all others. -->
-    <first-tier.its>**/ShippedRunbookTestsIT.java,**/TwoJvmsIT.java,**/MainJobIT.java</first-tier.its>
-    <included.its>${first-tier.its}</included.its>
-    <excluded.its>**/*$*</excluded.its>
+    <!-- The integration tests of "mvn verify": the shipped runbooks' tests, the replays and the main job. The profile "integration" adds all others. -->
+    <included.its>**/ShippedRunbookTestsIT.java,**/TwoJvmsIT.java,**/MainJobIT.java</included.its>
+    <skipITs>${skipTests}</skipITs>
+    <!-- With the log levels in .mvn/jvm.config, this and statelessTestsetInfoReporter keep a passing build quiet. -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- How long a test method may take on an idle machine before it counts as hanging. -->
     <test.watchdog>PT3M</test.watchdog>
     <it.watchdog>PT15M</it.watchdog>
-    <!-- JVMs that share the test classes of a module. Each must warm up by itself, so only the large modules have more. -->
+    <!-- JVMs that share the test classes of a module. Each must warm up by itself, so a module has more only if nothing else can run beside it. -->
     <test.forks>1</test.forks>
-    <it.forks>2</it.forks>
+    <it.forks>1</it.forks>
     <tasuki.long-suite>false</tasuki.long-suite>
-    <tasuki.model.runbooks>50</tasuki.model.runbooks>
     <tasuki.browser>false</tasuki.browser>
     <tasuki.pictures>${project.build.directory}/pictures</tasuki.pictures>
     <!-- Tests start JVMs and servers of their own beside this one, on two cores. Without "nodelay", each answer of a fake server waits 40 ms. Only Linux has huge pages. Logback would report that tests see the settings of both worker and starter. -->
@@ -607,11 +607,15 @@
             <forkCount>${test.forks}</forkCount>
             <systemPropertyVariables>
               <tasuki.home>${maven.multiModuleProjectDirectory}</tasuki.home>
+              <tasuki.long-suite>${tasuki.long-suite}</tasuki.long-suite>
               <!-- ArchUnit reads no classes of libraries: its rules need their names only. -->
               <archunit.classResolver>com.tngtech.archunit.core.importer.resolvers.SelectedClassResolverFromClasspath</archunit.classResolver>
               <archunit.classResolver.args>dev.tasuki,java.lang,java.util.concurrent,org.jspecify</archunit.classResolver.args>
             </systemPropertyVariables>
             <trimStackTrace>false</trimStackTrace>
+            <statelessTestsetInfoReporter>
+              <disable>true</disable>
+            </statelessTestsetInfoReporter>
           </configuration>
         </plugin>
         <plugin>
@@ -620,13 +624,13 @@
           <configuration>
             <argLine>${test.jvm} -Dtasuki.watchdog=${it.watchdog} -Dtasuki.fork=${surefire.forkNumber} -Djdk.http.auth.tunneling.disabledSchemes=</argLine>
             <trimStackTrace>false</trimStackTrace>
+            <statelessTestsetInfoReporter>
+              <disable>true</disable>
+            </statelessTestsetInfoReporter>
             <forkCount>${it.forks}</forkCount>
             <includes>
               <include>${included.its}</include>
             </includes>
-            <excludes>
-              <exclude>${excluded.its}</exclude>
-            </excludes>
             <runOrder>alphabetical</runOrder>
             <properties>
               <!-- The run order is for classes. Without this line, Failsafe would sort their methods too. -->
@@ -640,7 +644,6 @@
               <tasuki.home>${maven.multiModuleProjectDirectory}</tasuki.home>
               <tasuki.long-suite>${tasuki.long-suite}</tasuki.long-suite>
               <tasuki.browser>${tasuki.browser}</tasuki.browser>
-              <tasuki.model.runbooks>${tasuki.model.runbooks}</tasuki.model.runbooks>
               <tasuki.pictures>${tasuki.pictures}</tasuki.pictures>
             </systemPropertyVariables>
           </configuration>
@@ -661,39 +664,18 @@
         <artifactId>build-helper-maven-plugin</artifactId>
         <version>3.6.2</version>
         <executions>
-          <execution>
-            <id>progress</id>
-            <inherited>false</inherited>
-            <goals>
-              <goal>bsh-property</goal>
-            </goals>
-            <configuration>
-              <source>
-                if (!log.isDebugEnabled() &amp;&amp; !session.getUserProperties().containsKey("tasuki.verbose")) {
-                  source(new File(project.getBasedir(), ".mvn/progress.bsh").getPath());
-                }
-              </source>
-            </configuration>
-          </execution>
           <!-- "-pl MODULE" brings along what the module needs (.mvn/maven.config), and tests only the module. -->
           <execution>
             <id>tests-of-selected-modules</id>
             <goals>
-              <goal>bsh-property</goal>
+              <goal>regex-property</goal>
             </goals>
             <configuration>
-              <source>
-                selected = session.getRequest().getSelectedProjects();
-                name = project.getArtifactId();
-                wanted = selected.isEmpty();
-                for (one : selected.toArray()) {
-                  wanted = wanted || one.matches("(.*[:/])?(" + name + "|" + project.getBasedir().getName() + ")/?");
-                }
-                if (!wanted) {
-                  // activities-tests needs the compiled fixtures of sandbox.
-                  project.getProperties().setProperty(name.equals("sandbox") ? "skipTests" : "maven.test.skip", "true");
-                }
-              </source>
+              <name>skipTests</name>
+              <value>selected: ${session.request.selectedProjects}</value>
+              <regex>^(?!.*[\[ :/](${project.artifactId}|${project.file.parentFile.name})/?[,\]]).*\[.+\]$</regex>
+              <replacement>true</replacement>
+              <failIfNoMatch>false</failIfNoMatch>
             </configuration>
           </execution>
         </executions>
@@ -760,30 +742,19 @@
   </build>
 
   <profiles>
-    <!-- The second tier: the integration tests that "mvn verify" leaves out, in place of its tests. .ci/run runs both. -->
+    <!-- Adds the second tier: the integration tests that "mvn verify" leaves out. -->
     <profile>
       <id>integration</id>
       <properties>
         <included.its>**/*IT.java</included.its>
-        <excluded.its>${first-tier.its}</excluded.its>
       </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <skipTests>true</skipTests>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
     <!-- The long tests in full instead of a sample. .ci/long runs them in parts. -->
     <profile>
-      <id>kill-matrix</id>
+      <id>long</id>
       <properties>
         <tasuki.long-suite>true</tasuki.long-suite>
-        <tasuki.model.runbooks>3000</tasuki.model.runbooks>
+        <test.watchdog>PT40M</test.watchdog>
         <it.watchdog>PT40M</it.watchdog>
       </properties>
     </profile>
@@ -793,24 +764,6 @@
       <properties>
         <tasuki.browser>true</tasuki.browser>
       </properties>
-    </profile>
-    <!-- Runs that each release began go on under this version. The releases are built once, from the history. -->
-    <profile>
-      <id>upgrade</id>
-      <build>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <artifactId>maven-failsafe-plugin</artifactId>
-              <configuration>
-                <systemPropertyVariables>
-                  <tasuki.upgrade>true</tasuki.upgrade>
-                </systemPropertyVariables>
-              </configuration>
-            </plugin>
-          </plugins>
-        </pluginManagement>
-      </build>
     </profile>
     <!-- The tests that kill, on the released Temporal server with PostgreSQL (tools/temporal). -->
     <profile>

@@ -11,10 +11,6 @@
   <artifactId>activities</artifactId>
   <description>The action handlers: one class per action, in packages by system.</description>
 
-  <properties>
-    <test.forks>2</test.forks>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.tasuki</groupId>

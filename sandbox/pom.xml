@@ -12,7 +12,7 @@
   <description>Everything on one machine: Temporal server, worker, starter and fakes of external systems.</description>
 
   <properties>
-    <test.forks>2</test.forks>
+    <it.forks>2</it.forks>
   </properties>
 
   <dependencies>

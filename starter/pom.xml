@@ -11,10 +11,6 @@
   <artifactId>starter</artifactId>
   <description>The Micronaut application that users, alerts and systems reach: authenticates, starts, decides, shows runs.</description>
 
-  <properties>
-    <test.forks>2</test.forks>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.tasuki</groupId>

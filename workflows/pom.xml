@@ -11,10 +11,6 @@
   <artifactId>workflows</artifactId>
   <description>The interpreter: one dynamic workflow; everything deterministic.</description>
 
-  <properties>
-    <test.forks>2</test.forks>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.tasuki</groupId>

@@ -12,11 +12,6 @@
   <artifactId>activities-tests</artifactId>
   <description>Tests of the action handlers that need the sandbox: a real control plane, or fakes of AWS, Slack and other systems.</description>
 
-  <properties>
-    <!-- One control plane serves all its tests, while those of e2e run beside them. -->
-    <it.forks>1</it.forks>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.tasuki</groupId>

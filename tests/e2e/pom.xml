@@ -16,6 +16,8 @@
     <test.forks>2</test.forks>
     <!-- Each has a sandbox. With the one JVM of activities-tests beside them, two cores are full. -->
     <it.forks>3</it.forks>
+    <!-- .ci/maven prints the summary itself. -->
+    <tasuki.summary.skip>false</tasuki.summary.skip>
   </properties>
 
   <dependencies>
@@ -118,6 +120,30 @@
             <goals>
               <goal>test-jar</goal>
             </goals>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- This module is the last, so it sums up the tests of all. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <version>3.6.2</version>
+        <executions>
+          <execution>
+            <id>summary</id>
+            <phase>verify</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <skip>${tasuki.summary.skip}</skip>
+              <executable>${java.home}/bin/java</executable>
+              <arguments>
+                <argument>../testing/src/main/java/dev/tasuki/testing/BuildSummaryApplication.java</argument>
+                <argument>${maven.multiModuleProjectDirectory}</argument>
+                <argument>${maven.build.timestamp}</argument>
+              </arguments>
+            </configuration>
           </execution>
         </executions>
       </plugin>

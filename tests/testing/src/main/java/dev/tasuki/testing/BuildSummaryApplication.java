@@ -4,11 +4,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilder;
@@ -18,15 +22,14 @@ import org.w3c.dom.Element;
 import org.xml.sax.SAXException;
 
 /**
- * Ends a build with each failed test and its log, the slowest test classes, and the numbers of
- * tests. {@code .mvn/progress.bsh} runs this source file on Maven's own Java, so it uses nothing
- * but Java 17.
+ * Ends a build with each failed test and its log, the test classes that cost most, and the numbers
+ * of tests. Maven's own Java runs this source file, so it uses nothing but Java 17.
  */
 public final class BuildSummaryApplication {
   private static final int SLOWEST_CLASSES = 10;
   private static final int LOG_LINES = 200;
 
-  private record Timing(String name, double seconds) {}
+  private record Timing(String name, double seconds, double cpuSeconds) {}
 
   private final PrintStream out;
   private final List<Timing> classes = new ArrayList<>();
@@ -38,10 +41,30 @@ public final class BuildSummaryApplication {
     this.out = out;
   }
 
-  /** Takes the paths of the XML reports of Surefire and Failsafe. */
+  /** Takes the folder of the checkout, and the time when the build began. */
   public static void main(String[] arguments) throws IOException, ParserConfigurationException {
     new BuildSummaryApplication(new PrintStream(System.out, true, UTF_8))
-        .print(Stream.of(arguments).map(Path::of).toList());
+        .print(reports(Path.of(arguments[0]), Instant.parse(arguments[1])));
+  }
+
+  /** The XML reports that Surefire and Failsafe have written for the modules since then. */
+  static List<Path> reports(Path checkout, Instant began) throws IOException {
+    List<Path> reports = new ArrayList<>();
+    Matcher module =
+        Pattern.compile("<module>(.+)</module>")
+            .matcher(Files.readString(checkout.resolve("pom.xml")));
+    while (module.find()) {
+      for (String plugin : List.of("surefire", "failsafe")) {
+        Path folder = checkout.resolve(module.group(1) + "/target/" + plugin + "-reports");
+        if (Files.isDirectory(folder)) {
+          try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "TEST-*.xml")) {
+            files.forEach(reports::add);
+          }
+        }
+      }
+    }
+    reports.removeIf(report -> report.toFile().lastModified() < began.toEpochMilli());
+    return reports;
   }
 
   void print(List<Path> reports) throws IOException, ParserConfigurationException {
@@ -53,17 +76,29 @@ public final class BuildSummaryApplication {
         out.printf("The tests of %s are not counted: %s%n", report, e.getMessage());
       }
     }
-    out.println("The slowest test classes, in seconds:");
+    out.println("The test classes that cost most, in CPU seconds and in seconds:");
     classes.stream()
-        .sorted(Comparator.comparingDouble(Timing::seconds).reversed())
+        .sorted(
+            Comparator.comparingDouble(Timing::cpuSeconds)
+                .thenComparingDouble(Timing::seconds)
+                .reversed())
         .limit(SLOWEST_CLASSES)
-        .forEach(one -> out.printf("%7.1f  %s%n", one.seconds(), one.name()));
+        .forEach(
+            one -> out.printf("%7.1f %7.1f  %s%n", one.cpuSeconds(), one.seconds(), one.name()));
     out.printf("Tests of all modules: %d passed, %d failed, %d skipped%n", passed, failed, skipped);
   }
 
-  private void add(Path report, Element suite) {
+  private void add(Path report, Element suite) throws IOException {
     String name = suite.getAttribute("name");
-    classes.add(new Timing(name, Double.parseDouble(suite.getAttribute("time"))));
+    Path cpu = report.resolveSibling("../cpu-seconds/" + name);
+    boolean measured =
+        cpu.toFile().length() > 0
+            && !suite.getAttribute("skipped").equals(suite.getAttribute("tests"));
+    classes.add(
+        new Timing(
+            name,
+            Double.parseDouble(suite.getAttribute("time")),
+            measured ? Double.parseDouble(Files.readString(cpu)) : 0));
     for (Element test : elements(suite, "testcase")) {
       if (!elements(test, "failure", "error").isEmpty()) {
         failed++;

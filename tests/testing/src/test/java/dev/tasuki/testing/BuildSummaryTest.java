@@ -7,6 +7,8 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.List;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
@@ -48,6 +50,21 @@ final class BuildSummaryTest {
     assertThat(summary(Files.writeString(folder.resolve("long.xml"), report)))
         .contains("from line 103", "no answer", log.toString())
         .doesNotContain("first line");
+  }
+
+  @Test
+  void itReadsOnlyTheReportsOfThisBuildAndShowsTheirCpuTime() throws Exception {
+    Files.writeString(folder.resolve("pom.xml"), "<module>libs/a</module>\n<module>b</module>");
+    Path reports = Files.createDirectories(folder.resolve("libs/a/target/surefire-reports"));
+    Path fresh = Files.copy(UNIT, reports.resolve(UNIT.getFileName()));
+    Path old = Files.copy(FAILED_SETUP, reports.resolve(FAILED_SETUP.getFileName()));
+    Files.setLastModifiedTime(old, FileTime.fromMillis(1_000));
+    Path times = Files.createDirectory(reports.resolveSibling("cpu-seconds"));
+    Files.writeString(times.resolve("SampleTest"), "42.5\n");
+
+    assertThat(BuildSummaryApplication.reports(folder, Instant.ofEpochSecond(2)))
+        .containsExactly(fresh);
+    assertThat(summary(fresh)).containsPattern("42.5 +\\S+  SampleTest");
   }
 
   @Test
