@@ -71,7 +71,7 @@ public final class Tasuki implements Runnable {
   }
 
   /** Runs one command and gives its exit code. */
-  static int run(Terminal terminal, String... arguments) {
+  public static int run(Terminal terminal, String... arguments) {
     Locale language = terminal.language();
     CommandLine line = commands(terminal, language, arguments);
     line.setOut(terminal.out());

@@ -35,14 +35,15 @@ import java.util.stream.Stream;
 
 /**
  * The whole system on this machine: Temporal, worker and starter as processes, fakes for AWS,
- * Kubernetes and Slack. Several may run at once, with folders of their own. Closing ends
- * everything. Not thread-safe.
+ * Kubernetes and Slack. Several may run at once, with folders of their own. Closing ends everything
+ * that it has not borrowed from a {@link SandboxHost}. Not thread-safe.
  */
 public final class Sandbox implements AutoCloseable {
 
   private static final Duration ALERT = Duration.ofMinutes(3);
 
   private final SandboxOptions options;
+  private final SandboxHost host;
   private final StateFolder folder;
   private final ToolsCache cache;
   private final Tools tools;
@@ -61,24 +62,21 @@ public final class Sandbox implements AutoCloseable {
   private final ChildProcess moto;
   private final SandboxApplications applications;
 
-  private Sandbox(SandboxOptions options) {
+  private Sandbox(SandboxOptions options, SandboxHost host) {
+    this.host = part(host);
     this.options = options;
     this.cache =
         new ToolsCache(
             options.home(), options.environment(), options.progress(), options.language());
     this.tools = cache.fetch();
     this.folder = part(StateFolder.make(options.folder()));
-    this.applications = new SandboxApplications(options, folder, supervisor);
+    this.applications = new SandboxApplications(options, folder, supervisor, host);
     this.api = new StarterApi(starterUrl());
     try {
       tell("demo.progress.servers");
       CompletableFuture<ChildProcess> server = Await.beside(this::launchTemporal);
       CompletableFuture<ChildProcess> amazon =
-          Await.beside(
-              () ->
-                  part(
-                      MotoServer.start(
-                          tools.python(), options.ports().moto(), folder.log("moto"))));
+          Await.beside(() -> host.moto().orElseGet(this::launchOwnMoto));
       this.kubernetes = part(SandboxCluster.kubernetes(options, cache, folder.file("kubernetes")));
       this.slack = part(SandboxSlack.start(options.ports().slack(), starterUrl(), people));
       this.systems = part(new FakeSystems());
@@ -88,7 +86,7 @@ public final class Sandbox implements AutoCloseable {
         real.running().processes().forEach(supervisor::require);
       }
       URI motoUrl = URI.create("http://127.0.0.1:" + options.ports().moto());
-      WireModels models = WireModels.of(tools);
+      WireModels models = host.awsModels(tools);
       this.aws = part(FakeAws.start(options.ports().aws(), models, motoUrl, StateFolder.REGION));
       aws.play(SandboxContacts.SCENARIO);
       tell("demo.progress.cluster", options.nodes());
@@ -97,6 +95,7 @@ public final class Sandbox implements AutoCloseable {
       folder.write(
           new StateFolder.Facts(
               options.ports(),
+              host.namespace(),
               kubernetes.kubeconfig(StateFolder.CLUSTER),
               aws.url(),
               people,
@@ -117,7 +116,12 @@ public final class Sandbox implements AutoCloseable {
    * @throws dev.tasuki.problem.RunbookException when something that is needed is missing
    */
   public static Sandbox prepare(SandboxOptions options) {
-    return new Sandbox(options);
+    return prepare(options, SandboxHost.NONE);
+  }
+
+  /** The same with the parts that a host lends. */
+  public static Sandbox prepare(SandboxOptions options, SandboxHost host) {
+    return new Sandbox(options, host);
   }
 
   /** Starts everything and waits until it is ready. */
@@ -138,9 +142,17 @@ public final class Sandbox implements AutoCloseable {
     applications.reloadRunbooks();
   }
 
-  /** Starts worker and starter at once and waits for both. */
+  /** Starts worker and starter, unless they are running, and waits for both. */
   public void startApplications() {
     applications.launch(Application.WORKER, Application.STARTER);
+  }
+
+  /**
+   * Starts these as processes, which can be killed, and waits until they are ready. One that runs
+   * in this JVM is stopped first.
+   */
+  public void startAsProcess(Application... these) {
+    applications.launchProcesses(List.of(these));
   }
 
   /** Starts the worker and waits until it is ready. */
@@ -325,8 +337,15 @@ public final class Sandbox implements AutoCloseable {
   /** The page of a run in Temporal's Web UI. */
   public String temporalPage(String run) {
     return temporalUiUrl()
-        + "/namespaces/default/workflows/"
+        + "/namespaces/"
+        + namespace()
+        + "/workflows/"
         + URLEncoder.encode(run, StandardCharsets.UTF_8);
+  }
+
+  /** The Temporal namespace of worker and starter. */
+  public String namespace() {
+    return host.namespace();
   }
 
   /** Creates a namespace in Temporal, unless it exists. */
@@ -346,8 +365,16 @@ public final class Sandbox implements AutoCloseable {
         .toList();
   }
 
+  /** The log files of the servers, and of all applications that have run. */
+  public List<Path> logs() throws IOException {
+    try (Stream<Path> own = Files.list(folder.file("logs"))) {
+      return Stream.concat(Stream.of(temporal.log(), moto.log()), own).distinct().toList();
+    }
+  }
+
   /**
-   * Kills worker and starter. One that has no class archive yet is first given time to write it.
+   * Ends worker and starter. A process that has no class archive yet is first given time to write
+   * it.
    */
   public void endApplications() {
     applications.endAll();
@@ -374,7 +401,15 @@ public final class Sandbox implements AutoCloseable {
     return part;
   }
 
+  private ChildProcess launchOwnMoto() {
+    return part(MotoServer.start(tools.python(), options.ports().moto(), folder.log("moto")));
+  }
+
   private ChildProcess launchTemporal() {
+    return supervisor.require(host.temporal().orElseGet(this::launchOwnTemporal));
+  }
+
+  private ChildProcess launchOwnTemporal() {
     SandboxPorts ports = options.ports();
     ChildProcess server =
         TemporalServer.start(
@@ -386,7 +421,7 @@ public final class Sandbox implements AutoCloseable {
                 ports.temporalHttp(),
                 ports.temporalUi(),
                 options.history()));
-    return part(supervisor.require(server));
+    return part(server);
   }
 
   private void tell(String key, Object... arguments) {

@@ -7,10 +7,13 @@ import dev.tasuki.processes.Supervisor;
 import dev.tasuki.sandbox.process.Application;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The processes of a sandbox's worker and starter. */
+/** A sandbox's worker and starter, as processes or embedded in this JVM. */
 final class SandboxApplications {
   /** Writing an archive of classes takes over a minute on two very busy cores. */
   private static final Duration FIRST_END = Duration.ofMinutes(3);
@@ -19,8 +22,12 @@ final class SandboxApplications {
   private final StateFolder folder;
   private boolean reloads;
   private final Supervisor supervisor;
+  private final SandboxHost host;
+  private final Map<Application, Runnable> stopsOfEmbedded = new EnumMap<>(Application.class);
 
-  SandboxApplications(SandboxOptions options, StateFolder folder, Supervisor supervisor) {
+  SandboxApplications(
+      SandboxOptions options, StateFolder folder, Supervisor supervisor, SandboxHost host) {
+    this.host = host;
     this.supervisor = supervisor;
     this.options = options;
     this.folder = folder;
@@ -31,12 +38,42 @@ final class SandboxApplications {
   }
 
   void launch(Application... these) {
-    List.of(these)
-        .forEach(one -> supervisor.start(one.module(), () -> one.launch(place(one), reloads)));
-    List.of(these).forEach(one -> one.awaitReady(running(one), place(one), supervisor::check));
+    for (Application one : these) {
+      if (!isEmbedded(one) && !hasProcess(one)) {
+        host.embed(one, place(one), reloads).ifPresent(stop -> stopsOfEmbedded.put(one, stop));
+      }
+    }
+    launchProcesses(Stream.of(these).filter(one -> !isEmbedded(one)).toList());
+  }
+
+  void launchProcesses(List<Application> these) {
+    for (Application one : these) {
+      stopEmbedded(one);
+      if (!hasProcess(one)) {
+        supervisor.start(one.module(), () -> one.launch(place(one), reloads));
+      }
+    }
+    these.forEach(one -> one.awaitReady(running(one), place(one), supervisor::check));
+  }
+
+  private boolean isEmbedded(Application application) {
+    return stopsOfEmbedded.containsKey(application);
+  }
+
+  private boolean hasProcess(Application application) {
+    return supervisor.process(application.module()).filter(ChildProcess::alive).isPresent();
+  }
+
+  private void stopEmbedded(Application application) {
+    Optional.ofNullable(stopsOfEmbedded.remove(application)).ifPresent(Runnable::run);
   }
 
   void kill(Application application) {
+    if (isEmbedded(application)) {
+      throw new IllegalStateException(
+          "the %s runs in this JVM and cannot be killed; call startAsProcess first"
+              .formatted(application.module()));
+    }
     running(application).kill();
   }
 
@@ -46,6 +83,8 @@ final class SandboxApplications {
   }
 
   void endAll() {
+    stopEmbedded(Application.STARTER);
+    stopEmbedded(Application.WORKER);
     Stream.of(Application.values())
         .filter(one -> supervisor.process(one.module()).isPresent())
         .map(one -> Await.beside(() -> end(one)))

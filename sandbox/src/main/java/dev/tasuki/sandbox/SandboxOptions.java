@@ -93,6 +93,12 @@ public record SandboxOptions(
         home, folder, ports, nodes, environment, progress, neighbour, events, cluster, language);
   }
 
+  /** The same on other ports. */
+  public SandboxOptions withPorts(SandboxPorts others) {
+    return new SandboxOptions(
+        home, folder, others, nodes, environment, progress, neighbour, history, cluster, language);
+  }
+
   /** The same with another cluster. */
   public SandboxOptions on(Cluster other) {
     int count = other == Cluster.CONTAINERS ? REAL_NODES : nodes;

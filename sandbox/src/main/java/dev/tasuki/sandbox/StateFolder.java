@@ -84,6 +84,7 @@ final class StateFolder implements AutoCloseable {
   /** The values used to generate the configuration. */
   record Facts(
       SandboxPorts ports,
+      String namespace,
       String kubeconfig,
       String awsEndpoint,
       List<DemoPerson> people,
@@ -163,7 +164,7 @@ final class StateFolder implements AutoCloseable {
     %s; made anew each time it starts.
     language: %s
     zone: "%s"
-    temporal: { address: "127.0.0.1:%d", namespace: default }
+    temporal: { address: "127.0.0.1:%d", namespace: %s }
     links:
       temporal-ui: "http://127.0.0.1:%d"
       starter: "http://127.0.0.1:%d"
@@ -211,6 +212,7 @@ final class StateFolder implements AutoCloseable {
             facts.language().getLanguage(),
             ZoneId.systemDefault(),
             ports.temporal(),
+            facts.namespace(),
             ports.temporalUi() > 0 ? ports.temporalUi() : ports.temporalHttp(),
             ports.starter(),
             cluster(CLUSTER) + (facts.neighbour() ? "\n" + cluster(NEIGHBOUR) : ""),

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -33,6 +34,9 @@ public final class ConfigurationWatch {
   private final SortedMap<String, String> environment;
   private final LiveSettings live;
   private final InstantSource clock;
+  private final ScheduledExecutorService rounds =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().name("tasuki-configuration").daemon().factory());
   private Sight last;
   private Optional<Sight> judged = Optional.empty();
   private String identityInForce;
@@ -76,7 +80,7 @@ public final class ConfigurationWatch {
   }
 
   /**
-   * Follows the file until the process ends.
+   * Follows the file until {@link #stop} is called or the process ends.
    *
    * @param log gets a line for each file that comes into force or is refused
    * @param bugs gets what is no fault of the file; the next look comes all the same
@@ -92,10 +96,12 @@ public final class ConfigurationWatch {
             live.refuse(Optional.of("Tasuki failed while it read the file; see the log"));
           }
         };
-    var _ =
-        Executors.newSingleThreadScheduledExecutor(
-                Thread.ofPlatform().name("tasuki-configuration").daemon().factory())
-            .scheduleWithFixedDelay(round, 0, ROUND.toMillis(), TimeUnit.MILLISECONDS);
+    var _ = rounds.scheduleWithFixedDelay(round, 0, ROUND.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  /** Stops following the file. The settings that are in force stay. */
+  public void stop() {
+    rounds.close();
   }
 
   private static String line(FileState state) {

@@ -32,6 +32,11 @@ public final class MotoServer {
         .awaitReady(PATIENCE, () -> Http.ok("http://127.0.0.1:" + port + "/moto-api/"));
   }
 
+  /** Deletes all resources. */
+  public static void reset(int port) {
+    Http.post("http://127.0.0.1:" + port + "/moto-api/reset", "{}");
+  }
+
   /** From now on, the same requests create resources with the same ids in every sandbox. */
   public static void seed(int port) {
     Http.post("http://127.0.0.1:" + port + "/moto-api/seed?a=1", "{}");

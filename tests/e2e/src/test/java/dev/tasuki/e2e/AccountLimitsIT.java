@@ -2,6 +2,7 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.DemoPerson;
@@ -92,10 +93,10 @@ final class AccountLimitsIT {
   private final Recovery watch;
 
   AccountLimitsIT(@TempDir Path folder) throws IOException {
-    Tools tools = SharedSandbox.tools().fetch();
+    Tools tools = TestingTasuki.tools().fetch();
     aws = FakeAws.alone(WireModels.of(tools), "eu-west-1");
     sandbox =
-        Sandbox.prepare(SandboxOptions.quiet(SharedSandbox.home(), folder.resolve("sandbox")));
+        Sandbox.prepare(SandboxOptions.quiet(TestingTasuki.home(), folder.resolve("sandbox")));
     library = OwnRunbook.runbooksIn(folder, sandbox);
     watch = Recovery.watching(sandbox);
   }

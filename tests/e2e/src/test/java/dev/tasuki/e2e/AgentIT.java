@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.nimbusds.jwt.JWTClaimsSet;
 import dev.tasuki.e2e.documents.ShownConfiguration;
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.harness.TestTools;
 import dev.tasuki.incidents.model.IncidentOpening;
 import dev.tasuki.incidents.rule.IncidentSeverity;
@@ -24,8 +25,8 @@ import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
-import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.StarterApi;
+import dev.tasuki.sandbox.process.Application;
 import dev.tasuki.testing.SampleAlert;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.ResourceText;
@@ -62,7 +63,7 @@ final class AgentIT {
   private static final DemoPerson READER = new DemoPerson("api:reader", "", "token-of-reader");
   private static final String CORDON = "ungated-cordon";
   private static final Path SCRIPT =
-      SharedSandbox.home().resolve("tests/e2e/src/test/resources/agent/agent.py");
+      TestingTasuki.home().resolve("tests/e2e/src/test/resources/agent/agent.py");
 
   @TempDir private static Path folder;
   @AutoClose private static Sandbox sandbox;
@@ -71,7 +72,7 @@ final class AgentIT {
 
   @BeforeAll
   static void start() throws IOException {
-    sandbox = Sandbox.prepare(SandboxOptions.quiet(SharedSandbox.home(), folder.resolve("box")));
+    sandbox = TestingTasuki.prepare(folder.resolve("box"));
     Files.writeString(
         OwnRunbook.install(CORDON, folder, sandbox).resolve("proposed-cordon.yaml"),
         ResourceText.of(AgentIT.class, "proposed-cordon.yaml"));
@@ -238,6 +239,7 @@ final class AgentIT {
   @Test
   void withoutAWorkerTheErrorNamesTheRunThatWasStarted() {
     Map<String, Object> proposal = proposal("unanswered", "wait_seconds", 0);
+    sandbox.startAsProcess(Application.WORKER);
     sandbox.killWorker();
     String refused;
     try {
@@ -615,7 +617,7 @@ final class AgentIT {
   }
 
   private static JsonNode python(String... arguments) {
-    Path python = TestTools.fetchMcpClient(SharedSandbox.tools());
+    Path python = TestTools.fetchMcpClient(TestingTasuki.tools());
     ProcessBuilder program =
         new ProcessBuilder(
             Stream.concat(Stream.of(python.toString(), SCRIPT.toString()), Stream.of(arguments))
@@ -627,7 +629,7 @@ final class AgentIT {
 
   @Test
   void theScriptPassesTheLinter() {
-    Path ruff = TestTools.fetchMcpClient(SharedSandbox.tools()).resolveSibling("ruff");
+    Path ruff = TestTools.fetchMcpClient(TestingTasuki.tools()).resolveSibling("ruff");
     ProgramOutput check =
         ProgramOutput.of(List.of(ruff.toString(), "check", "--no-cache", SCRIPT.toString()));
     assertThat(check.code()).as(check.text()).isZero();

@@ -8,6 +8,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.processes.Await;
 import dev.tasuki.protocol.api.AlertEntry;
 import dev.tasuki.protocol.api.RunSummary;
@@ -21,6 +22,7 @@ import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.StarterApi;
 import dev.tasuki.sandbox.alert.SourcePost;
+import dev.tasuki.sandbox.process.Application;
 import dev.tasuki.sandbox.slack.ChannelMessage;
 import dev.tasuki.sandbox.slack.FakeSlack;
 import dev.tasuki.slack.run.RunButtons;
@@ -61,13 +63,15 @@ final class AlertSourcesIT {
   @BeforeAll
   static void start() throws IOException {
     sandbox =
-        Sandbox.prepare(
-            SandboxOptions.quiet(SharedSandbox.home(), folder.resolve("sandbox")).withNodes(1));
+        TestingTasuki.prepare(
+            SandboxOptions.quiet(TestingTasuki.home(), folder.resolve("sandbox")).withNodes(1));
     senders = new RealSenders(sandbox);
     load = new AlertLoad(sandbox);
     hour = Instant.now().truncatedTo(ChronoUnit.HOURS);
     AlertSetup.write(sandbox, senders, folder);
-    sandbox.startApplications();
+    // Tests kill the starter, and measure its heap.
+    sandbox.startAsProcess(Application.STARTER);
+    sandbox.startWorker();
   }
 
   private static RunbookTestAlert alert(String source, String name, AlertSeverity severity) {
@@ -272,7 +276,7 @@ final class AlertSourcesIT {
                 sandbox.killTemporal();
                 assertThat(answered).hasValueLessThan(1_000);
                 sandbox.startTemporal();
-                sandbox.startStarter();
+                sandbox.startAsProcess(Application.STARTER);
               }
               return ids;
             });

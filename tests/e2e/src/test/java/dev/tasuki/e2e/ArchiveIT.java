@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.catalogue.aws.operation.SdkJars;
 import dev.tasuki.configuration.installation.Release;
 import dev.tasuki.e2e.documents.OtherPrograms;
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.harness.TestTools;
 import dev.tasuki.processes.ProgramOutput;
 import dev.tasuki.testing.MarkdownPage;
@@ -36,7 +37,7 @@ final class ArchiveIT {
 
   @BeforeAll
   static void unpackAndMove() throws Exception {
-    Path archive = SharedSandbox.home().resolve("dist/target").resolve(NAME + ".tar.gz");
+    Path archive = TestingTasuki.home().resolve("dist/target").resolve(NAME + ".tar.gz");
     assertThat(archive).as("\"mvn package\" makes it").exists();
     Path unpacked = Files.createDirectory(folder.resolve("unpacked"));
     assertThat(run("", List.of("tar", "-xzf", archive.toString(), "-C", unpacked.toString())))
@@ -103,7 +104,7 @@ final class ArchiveIT {
       String list = Files.readString(installed.resolve("lib/" + module + ".classpath"));
       taken.addAll(List.of(list.strip().split(":")));
     }
-    Path services = SharedSandbox.home().resolve("libs/aws-services/target/aws-services.classpath");
+    Path services = TestingTasuki.home().resolve("libs/aws-services/target/aws-services.classpath");
     taken.addAll(List.of(Files.readString(services).strip().split(":")));
     try (Stream<Path> files = Files.list(installed.resolve("lib"))) {
       assertThat(files.map(file -> "lib/" + file.getFileName()).filter(f -> f.endsWith(".jar")))

@@ -2,6 +2,7 @@ package dev.tasuki.e2e;
 
 import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.e2e.documents.OtherPrograms;
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.e2e.install.UnpackedArchives;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
@@ -51,7 +52,7 @@ final class ArchiveOptionsIT {
     try (FakeIssuer issuer = new FakeIssuer();
         Sandbox sandbox =
             Sandbox.prepare(
-                SandboxOptions.quiet(SharedSandbox.home(), folder.resolve("sandbox")))) {
+                SandboxOptions.quiet(TestingTasuki.home(), folder.resolve("sandbox")))) {
       sandbox.configure(yaml -> withEveryFeature(yaml, issuer));
       Instant now = Instant.now().truncatedTo(ChronoUnit.MINUTES);
       archives.play(

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.configuration.ConfigurationReader;
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.journal.bundle.EvidenceBundle;
 import dev.tasuki.journal.chain.JournalNames;
 import dev.tasuki.processes.ProgramOutput;
@@ -20,11 +21,10 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node is replaced; an auditor reads of it with the command line and a copy of the journal. */
-@ExtendWith(SharedSandbox.class)
+@WithSandbox
 final class AuditIT {
   private static String tasuki(int code, Object... arguments) {
     Cli.Said said = Cli.run(Stream.of(arguments).map(Object::toString).toList());
@@ -34,9 +34,9 @@ final class AuditIT {
 
   private static String verifierOfTheManual(Sandbox sandbox, Path copy) throws IOException {
     String script =
-        Files.readString(SharedSandbox.home().resolve("docs/reference/journal-format.md"))
+        Files.readString(TestingTasuki.home().resolve("docs/reference/journal-format.md"))
             .split("```(python)?", -1)[1];
-    Path python = SharedSandbox.tools().fetch().python();
+    Path python = TestingTasuki.tools().fetch().python();
     String key =
         ConfigurationReader.read(sandbox.configuration(), new TreeMap<>())
             .configuration()

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.tasuki.attempt.RunReference;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.installation.Ports;
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.incidents.model.IncidentCommand;
 import dev.tasuki.incidents.model.IncidentEntry;
 import dev.tasuki.incidents.model.IncidentOpening;
@@ -93,7 +94,7 @@ final class BusyIncidentIT {
   void eachCommandCountsOnceAndTheJournalHasOnlyDigests() throws IOException {
     TemporalServer.Options options =
         new TemporalServer.Options(
-            new ToolsCache(SharedSandbox.home(), System.getenv(), _ -> {}, Locale.ENGLISH)
+            new ToolsCache(TestingTasuki.home(), System.getenv(), _ -> {}, Locale.ENGLISH)
                 .fetch()
                 .temporal(),
             folder.resolve("temporal.db"),

@@ -2,6 +2,7 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.processes.Await;
 import dev.tasuki.protocol.api.DecisionRequest;
 import dev.tasuki.protocol.api.StartAnswer;
@@ -16,6 +17,7 @@ import dev.tasuki.sandbox.StarterApi;
 import dev.tasuki.sandbox.fake.Barrier;
 import dev.tasuki.sandbox.fake.LoopbackHttp;
 import dev.tasuki.sandbox.fake.Moment;
+import dev.tasuki.sandbox.process.Application;
 import dev.tasuki.testing.SampleAlert;
 import dev.tasuki.values.json.Json;
 import io.temporal.client.WorkflowStub;
@@ -74,7 +76,9 @@ final class CausesIT {
 
   @BeforeAll
   void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder) throws IOException {
-    sandbox = Sandbox.prepare(SandboxOptions.quiet(SharedSandbox.home(), folder).withNodes(20));
+    sandbox =
+        TestingTasuki.prepareWithOwnTemporal(
+            SandboxOptions.quiet(TestingTasuki.home(), folder).withNodes(20));
     temporal = new Frontend(sandbox);
     Path ping =
         Files.writeString(
@@ -202,6 +206,7 @@ final class CausesIT {
   @Test
   @Order(4)
   void afterARestoreADenialStaysAndALostRunIsNamedWithItsChange() throws Exception {
+    sandbox.startAsProcess(Application.WORKER, Application.STARTER);
     Recovery denied = Recovery.ofSomeNode(sandbox);
     String setBack = denied.alert();
     OpenApproval asked = denied.awaitApprovalRequest(setBack).open().approvals().getFirst();
@@ -249,6 +254,7 @@ final class CausesIT {
   @Test
   @Order(5)
   void anEndedRunNeedsNoWorkerAndAWorkerWithoutTheKeyIsNotCalledMissing() throws IOException {
+    sandbox.startAsProcess(Application.WORKER);
     Recovery nobody = noSuchNode("second");
     String ended = nobody.alert();
     RunView byWorker = nobody.awaitEnd(ended);

@@ -2,6 +2,7 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.processes.Await;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.sandbox.DemoPerson;
@@ -50,7 +51,7 @@ final class ChatWebhookIT {
         Files.writeString(folder.resolve("webhook"), teams.url() + "/invoke?" + SIGNATURE + "\n");
     Files.setPosixFilePermissions(secret, PosixFilePermissions.fromString("rw-------"));
     try (Sandbox sandbox =
-        Sandbox.prepare(SandboxOptions.quiet(SharedSandbox.home(), folder.resolve("sandbox")))) {
+        Sandbox.prepare(SandboxOptions.quiet(TestingTasuki.home(), folder.resolve("sandbox")))) {
       String chat = "  chat: { kind: teams, webhook: \"file:%s\" }\n".formatted(secret);
       sandbox.configure(
           yaml ->

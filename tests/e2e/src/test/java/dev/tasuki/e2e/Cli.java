@@ -1,25 +1,40 @@
 package dev.tasuki.e2e;
 
 import dev.tasuki.cli.Tasuki;
+import dev.tasuki.cli.Terminal;
 import dev.tasuki.configuration.installation.ClassArchive;
 import dev.tasuki.configuration.installation.Installation;
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.processes.Await;
 import dev.tasuki.processes.ProgramOutput;
 import dev.tasuki.sandbox.Sandbox;
 import java.io.File;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.time.InstantSource;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The {@code tasuki} command as somebody of the sandbox types it. */
 public record Cli(Sandbox sandbox, String person) {
+  /** These use the standard streams of their process, or start programs that inherit them. */
+  private static final Pattern NEEDS_A_PROCESS =
+      Pattern.compile(
+          "(alerts (coverage|test)|demo|diagnose|doctor|init|mcp|run|schedules plan|server|setup|starter|test|tools|up|worker)( |$)");
+
   /** What it prints; its exit code tells how the run stands. */
   public String say(String... arguments) {
     List<String> all = new ArrayList<>(List.of(arguments));
@@ -45,12 +60,30 @@ public record Cli(Sandbox sandbox, String person) {
   /** What a command printed, and how it ended. */
   public record Said(int code, String text) {}
 
-  /** A command that needs no starter. */
+  /** Runs a command, in this JVM if it can. */
   public static Said run(List<String> arguments) {
-    return run(arguments, Map.of());
+    if (NEEDS_A_PROCESS.matcher(String.join(" ", arguments)).lookingAt()) {
+      return run(arguments, Map.of());
+    }
+    StringWriter text = new StringWriter();
+    PrintWriter out = new PrintWriter(text);
+    Terminal terminal =
+        new Terminal(
+            out,
+            out,
+            _ -> Optional.empty(),
+            _ -> Optional.empty(),
+            false,
+            false,
+            new TreeMap<>(System.getenv()),
+            Locale.ENGLISH,
+            ZoneId.systemDefault(),
+            InstantSource.system());
+    int code = Tasuki.run(terminal, arguments.toArray(String[]::new));
+    return new Said(code, text.toString());
   }
 
-  /** The same with more variables. */
+  /** Runs a command as a process, with more environment variables. */
   public static Said run(List<String> arguments, Map<String, String> variables) {
     ProgramOutput output = ProgramOutput.of(command(arguments, variables));
     return new Said(output.code(), output.text());
@@ -71,19 +104,19 @@ public record Cli(Sandbox sandbox, String person) {
   }
 
   static ProcessBuilder command(List<String> arguments, Map<String, String> variables) {
-    List<String> jars = Installation.at(SharedSandbox.home()).classPath("cli");
+    List<String> jars = Installation.at(TestingTasuki.home()).classPath("cli");
     List<String> command =
         new ArrayList<>(
             List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
-                "-Dtasuki.home=" + SharedSandbox.home(),
+                "-Dtasuki.home=" + TestingTasuki.home(),
                 "-cp",
                 String.join(File.pathSeparator, jars),
                 "-Xlog:disable"));
     command.addAll(
-        ClassArchive.options(SharedSandbox.home().resolve("tests/e2e/target/cli.jsa"), jars));
+        ClassArchive.options(TestingTasuki.home().resolve("tests/e2e/target/cli.jsa"), jars));
     command.add(Tasuki.class.getName());
     command.addAll(arguments);
     ProcessBuilder builder = new ProcessBuilder(command);

@@ -17,10 +17,9 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Clicks in Slack, on real parts: what counts, what does not, and who is told why. */
-@ExtendWith(SharedSandbox.class)
+@WithSandbox
 final class ClicksIT {
   private static final Duration SOON = Duration.ofMinutes(1);
 

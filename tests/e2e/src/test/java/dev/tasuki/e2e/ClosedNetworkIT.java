@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.tasuki.configuration.installation.Installation;
 import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.configuration.installation.Program;
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.e2e.outbound.ClosedNetwork;
 import dev.tasuki.e2e.outbound.CompanyProxy;
 import dev.tasuki.processes.Await;
@@ -60,7 +61,7 @@ final class ClosedNetworkIT {
     List<String> names =
         Stream.concat(SandboxBehindProxy.SERVERS.stream(), Stream.of("starter")).toList();
     try (Sandbox sandbox =
-            Sandbox.prepare(SandboxOptions.quiet(SharedSandbox.home(), folder.resolve("sandbox")));
+            Sandbox.prepare(SandboxOptions.quiet(TestingTasuki.home(), folder.resolve("sandbox")));
         CompanyProxy proxy = new CompanyProxy(folder, names);
         SandboxBehindProxy behind = new SandboxBehindProxy(sandbox, proxy, folder);
         ClosedNetwork network = new ClosedNetwork(folder, proxy.port(), inward(sandbox.ports()))) {
@@ -100,7 +101,7 @@ final class ClosedNetworkIT {
   private ChildProcess launch(Program program, ClosedNetwork network, Sandbox sandbox) {
     List<String> command =
         new ArrayList<>(
-            Installation.at(SharedSandbox.home())
+            Installation.at(TestingTasuki.home())
                 .command(
                     program, List.of("-Xmx200m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1")));
     command.addAll(List.of("--config", sandbox.configuration().toString()));

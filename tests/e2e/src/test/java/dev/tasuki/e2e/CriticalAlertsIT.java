@@ -3,6 +3,7 @@ package dev.tasuki.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.Sandbox;
@@ -28,7 +29,8 @@ final class CriticalAlertsIT {
 
   @BeforeAll
   static void start() throws IOException {
-    sandbox = Sandbox.prepare(SandboxOptions.quiet(SharedSandbox.home(), folder).withNodes(1));
+    sandbox =
+        TestingTasuki.prepare(SandboxOptions.quiet(TestingTasuki.home(), folder).withNodes(1));
     Files.writeString(
         sandbox.configuration(),
         Files.readString(sandbox.configuration())
@@ -77,7 +79,7 @@ final class CriticalAlertsIT {
 
   private static String sample(String source) throws IOException {
     return Files.readString(
-        SharedSandbox.home().resolve("docs/examples/alerts/" + source + ".json"));
+        TestingTasuki.home().resolve("docs/examples/alerts/" + source + ".json"));
   }
 
   @Test

@@ -21,10 +21,9 @@ import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Decisions on one gate, from fifty threads at once: 200, and 1,000 in the long suite. */
-@ExtendWith(SharedSandbox.class)
+@WithSandbox
 @Tag(LongSuite.LOAD)
 final class DecisionStormIT {
   private static final int THREADS = 50;

@@ -40,11 +40,10 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a team runs before its first runbook: {@code tasuki setup} and {@code tasuki doctor}. */
-@ExtendWith(SharedSandbox.class)
+@WithSandbox
 @Tag(LongSuite.UPGRADE)
 final class DoctorIT {
   private static final String TOKEN = "xoxb-of-this-test";
@@ -190,6 +189,7 @@ final class DoctorIT {
               """
               temporal: { address: "%s", namespace: bare }
               runbooks: [runbooks]
+              shipped: [node-replace]
               plugins: { folder: plugins, flags: { secrets: { token: "file:no-token" } } }
               clusters:
                 strong: { environment: staging, kubeconfig: strong.yml }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.runbook.library.Library;
 import dev.tasuki.runbook.library.SingleFiles;
 import dev.tasuki.testing.MarkdownPage;
@@ -22,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the documents show is what works. */
 final class DocumentsTest {
-  private static final Path EXAMPLES = SharedSandbox.home().resolve("docs/examples");
+  private static final Path EXAMPLES = TestingTasuki.home().resolve("docs/examples");
   private static final Pattern RUNBOOK = Pattern.compile("(?ms)^runbook: (\\S+).*");
 
   @Test
@@ -86,7 +87,7 @@ final class DocumentsTest {
   void theFirstRunbookIsTheExampleAndItsTestChecks(String page) throws Exception {
     List<String> blocks =
         Pattern.compile("```yaml\\n(.*?)```", Pattern.DOTALL)
-            .matcher(Files.readString(SharedSandbox.home().resolve("docs/start").resolve(page)))
+            .matcher(Files.readString(TestingTasuki.home().resolve("docs/start").resolve(page)))
             .results()
             .map(block -> block.group(1))
             .toList();
@@ -101,7 +102,7 @@ final class DocumentsTest {
 
   @Test
   void theReadmeShowsTheRunbookOfItsRecording() throws Exception {
-    String example = Files.readString(SharedSandbox.home().resolve("tools/recording/refund.yaml"));
-    assertThat(Files.readString(SharedSandbox.home().resolve("README.md"))).contains(example);
+    String example = Files.readString(TestingTasuki.home().resolve("tools/recording/refund.yaml"));
+    assertThat(Files.readString(TestingTasuki.home().resolve("README.md"))).contains(example);
   }
 }

@@ -2,6 +2,7 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.incidents.drill.DrillProgress;
 import dev.tasuki.incidents.drill.DrillScore;
 import dev.tasuki.incidents.model.IncidentRun;
@@ -40,7 +41,7 @@ final class DrillIT {
   @Test
   void aDrillIsHiddenOutlivesRestartsStaysOnItsTargetAndIsPutBack() throws IOException {
     try (Sandbox sandbox =
-        Sandbox.prepare(SandboxOptions.quiet(SharedSandbox.home(), folder.resolve("sandbox")))) {
+        Sandbox.prepare(SandboxOptions.quiet(TestingTasuki.home(), folder.resolve("sandbox")))) {
       prepare(sandbox);
       Cli organiser = new Cli(sandbox, "taro");
       Cli responder = new Cli(sandbox, "hanako");
@@ -314,7 +315,7 @@ final class DrillIT {
   private void prepare(Sandbox sandbox) throws IOException {
     Path runbooks = OwnRunbook.runbooksIn(folder, sandbox);
     String cordon =
-        Files.readString(SharedSandbox.home().resolve("docs/examples/drills/drill-cordon.yaml"));
+        Files.readString(TestingTasuki.home().resolve("docs/examples/drills/drill-cordon.yaml"));
     Files.writeString(runbooks.resolve("drill-cordon.yaml"), cordon);
     Files.writeString(
         runbooks.resolve("drill-astray.yaml"),

@@ -7,6 +7,7 @@ import dev.tasuki.workflows.run.memo.RunMemo;
 import io.temporal.api.common.v1.SearchAttributes;
 import io.temporal.api.workflowservice.v1.StartWorkflowExecutionRequest;
 import io.temporal.client.WorkflowClient;
+import io.temporal.client.WorkflowClientOptions;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import java.time.Duration;
@@ -26,7 +27,10 @@ final class EarlierFix {
                 .setTarget(sandbox.temporalAddress())
                 .build());
     try {
-      WorkflowClient client = WorkflowClient.newInstance(temporal);
+      WorkflowClient client =
+          WorkflowClient.newInstance(
+              temporal,
+              WorkflowClientOptions.newBuilder().setNamespace(sandbox.namespace()).build());
       var started =
           client
               .fetchHistory(fix)

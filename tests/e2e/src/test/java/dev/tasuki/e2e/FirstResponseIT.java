@@ -4,13 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.processes.ChildProcess;
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.protocol.api.FreezeRequest;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
-import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.aws.AwsRequest;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
@@ -37,9 +36,7 @@ final class FirstResponseIT {
       throws Exception {
     try (LocalPostgres postgres = new LocalPostgres(data);
         DatagramSocket silentDns = new DatagramSocket(0, InetAddress.getLoopbackAddress());
-        Sandbox sandbox =
-            Sandbox.prepare(
-                SandboxOptions.quiet(SharedSandbox.home(), folder.resolve("sandbox")))) {
+        Sandbox sandbox = TestingTasuki.prepare(folder.resolve("sandbox"))) {
       configure(sandbox, postgres, silentDns.getLocalPort());
       sandbox.startApplications();
       FreezeRequest freeze =
@@ -104,9 +101,7 @@ final class FirstResponseIT {
             .contains("aws-secretsmanager/shop-probe")
             .doesNotContain(LocalPostgres.PASSWORD);
       }
-      for (ChildProcess process : sandbox.processes()) {
-        assertThat(process.log()).content().doesNotContain(LocalPostgres.PASSWORD);
-      }
+      assertThat(SecretSearch.logs(sandbox)).doesNotContain(LocalPostgres.PASSWORD);
     }
   }
 

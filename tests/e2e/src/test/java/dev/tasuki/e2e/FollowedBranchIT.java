@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.cli.SecretFile;
 import dev.tasuki.e2e.documents.OtherPrograms;
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.harness.GiteaServer;
 import dev.tasuki.harness.TestTools;
 import dev.tasuki.processes.Await;
@@ -71,7 +72,7 @@ final class FollowedBranchIT {
     // Gitea does not run as root, and JUnit lets nobody else into its folder.
     assertThat(folder.toFile().setExecutable(true, false)).isTrue();
     gitea = new GiteaServer(program, folder.resolve("gitea"));
-    sandbox = Sandbox.prepare(SandboxOptions.quiet(SharedSandbox.home(), folder.resolve("box")));
+    sandbox = Sandbox.prepare(SandboxOptions.quiet(TestingTasuki.home(), folder.resolve("box")));
     follow();
   }
 

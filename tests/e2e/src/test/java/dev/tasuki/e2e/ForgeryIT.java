@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.tasuki.processes.Await;
-import dev.tasuki.processes.ChildProcess;
 import dev.tasuki.processes.ProgramOutput;
 import dev.tasuki.runs.signature.SigningKeys;
 import dev.tasuki.runs.view.RunState;
@@ -24,20 +22,16 @@ import io.temporal.common.converter.EncodedValues;
 import io.temporal.worker.WorkerFactory;
 import io.temporal.workflow.DynamicWorkflow;
 import io.temporal.workflow.Workflow;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Straight at the Temporal frontend, as somebody who holds the namespace: whatever is forged there,
  * nothing changes at the fakes, and each attempt is on record.
  */
-@ExtendWith(SharedSandbox.class)
+@WithSandbox
 final class ForgeryIT {
   private static final String FOREIGN = "foreign";
 
@@ -54,25 +48,7 @@ final class ForgeryIT {
   }
 
   private static void assertRecorded(Sandbox sandbox, String code, String run) {
-    ChildProcess worker =
-        sandbox.processes().stream()
-            .filter(process -> process.log().getFileName().toString().contains("worker"))
-            .findFirst()
-            .orElseThrow();
-    assertThat(
-            Await.until(
-                Duration.ofMinutes(1),
-                () -> read(worker).lines().anyMatch(l -> l.contains(code) && l.contains(run))))
-        .as("the worker's log names %s and %s", code, run)
-        .isTrue();
-  }
-
-  private static String read(ChildProcess process) {
-    try {
-      return Files.readString(process.log());
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot read " + process.log(), e);
-    }
+    new WrittenBySandbox(sandbox).awaitLine("logs", code, run);
   }
 
   /** Starts it by the command line. */

@@ -10,6 +10,7 @@ import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.StarterApi;
+import dev.tasuki.sandbox.process.Application;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,10 +22,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** What a freeze promises, on real parts, counted at fakes. */
-@ExtendWith(SharedSandbox.class)
+@WithSandbox
 final class FreezesIT {
   private static final String DECLARED = "db-migration";
   private static final String CALENDAR = "year-end";
@@ -83,8 +83,7 @@ final class FreezesIT {
     var _ = recovery.awaitApprovalRequest(run);
     Recovery.done(turn(sandbox, "declare"));
     // What a worker knows of switches may be seconds old; one that begins knows all.
-    sandbox.killWorker();
-    sandbox.startWorker();
+    sandbox.startAsProcess(Application.WORKER, Application.STARTER);
     recovery.approve(run);
     HeldStep first = awaitFrozen(recovery, run, 1);
     assertThat(first.path()).isEqualTo("cordon");
@@ -137,11 +136,13 @@ final class FreezesIT {
   @Test
   void aFreezeOfTheCalendarHoldsADrainMidwayAndDoesNotStopItsUndo(Sandbox sandbox)
       throws Exception {
+    sandbox.startAsProcess(Application.WORKER);
     Recovery recovery = Recovery.ofSomeNode(sandbox);
     String run = recovery.beginBlocked();
     Path configuration = sandbox.configuration();
     String before = Files.readString(configuration);
     try {
+      sandbox.killWorker();
       restartWith(sandbox, before + calendar(sandbox));
       sandbox.allowEvictions();
       assertThat(awaitFrozen(recovery, run, 1).path()).isEqualTo("drain");
@@ -176,8 +177,7 @@ final class FreezesIT {
   }
 
   private static void restartWith(Sandbox sandbox, String configuration) throws IOException {
-    sandbox.killWorker();
-    sandbox.killStarter();
+    sandbox.endApplications();
     Files.writeString(sandbox.configuration(), configuration);
     sandbox.startApplications();
   }

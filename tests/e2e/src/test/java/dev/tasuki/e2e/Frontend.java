@@ -2,6 +2,7 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.processes.ProgramOutput;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.values.json.Json;
@@ -36,12 +37,14 @@ import java.util.stream.Stream;
 final class Frontend implements AutoCloseable {
   private final Path binary;
   private final String address;
+  private final String namespace;
   private final WorkflowServiceStubs stubs;
   private final WorkflowClient client;
 
   Frontend(Sandbox sandbox) {
-    this.binary = SharedSandbox.tools().fetch().temporal();
+    this.binary = TestingTasuki.tools().fetch().temporal();
     this.address = sandbox.temporalAddress();
+    this.namespace = sandbox.namespace();
     this.stubs =
         WorkflowServiceStubs.newServiceStubs(
             WorkflowServiceStubsOptions.newBuilder()
@@ -51,7 +54,10 @@ final class Frontend implements AutoCloseable {
     this.client =
         WorkflowClient.newInstance(
             stubs,
-            WorkflowClientOptions.newBuilder().setDataConverter(TasukiData.converter()).build());
+            WorkflowClientOptions.newBuilder()
+                .setNamespace(namespace)
+                .setDataConverter(TasukiData.converter())
+                .build());
   }
 
   WorkflowClient client() {
@@ -78,7 +84,7 @@ final class Frontend implements AutoCloseable {
   ProgramOutput said(String... arguments) {
     List<String> command = new ArrayList<>(List.of(binary.toString()));
     command.addAll(List.of(arguments));
-    command.addAll(List.of("--address", address));
+    command.addAll(List.of("--address", address, "--namespace", namespace));
     return ProgramOutput.of(command);
   }
 
@@ -136,7 +142,7 @@ final class Frontend implements AutoCloseable {
             .blockingStub()
             .signalWorkflowExecution(
                 SignalWorkflowExecutionRequest.newBuilder()
-                    .setNamespace("default")
+                    .setNamespace(namespace)
                     .setWorkflowExecution(execution(run))
                     .setSignalName(name)
                     .setHeader(copy.getHeader())
@@ -155,13 +161,13 @@ final class Frontend implements AutoCloseable {
               .blockingStub()
               .pollWorkflowTaskQueue(
                   PollWorkflowTaskQueueRequest.newBuilder()
-                      .setNamespace("default")
+                      .setNamespace(namespace)
                       .setTaskQueue(queue)
                       .build());
     } while (!task.getWorkflowExecution().getWorkflowId().equals(run) || task.hasQuery());
     var done =
         RespondWorkflowTaskCompletedRequest.newBuilder()
-            .setNamespace("default")
+            .setNamespace(namespace)
             .setTaskToken(task.getTaskToken());
     for (Map.Entry<String, Payload> call : calls) {
       var activity =

@@ -1,6 +1,7 @@
 package dev.tasuki.e2e;
 
 import dev.tasuki.configuration.installation.Installation;
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.processes.ProgramOutput;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
@@ -25,7 +26,7 @@ final class GeneratedClient {
     var _ =
         java(
             "-jar",
-            SharedSandbox.home().resolve("tests/e2e/target/openapi-generator-cli.jar").toString(),
+            TestingTasuki.home().resolve("tests/e2e/target/openapi-generator-cli.jar").toString(),
             "generate",
             "-g",
             "java",
@@ -44,7 +45,7 @@ final class GeneratedClient {
             folder.resolve("src/main/java/Pipeline.java"),
             UnattendedSandbox.resource("Pipeline.java.txt"));
     String libraries =
-        Installation.at(SharedSandbox.home()).classPath("starter").stream()
+        Installation.at(TestingTasuki.home()).classPath("starter").stream()
             .filter(jar -> jar.contains("jackson") || jar.contains("jakarta.annotation"))
             .collect(Collectors.joining(File.pathSeparator));
     return java(

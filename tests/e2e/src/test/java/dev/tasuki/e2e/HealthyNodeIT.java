@@ -14,10 +14,9 @@ import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A node that is healthy again, or gone, is not replaced, whatever users say by then. */
-@ExtendWith(SharedSandbox.class)
+@WithSandbox
 @Tag(LongSuite.INCIDENTS)
 final class HealthyNodeIT {
   @Test

@@ -77,6 +77,7 @@ final class HostileRunIT {
     boolean browses = Boolean.getBoolean("tasuki.browser");
     try (OwnRunbook care = OwnRunbook.prepare("hostile-care", folder, browses)) {
       write(care);
+      care.sandbox().configure(yaml -> yaml + "shipped: [node-replace]\n");
       care.sandbox().startApplications();
       String run = care.begin(Map.of("namespace", SHOP));
       assertThat(care.watch().awaitApprovalRequest(run).open().approvals().getFirst().ask())

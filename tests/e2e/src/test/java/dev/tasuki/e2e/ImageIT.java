@@ -3,6 +3,7 @@ package dev.tasuki.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.configuration.installation.Ports;
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.processes.ChildProcess;
 import dev.tasuki.processes.Http;
 import dev.tasuki.processes.ProgramOutput;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * What the Dockerfile makes of the archive, without an engine: it is started as a pod starts it.
  */
 final class ImageIT {
-  private static final Path DEPLOY = SharedSandbox.home().resolve("deploy");
+  private static final Path DEPLOY = TestingTasuki.home().resolve("deploy");
   private static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final String JAVA =
       Path.of(System.getProperty("java.home"), "bin", "java").toString();
@@ -39,7 +40,7 @@ final class ImageIT {
 
   @BeforeAll
   static void build() throws Exception {
-    Path packed = SharedSandbox.home().resolve("dist/target");
+    Path packed = TestingTasuki.home().resolve("dist/target");
     Assumptions.assumeTrue(Files.isDirectory(packed), "\"mvn package\" makes the archive");
     image = Files.createDirectory(folder.resolve("image"));
     try (Stream<Path> made = Files.list(packed)) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.configuration.console.ConsoleLinks;
 import dev.tasuki.e2e.console.Visitor;
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.processes.Await;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunState;
@@ -53,10 +54,10 @@ final class InterruptedWorkflowsIT {
   @BeforeAll
   void start(@TempDir Path folder) throws IOException {
     String[] page =
-        Files.readString(SharedSandbox.home().resolve("docs/write/workflows.md"))
+        Files.readString(TestingTasuki.home().resolve("docs/write/workflows.md"))
             .split("```(yaml)?\n", -1);
     sandbox =
-        Sandbox.prepare(SandboxOptions.quiet(SharedSandbox.home(), folder.resolve("sandbox")));
+        Sandbox.prepare(SandboxOptions.quiet(TestingTasuki.home(), folder.resolve("sandbox")));
     Files.writeString(
         OwnRunbook.runbooksIn(folder, sandbox).resolve("drain-queue.yaml"),
         page[3].replace("@sre", "@sre-oncall"));

@@ -9,6 +9,7 @@ import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.e2e.documents.ShownConfiguration;
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.journal.chain.JournalNames;
 import dev.tasuki.journal.chain.JournalSearch;
 import dev.tasuki.journal.chain.JournalStore;
@@ -67,7 +68,7 @@ final class JournalStoresIT {
   void s3WithObjectLock(@TempDir Path folder) throws Exception {
     int port = Ports.free();
     URI url = URI.create("http://127.0.0.1:" + port);
-    Path python = SharedSandbox.tools().fetch().python();
+    Path python = TestingTasuki.tools().fetch().python();
     // moto checks a condition and then writes, so it gets one request at a time.
     String serve =
         "from moto.server import *; run_simple('127.0.0.1', %d, DomainDispatcherApplication(create_backend_app))"

@@ -5,20 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.fake.Barrier;
 import dev.tasuki.sandbox.fake.Moment;
+import dev.tasuki.sandbox.process.Application;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * SIGKILL at every moment that matters, on a real Temporal server with its file database. Each
  * moment has a run of its own, held there by a fake; all of them share one kill, so that a round
  * costs the time of one.
  */
-@ExtendWith(SharedSandbox.class)
+@WithSandbox(nodes = 60)
 final class KillIT {
   /** Where a run stands when the kill hits. */
   private enum At {
@@ -49,6 +49,8 @@ final class KillIT {
 
   @Test
   void aKilledWorkerRepeatsNothingAndLosesNothing(Sandbox sandbox) {
+    sandbox.startAsProcess(Application.WORKER);
+
     round(
         sandbox,
         Sandbox::killWorker,
@@ -64,6 +66,8 @@ final class KillIT {
 
   @Test
   void aKilledStarterChangesNothingForRunsThatAreUnderWay(Sandbox sandbox) {
+    sandbox.startAsProcess(Application.STARTER);
+
     round(sandbox, Sandbox::killStarter, (_, barrier) -> barrier.release(), Sandbox::startStarter);
   }
 

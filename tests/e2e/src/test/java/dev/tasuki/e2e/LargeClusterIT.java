@@ -1,5 +1,6 @@
 package dev.tasuki.e2e;
 
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.kubernetes.Manifests;
@@ -21,7 +22,7 @@ final class LargeClusterIT {
   @Test
   void aNodeIsReplacedAmongHundreds(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder)
       throws Exception {
-    try (Sandbox sandbox = Sandbox.prepare(SandboxOptions.quiet(SharedSandbox.home(), folder))) {
+    try (Sandbox sandbox = Sandbox.prepare(SandboxOptions.quiet(TestingTasuki.home(), folder))) {
       sandbox.startApplications();
       Recovery recovery = Recovery.ofSomeNode(sandbox);
       for (int i = sandbox.kubernetes().nodes().size(); i < NODES; i++) {

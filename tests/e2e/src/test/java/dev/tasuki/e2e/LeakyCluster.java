@@ -2,6 +2,7 @@ package dev.tasuki.e2e;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.fake.Content;
 import dev.tasuki.sandbox.fake.LoopbackHttp;
@@ -30,11 +31,11 @@ final class LeakyCluster implements AutoCloseable {
   static final String POD = "Pod/single";
 
   private static final Path RECORDING =
-      SharedSandbox.home()
+      TestingTasuki.home()
           .resolve(
               "libs/diagnosis/src/test/resources/faults/recorded/crash-without-release.broken.json.gz");
   private static final Path LINES =
-      SharedSandbox.home().resolve("libs/catalogue/src/test/resources/masking/secret-lines.txt");
+      TestingTasuki.home().resolve("libs/catalogue/src/test/resources/masking/secret-lines.txt");
 
   /** By the text that each was planted in. */
   final SortedMap<String, String> secrets = new TreeMap<>();

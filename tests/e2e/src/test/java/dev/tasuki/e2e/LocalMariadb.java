@@ -1,6 +1,7 @@
 package dev.tasuki.e2e;
 
 import dev.tasuki.configuration.installation.Ports;
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.harness.TestTools;
 import dev.tasuki.processes.ChildProcess;
 import dev.tasuki.sandbox.tools.ToolsCache;
@@ -55,7 +56,7 @@ final class LocalMariadb implements AutoCloseable {
 
   private static Path tool() {
     return TestTools.fetchMariadb(
-        new ToolsCache(SharedSandbox.home(), System.getenv(), System.out::println, Locale.ENGLISH));
+        new ToolsCache(TestingTasuki.home(), System.getenv(), System.out::println, Locale.ENGLISH));
   }
 
   /** The statements that create the server's own tables, and make it check privileges. */

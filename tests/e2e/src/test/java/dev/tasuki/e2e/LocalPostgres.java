@@ -1,6 +1,7 @@
 package dev.tasuki.e2e;
 
 import dev.tasuki.configuration.installation.Ports;
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.processes.ChildProcess;
 import dev.tasuki.sandbox.process.PostgresServer;
 import dev.tasuki.sandbox.tools.ToolsCache;
@@ -27,7 +28,7 @@ final class LocalPostgres implements AutoCloseable {
 
   LocalPostgres(Path folder) throws IOException, InterruptedException, GeneralSecurityException {
     Path tool =
-        new ToolsCache(SharedSandbox.home(), System.getenv(), System.out::println, Locale.ENGLISH)
+        new ToolsCache(TestingTasuki.home(), System.getenv(), System.out::println, Locale.ENGLISH)
             .fetchPostgresql();
     var _ = ServerCertificate.in(folder);
     certificate = folder.resolve("tls.crt");

@@ -16,10 +16,9 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Locks as users see and take them, on real parts. */
-@ExtendWith(SharedSandbox.class)
+@WithSandbox
 final class LocksIT {
   @Test
   void aLockIsTakenFromARunThatWaitsForPeopleAndGoesBackToItWhenTheOtherIsOver(Sandbox sandbox) {

@@ -2,6 +2,7 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.processes.Await;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.sandbox.Sandbox;
@@ -36,7 +37,7 @@ final class LongRunIT {
   void aRunThatGoesOnInNewExecutionsIsOneRunWithAllItsStepsToPeople() {
     try (Sandbox sandbox =
         Sandbox.start(
-            SandboxOptions.quiet(SharedSandbox.home(), folder.resolve("long")).withHistory(LONG))) {
+            SandboxOptions.quiet(TestingTasuki.home(), folder.resolve("long")).withHistory(LONG))) {
       Recovery recovery = Recovery.ofSomeNode(sandbox);
       String run = recovery.begin();
       recovery.assertReplacedOnce(recovery.awaitEnd(run));

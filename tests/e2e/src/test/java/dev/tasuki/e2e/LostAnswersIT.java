@@ -14,6 +14,7 @@ import dev.tasuki.sandbox.fake.Effect;
 import dev.tasuki.sandbox.fake.Moment;
 import dev.tasuki.sandbox.kubernetes.KubernetesRequest;
 import dev.tasuki.sandbox.kubernetes.Manifests;
+import dev.tasuki.sandbox.process.Application;
 import dev.tasuki.sandbox.recorded.RecordedStatus;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
@@ -60,7 +61,9 @@ final class LostAnswersIT {
       open(cluster);
       String node = cluster.nodes().getFirst().at("/metadata/name").asText();
       JsonNode labels = labels(cluster);
-      care.sandbox().startApplications();
+      care.sandbox().configure(yaml -> yaml + "shipped: [node-replace]\n");
+      care.sandbox().startAsProcess(Application.WORKER);
+      care.sandbox().startStarter();
       Set<KubernetesRequest> lost = ConcurrentHashMap.newKeySet();
       var _ =
           cluster.spoil(
@@ -72,9 +75,11 @@ final class LostAnswersIT {
       Barrier second = holdPod(cluster, SUSPECTS.getLast());
       care.watch().approve(run);
       killWhile(care, second);
+      care.sandbox().startAsProcess(Application.WORKER);
       issue(cluster, care, run);
       Barrier back = holdPod(cluster, SUSPECTS.getFirst());
       killWhile(care, back);
+      care.sandbox().startWorker();
 
       RunView end = care.watch().awaitEnd(run);
 
@@ -198,7 +203,6 @@ final class LostAnswersIT {
     held.awaitReached(PATIENCE);
     care.sandbox().killWorker();
     held.drop();
-    care.sandbox().startWorker();
   }
 
   /** As cert-manager does, once it is asked to. */

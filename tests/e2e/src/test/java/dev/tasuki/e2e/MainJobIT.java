@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.journal.bundle.EvidenceBundle;
 import dev.tasuki.runs.signed.ApprovalReference;
 import dev.tasuki.runs.view.parts.OpenApproval;
@@ -22,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -47,7 +49,7 @@ final class MainJobIT {
     traces = new TraceReceiver();
     String telemetry = traces.settings(folder);
     sandbox =
-        Sandbox.prepare(SandboxOptions.quiet(SharedSandbox.home(), folder.resolve("sandbox")));
+        Sandbox.prepare(SandboxOptions.quiet(TestingTasuki.home(), folder.resolve("sandbox")));
     sandbox.configure(text -> text + telemetry);
     sandbox.startApplications();
   }
@@ -91,6 +93,8 @@ final class MainJobIT {
     assertThat(new String(EvidenceBundle.read(evidence).parts().get("entries.jsonl"), UTF_8))
         .containsPattern("\"kind\":\"intent\".*hanako.*" + asked.digest());
     assertItIsInTheTeamsTools(run);
+    SecretSearch.assertNowhere(
+        SecretSearch.configured(sandbox), Map.of("logs", SecretSearch.logs(sandbox)));
   }
 
   private void assertItIsInTheTeamsTools(String run) throws IOException {
@@ -132,7 +136,7 @@ final class MainJobIT {
   }
 
   private static String tasuki(String... arguments) {
-    Cli.Said said = Cli.run(List.of(arguments));
+    Cli.Said said = Cli.run(List.of(arguments), Map.of());
     assertThat(said.code()).as(said.text()).isZero();
     return said.text();
   }

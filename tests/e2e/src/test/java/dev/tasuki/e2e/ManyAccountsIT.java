@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.catalogue.aws.operation.AwsServices;
 import dev.tasuki.catalogue.aws.operation.AwsShape;
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.processes.ChildProcess;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.Sandbox;
@@ -69,7 +70,7 @@ final class ManyAccountsIT {
   @BeforeAll
   static void start() throws IOException {
     sandbox =
-        Sandbox.prepare(SandboxOptions.quiet(SharedSandbox.home(), folder.resolve("sandbox")));
+        Sandbox.prepare(SandboxOptions.quiet(TestingTasuki.home(), folder.resolve("sandbox")));
     Path runbooks = OwnRunbook.runbooksIn(folder, sandbox);
     Files.copy(
         Path.of("src/test/resources/dev/tasuki/e2e/many-accounts.yaml"),

@@ -10,6 +10,7 @@ import dev.tasuki.sandbox.controlplane.RealCluster;
 import dev.tasuki.sandbox.fake.Barrier;
 import dev.tasuki.sandbox.fake.Moment;
 import dev.tasuki.sandbox.kubernetes.Manifests;
+import dev.tasuki.sandbox.process.Application;
 import dev.tasuki.testing.LongSuite;
 import dev.tasuki.testing.OnlyInLongSuite;
 import java.nio.file.Path;
@@ -41,7 +42,8 @@ final class ManyHandlersIT {
     try (OwnRunbook care = OwnRunbook.prepare("shop-care", folder, false)) {
       RealCluster cluster = care.cluster();
       cluster.addReplicaSet(Manifests.replicaSet(SHOP, "api", 2));
-      care.sandbox().startApplications();
+      care.sandbox().startAsProcess(Application.WORKER);
+      care.sandbox().startStarter();
       assertThat(Await.until(PATIENCE, () -> available(cluster) == 2)).isTrue();
       String run = care.begin(Map.of("namespace", SHOP));
       var _ = care.watch().awaitApprovalRequest(run);

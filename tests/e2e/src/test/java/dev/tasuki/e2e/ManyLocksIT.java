@@ -2,6 +2,7 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.processes.Await;
 import dev.tasuki.protocol.api.LockSummary;
 import dev.tasuki.protocol.api.TemporaryMeasure;
@@ -52,7 +53,7 @@ final class ManyLocksIT {
   void aReaderSeesOnlyTheRunsThatTheyMayViewAndSlackLeadsToTheLastLock(
       @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder) throws Exception {
     try (Sandbox sandbox =
-        Sandbox.prepare(SandboxOptions.quiet(SharedSandbox.home(), folder.resolve("box")))) {
+        Sandbox.prepare(SandboxOptions.quiet(TestingTasuki.home(), folder.resolve("box")))) {
       Path runbooks = OwnRunbook.runbooksIn(folder, sandbox);
       for (String id : List.of("shown", "hidden")) {
         Files.writeString(runbooks.resolve(id + ".yaml"), RUNBOOK.replace("NAME", id));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.processes.ProgramOutput;
 import dev.tasuki.sandbox.tools.PrometheusPrograms;
@@ -27,7 +28,7 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 /** The files of {@code deploy/monitoring}, without any process. */
 final class MonitoringFilesTest {
   private static final Path MONITORING =
-      SharedSandbox.home().resolve("deploy").resolve("monitoring");
+      TestingTasuki.home().resolve("deploy").resolve("monitoring");
   private static final int WIDTH = 24;
 
   /** What a person reads in a dashboard, and the id that two of them may not share. */
@@ -50,7 +51,7 @@ final class MonitoringFilesTest {
   /** Skips where it cannot be had in seconds. */
   private static PrometheusPrograms prometheus() {
     try {
-      return SharedSandbox.tools().fetchPrometheus();
+      return TestingTasuki.tools().fetchPrometheus();
     } catch (RunbookException e) {
       return Assumptions.abort(e.getMessage());
     }

@@ -2,6 +2,7 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.processes.Await;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
@@ -36,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag(LongSuite.INCIDENTS)
 final class MonitoringIT {
   private static final Path MONITORING =
-      SharedSandbox.home().resolve("deploy").resolve("monitoring");
+      TestingTasuki.home().resolve("deploy").resolve("monitoring");
   private static final Pattern METRIC = Pattern.compile("\\b(tasuki|temporal)_[a-z0-9_]+");
   private static final Pattern SERIES = Pattern.compile("^[a-z][a-z0-9_]+", Pattern.MULTILINE);
   private static final Duration PATIENCE = Duration.ofMinutes(4);
@@ -75,7 +76,7 @@ final class MonitoringIT {
 
   private Sandbox sandbox() throws IOException {
     Sandbox sandbox =
-        Sandbox.prepare(SandboxOptions.quiet(SharedSandbox.home(), folder.resolve("sandbox")));
+        Sandbox.prepare(SandboxOptions.quiet(TestingTasuki.home(), folder.resolve("sandbox")));
     OwnRunbook.install("never-good", folder, sandbox);
     sandbox.startApplications();
     return sandbox;

@@ -1,5 +1,6 @@
 package dev.tasuki.e2e;
 
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.problem.RunbookException;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
@@ -10,7 +11,7 @@ public final class NeedsAControlPlane implements ExecutionCondition {
   @Override
   public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext test) {
     try {
-      SharedSandbox.tools().fetchKubernetes();
+      TestingTasuki.tools().fetchKubernetes();
       return ConditionEvaluationResult.enabled("there is one");
     } catch (RunbookException e) {
       if ("true".equals(System.getenv("CI"))) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.catalogue.permission.ClusterRoles;
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.runbook.library.Library;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
@@ -32,9 +33,9 @@ record OwnRunbook(Sandbox sandbox, String id) implements AutoCloseable {
    */
   static OwnRunbook prepare(String id, Path folder, boolean shown) throws IOException {
     Sandbox sandbox =
-        Sandbox.prepare(
+        TestingTasuki.prepare(
             new SandboxOptions(
-                SharedSandbox.home(),
+                TestingTasuki.home(),
                 folder.resolve("sandbox"),
                 SandboxPorts.free(shown),
                 NODES,

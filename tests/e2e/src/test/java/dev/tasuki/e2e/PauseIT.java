@@ -15,6 +15,7 @@ import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.StarterApi;
 import dev.tasuki.sandbox.fake.Barrier;
 import dev.tasuki.sandbox.fake.Moment;
+import dev.tasuki.sandbox.process.Application;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.workflows.pause.SwitchesWorkflow;
 import java.time.Duration;
@@ -25,10 +26,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** What a pause promises, counted at fakes that survive. */
-@ExtendWith(SharedSandbox.class)
+@WithSandbox
 final class PauseIT {
   private static final Duration PATIENCE = Duration.ofMinutes(4);
 
@@ -73,6 +73,8 @@ final class PauseIT {
 
   @Test
   void aPauseStopsADrainAndSurvivesTheWorkerAndEachChangeHappensOnce(Sandbox sandbox) {
+    sandbox.startAsProcess(Application.WORKER);
+
     Optional<String> target = Optional.of(sandbox.clusterName());
     Recovery recovery = Recovery.ofSomeNode(sandbox);
     Barrier evicted = recovery.holdEviction(Moment.AFTER_EFFECT);
@@ -81,7 +83,7 @@ final class PauseIT {
     Recovery.done(turn(sandbox, "hanako", "pause", target));
     sandbox.killWorker();
     evicted.drop();
-    sandbox.startWorker();
+    sandbox.startAsProcess(Application.WORKER);
     awaitPaused(recovery, run);
     sandbox.killWorker();
     sandbox.startWorker();

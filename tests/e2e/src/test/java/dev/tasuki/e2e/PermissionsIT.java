@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.catalogue.permission.ClusterRoles;
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.processes.Await;
 import dev.tasuki.runbook.library.Library;
@@ -49,7 +50,7 @@ final class PermissionsIT {
   static void start() {
     sandbox =
         Sandbox.start(
-            SandboxOptions.quiet(SharedSandbox.home(), folder.resolve("permissions"))
+            SandboxOptions.quiet(TestingTasuki.home(), folder.resolve("permissions"))
                 .withNodes(NODES)
                 .on(SandboxOptions.Cluster.REAL));
     cluster = (RealCluster) sandbox.kubernetes();

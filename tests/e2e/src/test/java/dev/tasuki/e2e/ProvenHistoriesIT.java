@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.util.JsonFormat;
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.processes.Await;
 import dev.tasuki.processes.ProgramOutput;
 import dev.tasuki.protocol.activity.ActivityNames;
@@ -16,6 +17,7 @@ import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.StarterApi;
+import dev.tasuki.sandbox.process.Application;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.workflows.lock.LockWorkflow;
 import dev.tasuki.workflows.payload.TasukiData;
@@ -77,7 +79,8 @@ final class ProvenHistoriesIT {
   void parkRunsAndWriteBehindTheirBacks(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder)
       throws Exception {
     prepare(folder);
-    startWithKeys(false, "history-1");
+    useKeys(false, "history-1");
+    sandbox.startAsProcess(Application.WORKER, Application.STARTER);
     honest = start();
     interpreted = start();
     editedAnswer = start();
@@ -97,13 +100,14 @@ final class ProvenHistoriesIT {
     sandbox.killTemporal();
     writeToDatabase();
     sandbox.startTemporal();
-    startWithKeys(true, "history-1", "history-2");
+    useKeys(true, "history-1", "history-2");
+    sandbox.startApplications();
   }
 
   private void prepare(Path folder) throws IOException {
     sandbox =
-        Sandbox.prepare(
-            SandboxOptions.quiet(SharedSandbox.home(), folder.resolve("sandbox")).withNodes(40));
+        TestingTasuki.prepareWithOwnTemporal(
+            SandboxOptions.quiet(TestingTasuki.home(), folder.resolve("sandbox")).withNodes(40));
     temporal = new Frontend(sandbox);
     files = new WrittenBySandbox(sandbox);
     nodes =
@@ -127,12 +131,11 @@ final class ProvenHistoriesIT {
         """);
   }
 
-  private void startWithKeys(boolean encrypt, String... keys) throws IOException {
+  private void useKeys(boolean encrypt, String... keys) throws IOException {
     Files.writeString(
         sandbox.configuration(),
         configured.replace(
             "\nkeys:\n", "\nkeys:\n" + HistoryLines.of(sandbox, Instant.EPOCH, encrypt, keys)));
-    sandbox.startApplications();
   }
 
   private String start() {

@@ -53,11 +53,10 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each kind of client through a real proxy with a login, to servers of a private authority. */
-@ExtendWith(SharedSandbox.class)
+@WithSandbox
 final class ProxyIT {
   @TempDir static Path folder;
   private static CompanyProxy proxy;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.processes.Await;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
@@ -45,7 +46,7 @@ final class RealClusterIT {
   static void start() {
     sandbox =
         Sandbox.start(
-            SandboxOptions.quiet(SharedSandbox.home(), folder.resolve("real"))
+            SandboxOptions.quiet(TestingTasuki.home(), folder.resolve("real"))
                 .on(SandboxOptions.Cluster.REAL));
     cluster = (RealCluster) sandbox.kubernetes();
   }

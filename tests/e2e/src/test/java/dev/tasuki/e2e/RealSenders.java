@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.configuration.installation.Ports;
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.processes.ChildProcess;
 import dev.tasuki.sandbox.Sandbox;
@@ -109,7 +110,7 @@ final class RealSenders implements AutoCloseable {
 
   /** While {@code meanwhile} runs, a rule of Prometheus fires, and Alertmanager repeats it. */
   void whileFiring(String name, Path folder, Runnable meanwhile) throws IOException {
-    ToolsCache tools = SharedSandbox.tools();
+    ToolsCache tools = TestingTasuki.tools();
     List<Path> programs;
     try {
       programs = List.of(tools.fetchAlertmanager(), tools.fetchPrometheus().prometheus());

@@ -63,6 +63,15 @@ public record Recovery(
     return of(sandbox, object);
   }
 
+  /** Beyond a fifth of unhealthy nodes, every later run would refuse. */
+  static void healAllNodes(Sandbox sandbox) {
+    sandbox.allowEvictions();
+    sandbox
+        .kubernetes()
+        .nodes()
+        .forEach(node -> sandbox.kubernetes().nodeReady(node.at("/metadata/name").asText(), true));
+  }
+
   /** Of no node: to wait for any run, and to answer it. */
   public static Recovery watching(Sandbox sandbox) {
     return new Recovery(sandbox, "", "", List.of(), Instant.now());

@@ -3,6 +3,7 @@ package dev.tasuki.e2e;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.processes.Await;
 import dev.tasuki.protocol.api.DecisionRequest;
 import dev.tasuki.protocol.api.SwitchRequest;
@@ -55,7 +56,7 @@ final class ReloadIT {
 
   @BeforeAll
   static void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder) throws IOException {
-    sandbox = Sandbox.prepare(SandboxOptions.quiet(SharedSandbox.home(), folder));
+    sandbox = Sandbox.prepare(SandboxOptions.quiet(TestingTasuki.home(), folder));
     String keys = HistoryLines.of(sandbox, Instant.EPOCH, true, "history-1");
     sandbox.configure(yaml -> yaml.replace("\nkeys:\n", "\nkeys:\n" + keys));
     first = Files.readString(sandbox.configuration());

@@ -13,10 +13,9 @@ import io.temporal.api.workflowservice.v1.DescribeWorkflowExecutionRequest;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** What is remembered of alerts, on real parts. */
-@ExtendWith(SharedSandbox.class)
+@WithSandbox
 final class RememberedAlertsIT {
   private static final Duration SOON = Duration.ofMinutes(1);
   private static final String NO_NAME = "expected a name";
@@ -43,7 +42,6 @@ final class RememberedAlertsIT {
     assertThat(notices(sandbox, NO_NAME)).isEqualTo(1);
   }
 
-  /** Other tests of the shared sandbox also send alerts that start nothing, for other reasons. */
   private static long notices(Sandbox sandbox, String reason) {
     return sandbox.slack().fake().messages().stream()
         .map(message -> message.blocks().toString())
@@ -86,7 +84,7 @@ final class RememberedAlertsIT {
               .blockingStub()
               .describeWorkflowExecution(
                   DescribeWorkflowExecutionRequest.newBuilder()
-                      .setNamespace("default")
+                      .setNamespace(sandbox.namespace())
                       .setExecution(WorkflowExecution.newBuilder().setWorkflowId(run))
                       .build());
       return true;

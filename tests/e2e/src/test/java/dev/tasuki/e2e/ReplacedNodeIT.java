@@ -7,9 +7,8 @@ import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.Sandbox;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
-@ExtendWith(SharedSandbox.class)
+@WithSandbox
 final class ReplacedNodeIT {
   @Test
   void anApprovalOfANodeDoesNotCoverAnotherOneOfTheSameName(Sandbox sandbox) {

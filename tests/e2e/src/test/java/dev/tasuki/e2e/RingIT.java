@@ -2,6 +2,7 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.protocol.api.DecisionRequest;
 import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.signed.WayOn;
@@ -94,7 +95,7 @@ final class RingIT {
   @BeforeAll
   static void start() throws IOException {
     sandbox =
-        Sandbox.prepare(SandboxOptions.quiet(SharedSandbox.home(), folder.resolve("sandbox")));
+        Sandbox.prepare(SandboxOptions.quiet(TestingTasuki.home(), folder.resolve("sandbox")));
     String accounts =
         "\naccounts:\n"
             + account("a11", "Sandbox", "staging")

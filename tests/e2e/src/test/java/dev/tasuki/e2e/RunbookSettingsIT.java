@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.harness.ConsoleVisitor;
 import dev.tasuki.journal.bundle.EvidenceBundle;
 import dev.tasuki.processes.Await;
@@ -121,7 +122,7 @@ final class RunbookSettingsIT {
   static void start() throws IOException {
     sandbox =
         Sandbox.prepare(
-            SandboxOptions.quiet(SharedSandbox.home(), folder.resolve("box")).withNodes(10));
+            SandboxOptions.quiet(TestingTasuki.home(), folder.resolve("box")).withNodes(10));
     runbooks = OwnRunbook.runbooksIn(folder, sandbox);
     sandbox.configure(
         yaml -> (yaml.contains("\nconsole:") ? yaml : yaml + "console: {}\n") + THREE_LINES);
@@ -134,7 +135,7 @@ final class RunbookSettingsIT {
 
   /** A file in a folder stands in for the runbook of a later release. */
   private static void upgradeAndSetMore() throws IOException {
-    Path shipped = SharedSandbox.home().resolve("runbook-defs/library/nodes/node-replace");
+    Path shipped = TestingTasuki.home().resolve("runbook-defs/library/nodes/node-replace");
     for (String name : List.of(RUNBOOK + ".yaml", RUNBOOK + ".ja.yaml")) {
       Files.writeString(
           runbooks.resolve(name),

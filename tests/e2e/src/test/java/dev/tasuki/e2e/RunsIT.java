@@ -25,10 +25,9 @@ import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** What a run promises to the users and systems around it, on real parts. */
-@ExtendWith(SharedSandbox.class)
+@WithSandbox
 @Tag(LongSuite.KILLS)
 final class RunsIT {
   @Test

@@ -2,6 +2,7 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
@@ -61,7 +62,7 @@ final class SearchAttributesIT {
   void runsStartAndAreFoundWhateverSearchAttributesTheNamespaceHas() {
     try (Sandbox sandbox =
             Sandbox.prepare(
-                SandboxOptions.quiet(SharedSandbox.home(), folder.resolve("found"))
+                SandboxOptions.quiet(TestingTasuki.home(), folder.resolve("found"))
                     .withNodes(NODES));
         Frontend temporal = new Frontend(sandbox)) {
       assertFound(sandbox, temporal.client().getWorkflowServiceStubs());

@@ -44,7 +44,7 @@ public final class SecretSearch {
             sandbox.slack().fake().ephemeral(sandbox.person(DemoPerson.HANAKO).slackUser())));
     places.put("payload store", payloads(sandbox));
     places.putAll(journal(sandbox));
-    sandbox.processes().forEach(p -> places.put("log " + p.log().getFileName(), text(p.log())));
+    places.put("logs", logs(sandbox));
     try (Frontend temporal = new Frontend(sandbox);
         Stream<String> ids =
             temporal.client().listExecutions("").map(run -> run.getExecution().getWorkflowId())) {
@@ -53,6 +53,13 @@ public final class SecretSearch {
           .forEach(id -> places.put("history " + id, temporal.history(id).toString()));
     }
     return places;
+  }
+
+  /** All logs. It fails if they lack the worker's, since a search would then prove nothing. */
+  public static String logs(Sandbox sandbox) throws IOException {
+    String logs = sandbox.logs().stream().map(SecretSearch::text).collect(Collectors.joining("\n"));
+    assertThat(logs).contains("Polling Temporal at");
+    return logs;
   }
 
   /** The activities of a run that are under way, with their last heartbeats. */

@@ -17,10 +17,9 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Every secret that the sandbox has is marked, and none is found anywhere that users look. */
-@ExtendWith(SharedSandbox.class)
+@WithSandbox(nodes = 60)
 final class SecretsIT {
   /** So many that a list of them is a large value, which goes to the payload store. */
   private static final int MORE_NODES = 80;

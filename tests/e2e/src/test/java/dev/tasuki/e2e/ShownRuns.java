@@ -1,5 +1,6 @@
 package dev.tasuki.e2e;
 
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
@@ -28,7 +29,7 @@ final class ShownRuns implements AutoCloseable {
   private final Sandbox sandbox;
 
   ShownRuns() {
-    Path home = SharedSandbox.home();
+    Path home = TestingTasuki.home();
     try {
       Path folder = Files.createTempDirectory("tasuki-shown-");
       this.sandbox =

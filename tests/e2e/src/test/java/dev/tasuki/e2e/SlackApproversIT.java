@@ -2,13 +2,13 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.runs.signed.ApprovalReference;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.parts.RunChange;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
-import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.slack.ChannelMessage;
 import dev.tasuki.sandbox.slack.Gestures;
 import java.nio.file.Files;
@@ -22,8 +22,7 @@ final class SlackApproversIT {
   @Test
   void aUserGroupApprovesWhatIsMildAndAListedPersonTypesTheNameForTheRest(@TempDir Path folder)
       throws Exception {
-    try (Sandbox sandbox =
-        Sandbox.prepare(SandboxOptions.quiet(SharedSandbox.home(), folder.resolve("sandbox")))) {
+    try (Sandbox sandbox = TestingTasuki.prepare(folder.resolve("sandbox"))) {
       OwnRunbook.install("mild-and-final", folder, sandbox);
       Files.writeString(
           sandbox.configuration(),

@@ -2,6 +2,7 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.processes.Await;
 import dev.tasuki.runs.signed.ApprovalReference;
 import dev.tasuki.sandbox.DemoPerson;
@@ -42,7 +43,7 @@ final class SlackLoadIT {
   @Test
   void noMessageIsLostAndTheLastStatesAreRight(@TempDir Path folder) throws Exception {
     try (Sandbox sandbox =
-        Sandbox.prepare(SandboxOptions.quiet(SharedSandbox.home(), folder.resolve("sandbox")))) {
+        Sandbox.prepare(SandboxOptions.quiet(TestingTasuki.home(), folder.resolve("sandbox")))) {
       SeenInSlack seen = new SeenInSlack(sandbox);
       FakeSlack slack = seen.slack();
       List<String> channels =
@@ -156,7 +157,7 @@ final class SlackLoadIT {
   private static void configure(Sandbox sandbox, Path folder, List<String> channels)
       throws IOException {
     Path runbooks = OwnRunbook.runbooksIn(folder, sandbox);
-    String example = Files.readString(SharedSandbox.home().resolve("docs/examples/try-slack.yaml"));
+    String example = Files.readString(TestingTasuki.home().resolve("docs/examples/try-slack.yaml"));
     StringBuilder keys =
         new StringBuilder(
             "\nslack:\n  app-token: file:"

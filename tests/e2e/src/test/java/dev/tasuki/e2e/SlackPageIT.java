@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.e2e.browser.Chromium;
 import dev.tasuki.e2e.browser.Page;
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.runs.signed.ApprovalReference;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.sandbox.DemoPerson;
@@ -37,7 +38,7 @@ final class SlackPageIT {
     try (Sandbox sandbox =
             Sandbox.start(
                 new SandboxOptions(
-                    SharedSandbox.home(),
+                    TestingTasuki.home(),
                     folder,
                     SandboxPorts.free(false),
                     6,

@@ -30,10 +30,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Whole runs on real parts, by users who never leave Slack. */
-@ExtendWith(SharedSandbox.class)
+@WithSandbox
 @Tag(LongSuite.INCIDENTS)
 final class SlackRunsIT {
   private static final Duration SOON = Duration.ofMinutes(2);

@@ -3,6 +3,7 @@ package dev.tasuki.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.processes.Await;
 import dev.tasuki.protocol.api.CloseRequest;
 import dev.tasuki.sandbox.Sandbox;
@@ -44,7 +45,7 @@ final class StormIT {
   void twoHundredAlertsOverAKilledStarterAreAsManyRunsAsTheLimitAndOneProposal()
       throws IOException {
     try (Sandbox sandbox =
-        Sandbox.prepare(SandboxOptions.quiet(SharedSandbox.home(), folder.resolve("storm")))) {
+        Sandbox.prepare(SandboxOptions.quiet(TestingTasuki.home(), folder.resolve("storm")))) {
       Files.writeString(
           sandbox.configuration(),
           "storms: { runs-per-hour: %d, loop-after: 20 }\n".formatted(LIMIT),

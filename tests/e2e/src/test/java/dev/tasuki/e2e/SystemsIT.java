@@ -3,22 +3,21 @@ package dev.tasuki.e2e;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.processes.ChildProcess;
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
-import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.StarterApi;
 import dev.tasuki.sandbox.fake.Barrier;
 import dev.tasuki.sandbox.fake.Content;
 import dev.tasuki.sandbox.fake.Effect;
 import dev.tasuki.sandbox.fake.LoopbackHttp;
 import dev.tasuki.sandbox.fake.Moment;
+import dev.tasuki.sandbox.process.Application;
 import dev.tasuki.sandbox.systems.FakeSystems;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -50,8 +49,7 @@ final class SystemsIT {
 
   @Test
   void eachEffectHappensOnceAndNoTokenIsKept() throws IOException {
-    try (Sandbox sandbox =
-        Sandbox.prepare(SandboxOptions.quiet(SharedSandbox.home(), folder.resolve("sandbox")))) {
+    try (Sandbox sandbox = TestingTasuki.prepare(folder.resolve("sandbox"))) {
       Files.writeString(
           OwnRunbook.install("roll-back", folder, sandbox).resolve("measure.yaml"), UNCONFIGURED);
       FakeSystems systems = sandbox.systems();
@@ -71,7 +69,8 @@ final class SystemsIT {
                               request.method().equals("POST") && request.path().endsWith(end),
                           Moment.AFTER_EFFECT))
               .toList();
-      sandbox.startApplications();
+      sandbox.startAsProcess(Application.WORKER);
+      sandbox.startStarter();
 
       Recovery watch = new Recovery(sandbox, "n1", "", List.of(), Instant.now());
       StarterApi.Answer alerted =
@@ -113,9 +112,7 @@ final class SystemsIT {
 
   private static String kept(Sandbox sandbox, String run) throws IOException {
     StringBuilder all = new StringBuilder(Json.write(sandbox.slack().fake().messages()));
-    for (ChildProcess process : sandbox.processes()) {
-      all.append(Files.readString(process.log(), StandardCharsets.ISO_8859_1));
-    }
+    all.append(SecretSearch.logs(sandbox));
     try (Frontend temporal = new Frontend(sandbox)) {
       return all.append(temporal.history(run)).toString();
     }

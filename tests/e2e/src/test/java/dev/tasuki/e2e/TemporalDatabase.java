@@ -1,5 +1,6 @@
 package dev.tasuki.e2e;
 
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.processes.ProgramOutput;
 import dev.tasuki.sandbox.Sandbox;
 import io.temporal.api.history.v1.History;
@@ -60,7 +61,7 @@ record TemporalDatabase(Sandbox sandbox) {
   }
 
   private List<String> execute(List<String> statements) throws IOException, InterruptedException {
-    Path python = SharedSandbox.tools().fetch().python();
+    Path python = TestingTasuki.tools().fetch().python();
     Path input = Files.write(sandbox.folder().resolve("statements.sql"), statements);
     ProcessBuilder sqlite =
         new ProcessBuilder(

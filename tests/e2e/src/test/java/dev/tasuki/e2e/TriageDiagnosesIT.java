@@ -3,6 +3,7 @@ package dev.tasuki.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.configuration.console.ConsoleLinks;
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.harness.ConsoleVisitor;
 import dev.tasuki.incidents.model.IncidentRun;
 import dev.tasuki.incidents.model.IncidentView;
@@ -11,7 +12,6 @@ import dev.tasuki.record.Mode;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
-import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.StarterApi;
 import dev.tasuki.sandbox.slack.ChannelMessage;
 import dev.tasuki.sandbox.slack.FakeSlack;
@@ -41,8 +41,7 @@ final class TriageDiagnosesIT {
 
   @BeforeAll
   static void triage() throws IOException {
-    sandbox =
-        Sandbox.prepare(SandboxOptions.quiet(SharedSandbox.home(), folder.resolve("sandbox")));
+    sandbox = TestingTasuki.prepare(folder.resolve("sandbox"));
     sandbox.configure(
         yaml ->
             yaml.replace(

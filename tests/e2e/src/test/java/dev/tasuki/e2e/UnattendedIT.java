@@ -16,6 +16,7 @@ import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.StarterApi;
 import dev.tasuki.sandbox.kubernetes.FakeKubernetes;
+import dev.tasuki.sandbox.process.Application;
 import dev.tasuki.testing.LongSuite;
 import dev.tasuki.testing.OnlyInLongSuite;
 import dev.tasuki.values.json.Json;
@@ -377,6 +378,7 @@ final class UnattendedIT {
   @Test
   @Order(10)
   void callBacksOutliveAReceiverThatIsAwayAndAKilledStarter() {
+    sandbox.startAsProcess(Application.STARTER);
     here.receiving.set(false);
     DemoPerson byOidc =
         new DemoPerson(

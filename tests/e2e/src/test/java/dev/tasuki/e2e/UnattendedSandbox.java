@@ -7,6 +7,7 @@ import com.google.protobuf.util.Timestamps;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.secret.Secrets;
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.processes.Await;
 import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.protocol.api.RunStateChange;
@@ -85,8 +86,8 @@ final class UnattendedSandbox implements AutoCloseable {
   UnattendedSandbox(Path folder) throws IOException {
     this.folder = folder;
     sandbox =
-        Sandbox.prepare(
-            SandboxOptions.quiet(SharedSandbox.home(), folder.resolve("sandbox")).withHistory(40));
+        TestingTasuki.prepare(
+            SandboxOptions.quiet(TestingTasuki.home(), folder.resolve("sandbox")).withHistory(40));
     temporal =
         WorkflowServiceStubs.newServiceStubs(
             WorkflowServiceStubsOptions.newBuilder()
@@ -129,7 +130,7 @@ final class UnattendedSandbox implements AutoCloseable {
 
   static String resource(String name) throws IOException {
     return Files.readString(
-        SharedSandbox.home().resolve("tests/e2e/src/test/resources/unattended").resolve(name));
+        TestingTasuki.home().resolve("tests/e2e/src/test/resources/unattended").resolve(name));
   }
 
   String node(int index) {

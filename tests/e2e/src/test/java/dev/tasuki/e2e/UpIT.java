@@ -3,6 +3,7 @@ package dev.tasuki.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.e2e.console.Visitor;
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.processes.Await;
 import dev.tasuki.sandbox.fake.LoopbackHttp;
 import dev.tasuki.testing.LongSuite;
@@ -124,7 +125,7 @@ final class UpIT {
   private void writeAndTest(Path runbooks) throws IOException {
     List<String> blocks =
         Pattern.compile("(?s)```yaml\n(.*?)```")
-            .matcher(Files.readString(SharedSandbox.home().resolve("docs/start/first-runbook.md")))
+            .matcher(Files.readString(TestingTasuki.home().resolve("docs/start/first-runbook.md")))
             .results()
             .map(block -> block.group(1))
             .toList();

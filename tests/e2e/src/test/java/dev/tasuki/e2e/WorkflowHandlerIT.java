@@ -17,6 +17,7 @@ import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
 import dev.tasuki.configuration.temporal.TemporalSettings;
 import dev.tasuki.configuration.workflow.DeclaredWorkflow;
+import dev.tasuki.e2e.fixture.SharedServers;
 import dev.tasuki.processes.Await;
 import dev.tasuki.protocol.activity.Execution;
 import dev.tasuki.protocol.activity.Execution.Stage;
@@ -24,7 +25,6 @@ import dev.tasuki.protocol.activity.ExecutionReport;
 import dev.tasuki.protocol.activity.Lineage;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
-import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.values.json.Json;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
@@ -55,13 +55,11 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The handler of a team's workflows against a real Temporal server. Only its clock is a fake. */
-@ExtendWith(SharedSandbox.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class WorkflowHandlerIT {
   private static final String NAMESPACE = "team";
@@ -75,9 +73,9 @@ final class WorkflowHandlerIT {
   private TeamNamespaces namespaces;
 
   @BeforeAll
-  void connect(Sandbox sandbox, @TempDir Path folder) {
+  void connect(@TempDir Path folder) {
     file = folder.resolve("tasuki.yml");
-    address = sandbox.temporalAddress();
+    address = SharedServers.temporalAddress();
     ClientInterceptor authorizer =
         new ClientInterceptor() {
           @Override

@@ -4,17 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.nimbusds.jose.JOSEException;
 import dev.tasuki.configuration.WebUi;
-import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.e2e.Cli;
 import dev.tasuki.e2e.console.Visitor.Form;
 import dev.tasuki.e2e.console.Visitor.Seen;
-import dev.tasuki.e2e.documents.OtherPrograms;
+import dev.tasuki.e2e.fixture.SharedServers;
+import dev.tasuki.e2e.fixture.TemporaryNamespace;
 import dev.tasuki.processes.Await;
-import dev.tasuki.processes.ChildProcess;
-import dev.tasuki.processes.TemporalServer;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.StarterApi;
-import dev.tasuki.sandbox.tools.ToolsCache;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,7 +43,7 @@ final class ConsoleAccessIT {
   private static final String PAGE = "/console/runbooks";
 
   @TempDir private static Path folder;
-  private static ChildProcess temporal;
+  private static TemporaryNamespace namespace;
   @AutoClose private static CodeFlowProvider provider;
   @AutoClose private static ConsoleStarter starter;
 
@@ -57,20 +54,12 @@ final class ConsoleAccessIT {
 
   @BeforeAll
   static void start() throws IOException, JOSEException {
-    var server =
-        new TemporalServer.Options(
-            OtherPrograms.fetch(ToolsCache::fetch).temporal(),
-            folder.resolve("temporal.db"),
-            folder.resolve("temporal.log"),
-            Ports.free(),
-            Ports.free(),
-            0);
-    temporal = TemporalServer.start(server);
+    namespace = TemporaryNamespace.create();
     provider = new CodeFlowProvider();
     String system = "runbooks: [node-replace], targets: [], modes: [diagnose]";
     settings =
         """
-        temporal: { address: "%s" }
+        temporal: { address: "%s", namespace: %s }
         people:
           members:
             hanako: { mail: hanako@example.com, %s }
@@ -82,7 +71,8 @@ final class ConsoleAccessIT {
             holmes: { %s, %s, agent: {} }
         """
             .formatted(
-                server.address(),
+                SharedServers.temporalAddress(),
+                namespace.name(),
                 tokens(HANAKO),
                 tokens(TARO),
                 provider.url(),
@@ -97,8 +87,8 @@ final class ConsoleAccessIT {
   }
 
   @AfterAll
-  static void stopTemporal() {
-    temporal.close();
+  static void deleteNamespace() {
+    namespace.close();
   }
 
   @AfterEach

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.e2e.Recovery;
 import dev.tasuki.e2e.browser.Device;
 import dev.tasuki.e2e.console.Visitor.Seen;
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.processes.Await;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
@@ -61,9 +62,9 @@ record ConsoleSandbox(Sandbox sandbox) implements AutoCloseable {
     Files.writeString(
         runbooks.resolve("yearly.yaml"), ResourceText.of(Recovery.class, "yearly.yaml"));
     Sandbox sandbox =
-        Sandbox.prepare(
+        TestingTasuki.prepare(
             new SandboxOptions(
-                Path.of(System.getProperty("tasuki.home", "../..")).toAbsolutePath().normalize(),
+                TestingTasuki.home(),
                 folder.resolve("sandbox"),
                 SandboxPorts.free(false),
                 20,

@@ -1,5 +1,7 @@
 package dev.tasuki.e2e.night;
 
+import static dev.tasuki.e2e.fixture.EmbeddedApplication.awaitReleased;
+
 import com.google.protobuf.Empty;
 import com.google.protobuf.Timestamp;
 import dev.tasuki.configuration.ConfigurationReader;
@@ -7,7 +9,6 @@ import dev.tasuki.configuration.Loaded;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.configuration.secret.Secrets;
-import dev.tasuki.processes.Await;
 import dev.tasuki.runs.signature.SigningKeys;
 import dev.tasuki.runs.view.RunAttribute;
 import dev.tasuki.sandbox.DemoPerson;
@@ -30,8 +31,6 @@ import io.temporal.api.testservice.v1.TestServiceGrpc;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -232,21 +231,6 @@ final class SkippingStage implements NightStage, AutoCloseable {
     awaitReleased(configuration.starter().managementPort());
     worker = worker();
     starter = StarterServer.start(configuration, secrets, runbooks, clock);
-  }
-
-  /** A server that was closed in this process may still have its port for a moment. */
-  private static void awaitReleased(int port) {
-    if (!Await.until(Responders.PATIENCE, () -> canListen(port))) {
-      throw new AssertionError("port " + port + " is not released");
-    }
-  }
-
-  private static boolean canListen(int port) {
-    try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-      return socket.isBound();
-    } catch (IOException taken) {
-      return false;
-    }
   }
 
   @Override
