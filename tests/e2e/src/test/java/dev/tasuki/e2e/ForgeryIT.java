@@ -227,7 +227,8 @@ final class ForgeryIT {
         thief.start("kubernetes.cordon", call);
         Throwable end = catchThrowable(() -> thief.getResult(Object.class));
         assertThat(end).hasStackTraceContaining("TSK322");
-        assertRecorded(sandbox, "TSK322", id);
+        // The foreign worker shares the log, and writes the code there too.
+        assertRecorded(sandbox, "ActionActivity TSK322", id);
       }
       workers.shutdownNow();
     }
