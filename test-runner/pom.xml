@@ -19,6 +19,7 @@
     <dependency>
       <groupId>io.temporal</groupId>
       <artifactId>temporal-testing</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.tasuki</groupId>

@@ -1,16 +1,13 @@
 package dev.tasuki.testrunner;
 
-import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runbook.testing.StepPath;
 import dev.tasuki.runbook.testing.StepPaths;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.UndoState;
 import dev.tasuki.runs.view.parts.RunChange;
 import dev.tasuki.testrunner.result.CaseLog;
-import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -20,15 +17,12 @@ import java.util.TreeMap;
 final class Observation {
   private final StepPaths paths;
 
-  Observation(PinnedRunbook runbook) {
-    this.paths = StepPaths.of(runbook);
+  Observation(StepPaths paths) {
+    this.paths = paths;
   }
 
-  Observed of(RunbookTestRun.Left left, List<Text> more) {
-    Optional<RunView> view = left.view();
-    List<CaseLog.Done> done = left.ledger().done();
-    List<Text> failures = new ArrayList<>(left.ledger().failures());
-    failures.addAll(more);
+  Observed of(Optional<RunView> view, CaseLog ledger) {
+    List<CaseLog.Done> done = ledger.done();
     return new Observed(
         view,
         view.map(run -> run.result().english()).orElse(""),
@@ -38,17 +32,17 @@ final class Observation {
             .filter(one -> is(one, StepPath.Role.FINALLY))
             .map(CaseLog.Done::path)
             .toList(),
-        left.ledger().asked(),
+        ledger.asked(),
         paths(done, StepPath.Role.BODY, false).stream().distinct().toList(),
         view.map(seen -> changes(seen, UndoState.DEBT)).orElse(List.of()),
         view.map(it -> it.results().outputs()).orElseGet(TreeMap::new),
         view.flatMap(
                 seen ->
                     seen.progress().ended().map(end -> Duration.between(seen.start().at(), end)))
-            // The clock runs on by a few real milliseconds between two leaps.
+            // Each call and message takes a millisecond.
             .map(took -> took.truncatedTo(ChronoUnit.SECONDS))
             .orElse(Duration.ZERO),
-        failures,
+        ledger.failures(),
         inputs(done));
   }
 

@@ -9,6 +9,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.library.FileWatch;
 import dev.tasuki.runbook.library.Library;
+import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.testrunner.result.CaseResult;
 import dev.tasuki.testrunner.result.Coverage;
 import dev.tasuki.testrunner.result.FileResult;
@@ -32,6 +33,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 
 /**
  * {@code test [OPTIONS] [PATH…]}, as {@code usage} in the messages says it.
@@ -39,6 +43,9 @@ import java.util.concurrent.CompletionException;
  * <p>Ends with 0 when every case passed, 1 when one did not or a file is wrong, 2 on wrong usage.
  */
 public final class RunbookTestApplication {
+  /** Few cases run at once, since the heap is small. */
+  private static final int AT_ONCE = Math.min(4, Runtime.getRuntime().availableProcessors());
+
   private final PrintStream out;
   private final RunbookTestText text;
   private final boolean live;
@@ -61,7 +68,7 @@ public final class RunbookTestApplication {
   /** Runs it and ends this JVM. */
   public static void main(String[] arguments) {
     InternalErrors.exitOnUncaught(System.err);
-    // What Temporal logs of failures that a test asks for is noise, and no logger is wired here.
+    // No logger is wired here, which SLF4J would warn about.
     System.setProperty("slf4j.internal.verbosity", "ERROR");
     boolean terminal =
         Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
@@ -80,7 +87,7 @@ public final class RunbookTestApplication {
       out.println(Text.of("tested.usage").in(text.language()));
       return 2;
     }
-    try (RunbookTestRunners runners = new RunbookTestRunners()) {
+    try (ExecutorService runners = Executors.newFixedThreadPool(AT_ONCE)) {
       RunbookTestApplication application =
           new RunbookTestApplication(
               out, text, live && !options.get().json(), options.get(), environment);
@@ -93,7 +100,7 @@ public final class RunbookTestApplication {
     }
   }
 
-  private int watch(RunbookTestRunners runners) throws IOException {
+  private int watch(Executor runners) throws IOException {
     List<Path> watched = new ArrayList<>(options.paths());
     watched.addAll(options.folders());
     FileWatch changes = new FileWatch(watched);
@@ -113,7 +120,7 @@ public final class RunbookTestApplication {
     }
   }
 
-  private int once(RunbookTestRunners runners) throws IOException {
+  private int once(Executor runners) throws IOException {
     long begin = System.nanoTime();
     Optional<TasukiConfiguration> settings = settings();
     Catalogue catalogue = Library.catalogueOf(settings);
@@ -191,9 +198,14 @@ public final class RunbookTestApplication {
   }
 
   private List<CompletableFuture<CaseResult>> begin(
-      RunbookTestFile file, Catalogue catalogue, RunbookTestRunners runners) {
+      RunbookTestFile file, Catalogue catalogue, Executor runners) {
     return file.cases(options.cases()).stream()
-        .map(test -> runners.play(file.runbookOf(test), test, catalogue))
+        .map(
+            test -> {
+              PinnedRunbook runbook = file.runbookOf(test);
+              return CompletableFuture.supplyAsync(
+                  () -> RunbookTestRunner.play(runbook, test, catalogue), runners);
+            })
         .toList();
   }
 

@@ -1,10 +1,10 @@
 package dev.tasuki.testrunner;
 
+import dev.tasuki.attempt.RunReference;
 import dev.tasuki.catalogue.Catalogue;
 import dev.tasuki.runbook.input.ChangedInputs;
 import dev.tasuki.runbook.testing.PersonAct;
 import dev.tasuki.runbook.testing.PersonAct.Deed;
-import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.AnswerRecord;
 import dev.tasuki.runs.signed.CommandRecord;
 import dev.tasuki.runs.signed.DecisionRecord;
@@ -13,14 +13,11 @@ import dev.tasuki.runs.signed.SwitchRecord;
 import dev.tasuki.runs.signed.SwitchScope;
 import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.signed.WayOn;
-import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.parts.OpenForm;
 import dev.tasuki.testrunner.result.CaseLog;
 import dev.tasuki.values.message.Text;
-import dev.tasuki.workflows.pause.SwitchesWorkflow;
-import dev.tasuki.workflows.run.RunOperations;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -34,31 +31,27 @@ final class SimulatedAnswers {
   private final ChangedInputs inputs;
 
   private final List<String> groups;
-  private final RunsOfCase spokenTo;
+  private final CaseEngine engine;
   private final SimulatedHandlers handlers;
   private final CaseLog ledger;
-  private final Runnable stop;
   private int clicks;
 
   /**
    * The answers of one case.
    *
    * @param groups that everybody is in: who may decide is a matter of policy, not of a runbook
-   * @param stop ends the run at once, since the case has failed
    */
   SimulatedAnswers(
       List<String> groups,
       Catalogue catalogue,
-      RunsOfCase spokenTo,
+      CaseEngine engine,
       SimulatedHandlers handlers,
-      CaseLog ledger,
-      Runnable stop) {
+      CaseLog ledger) {
     this.groups = groups;
     this.inputs = new ChangedInputs(catalogue);
-    this.spokenTo = spokenTo;
+    this.engine = engine;
     this.handlers = handlers;
     this.ledger = ledger;
-    this.stop = stop;
   }
 
   void turn(String run, PersonAct act, boolean paused) {
@@ -71,28 +64,25 @@ final class SimulatedAnswers {
             Text.of("test.default-reason").english(),
             click(),
             Instant.EPOCH.plusSeconds(clicks));
-    spokenTo
-        .client()
-        .newUntypedWorkflowStub(run)
-        .signal(SwitchesWorkflow.SWITCHED, spokenTo.signer().sign(order));
+    engine.turn(order);
   }
 
-  Answer decide(RunView view, OpenApproval request, PersonAct act) {
-    return switch (act.deed()) {
-      case Deed.Approve _ -> decide(view, request, act, Verdict.APPROVE, "");
-      case Deed.Choose choose when aborts(choose) -> abort(view, act, choose);
-      case Deed.Deny deny -> decide(view, request, act, Verdict.DENY, deny.reason());
+  void decide(RunReference run, OpenApproval request, PersonAct act) {
+    switch (act.deed()) {
+      case Deed.Approve _ -> decide(run, request, act, Verdict.APPROVE, "");
+      case Deed.Choose choose when aborts(choose) -> abort(run, act, choose);
+      case Deed.Deny deny -> decide(run, request, act, Verdict.DENY, deny.reason());
       case Deed.Fill _, Deed.Choose _, Deed.Pause _, Deed.Silence _ ->
           unfit(act, Text.of("test.expects-approval"));
-    };
+    }
   }
 
-  private Answer decide(
-      RunView view, OpenApproval request, PersonAct act, Verdict verdict, String reason) {
+  private void decide(
+      RunReference run, OpenApproval request, PersonAct act, Verdict verdict, String reason) {
     DecisionRecord decision =
         new DecisionRecord(
-            view.id(),
-            view.start().firstRunId(),
+            run.workflowId(),
+            run.firstRunId(),
             request.gate(),
             request.revision(),
             request.digest(),
@@ -103,20 +93,22 @@ final class SimulatedAnswers {
             Instant.EPOCH,
             verdict == Verdict.APPROVE ? request.confirm() : "",
             false);
-    return spokenTo.say(view.id(), RunOperations.DECIDE, decision);
+    engine.decide(decision);
   }
 
-  Answer answer(RunView view, OpenForm form, PersonAct act) {
+  void answer(RunReference run, OpenForm form, PersonAct act) {
     if (act.deed() instanceof Deed.Choose choose && aborts(choose)) {
-      return abort(view, act, choose);
+      abort(run, act, choose);
+      return;
     }
     if (!(act.deed() instanceof Deed.Fill fill)) {
-      return unfit(act, Text.of("test.expects-form"));
+      unfit(act, Text.of("test.expects-form"));
+      return;
     }
     AnswerRecord answer =
         new AnswerRecord(
-            view.id(),
-            view.start().firstRunId(),
+            run.workflowId(),
+            run.firstRunId(),
             form.path(),
             form.revision(),
             fill.fields(),
@@ -126,7 +118,7 @@ final class SimulatedAnswers {
             Instant.EPOCH);
     // Of a task, the answer says that it is done.
     handlers.happenedSaysSomebody(act.at());
-    return spokenTo.say(view.id(), RunOperations.ANSWER, answer);
+    engine.answer(answer);
   }
 
   private static boolean aborts(Deed.Choose choose) {
@@ -134,11 +126,11 @@ final class SimulatedAnswers {
   }
 
   /** Aborts a run that is not held. */
-  private Answer abort(RunView view, PersonAct act, Deed.Choose choose) {
+  private void abort(RunReference run, PersonAct act, Deed.Choose choose) {
     CommandRecord command =
         new CommandRecord(
-            view.id(),
-            view.start().firstRunId(),
+            run.workflowId(),
+            run.firstRunId(),
             "",
             0,
             WayOn.ABORT,
@@ -149,12 +141,13 @@ final class SimulatedAnswers {
             Instant.EPOCH,
             new TreeMap<>(),
             "");
-    return spokenTo.say(view.id(), RunOperations.COMMAND, command);
+    engine.command(command);
   }
 
-  Answer command(RunView view, HeldStep held, PersonAct act) {
+  void command(RunReference run, HeldStep held, PersonAct act) {
     if (!(act.deed() instanceof Deed.Choose choose)) {
-      return unfit(act, Text.of("test.expects-order", String.join(", ", held.wayWords())));
+      unfit(act, Text.of("test.expects-order", String.join(", ", held.wayWords())));
+      return;
     }
     WayOn way =
         Arrays.stream(WayOn.values())
@@ -163,8 +156,8 @@ final class SimulatedAnswers {
             .orElseThrow();
     CommandRecord command =
         new CommandRecord(
-            view.id(),
-            view.start().firstRunId(),
+            run.workflowId(),
+            run.firstRunId(),
             held.path(),
             held.revision(),
             way,
@@ -180,13 +173,12 @@ final class SimulatedAnswers {
     if (choose.way().equals("done")) {
       handlers.happenedSaysSomebody(act.at());
     }
-    return spokenTo.say(view.id(), RunOperations.COMMAND, command);
+    engine.command(command);
   }
 
-  private Answer unfit(PersonAct act, Text what) {
+  private void unfit(PersonAct act, Text what) {
     ledger.failure(Text.of("test.other-response", act.at(), what, act.by(), act.place().line()));
-    stop.run();
-    return new Answer(false, Text.EMPTY);
+    engine.stop();
   }
 
   private Person person(PersonAct act) {

@@ -17,29 +17,30 @@ import dev.tasuki.runbook.testing.Reply;
 import dev.tasuki.runbook.testing.RunbookTestCase;
 import dev.tasuki.values.type.ValueType;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Puts one question in place of each guard that a test answers as a whole. */
 final class SimulatedGuards {
   private SimulatedGuards() {}
 
-  static PinnedRunbook in(PinnedRunbook runbook, RunbookTestCase test) {
-    Set<String> answered = new HashSet<>();
+  /** The ids of these guards. */
+  static Set<String> answered(PinnedRunbook runbook, RunbookTestCase test) {
+    return test.answers().entrySet().stream()
+        .filter(entry -> runbook.guards().containsKey(entry.getKey()))
+        .filter(entry -> entry.getValue().stream().allMatch(Reply.Holds.class::isInstance))
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toUnmodifiableSet());
+  }
+
+  static PinnedRunbook in(PinnedRunbook runbook, Set<String> answered) {
     SortedMap<String, ActionFacts> actions = new TreeMap<>(runbook.actions());
-    test.answers()
-        .forEach(
-            (id, replies) -> {
-              if (runbook.guards().containsKey(id)
-                  && replies.stream().allMatch(Reply.Holds.class::isInstance)) {
-                answered.add(id);
-                actions.put(id, facts(id));
-              }
-            });
+    answered.forEach(id -> actions.put(id, facts(id)));
     List<ChildVariant> variants =
         runbook.variants().stream()
             .map(

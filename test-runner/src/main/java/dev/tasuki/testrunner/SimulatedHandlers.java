@@ -20,8 +20,6 @@ import dev.tasuki.protocol.activity.EvidenceRequest;
 import dev.tasuki.protocol.activity.FailureDetails;
 import dev.tasuki.protocol.activity.TargetRequest;
 import dev.tasuki.protocol.approval.GateRequest;
-import dev.tasuki.protocol.lock.LockAnswer;
-import dev.tasuki.protocol.lock.LockRequest;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.input.GivenInputs;
 import dev.tasuki.runbook.input.Inputs;
@@ -36,14 +34,7 @@ import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.values.type.AbsentFields;
-import dev.tasuki.workflows.lock.LockState;
-import dev.tasuki.workflows.lock.LockWorkflow;
-import dev.tasuki.workflows.run.TaskQueues;
-import io.temporal.activity.Activity;
-import io.temporal.activity.DynamicActivity;
-import io.temporal.client.WorkflowOptions;
-import io.temporal.client.WorkflowStub;
-import io.temporal.common.converter.EncodedValues;
+import io.temporal.common.converter.Values;
 import io.temporal.failure.ApplicationFailure;
 import java.time.Instant;
 import java.util.List;
@@ -52,8 +43,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The one activity of a case: answers as the test says, and fails as real handlers fail. */
-final class SimulatedHandlers implements DynamicActivity {
+/** The activities of a case. They answer as the test says, and fail as real handlers fail. */
+final class SimulatedHandlers {
   private static final String CHANGED = "changed";
 
   private final PinnedRunbook runbook;
@@ -70,60 +61,42 @@ final class SimulatedHandlers implements DynamicActivity {
   /** Attempts whose worker died, by path. */
   private final SortedMap<String, Reply.Crashes> crashed = new TreeMap<>();
 
+  /** The time of the current attempt. */
+  private Instant now = Instant.EPOCH;
+
   /**
    * The handlers of one case.
    *
    * @param stop ends the run at once, since the case has failed
    */
   SimulatedHandlers(
-      PinnedRunbook runbook,
+      PreparedRunbook prepared,
       Catalogue catalogue,
       RunbookTestCase test,
       RunPaths runs,
       CaseLog ledger,
       Runnable stop) {
-    this.runbook = runbook;
+    this.runbook = prepared.runbook();
     this.catalogue = catalogue;
     this.runs = runs;
     this.target = test.target();
-    this.paths = StepPaths.of(runbook);
-    this.read = new OutputsRead(runbook);
+    this.paths = prepared.paths();
+    this.read = prepared.read();
     this.script = new Script(test, runbook.guards().keySet());
     this.ledger = ledger;
     this.stop = stop;
   }
 
-  @Override
-  public synchronized Object execute(EncodedValues arguments) {
-    String name = Activity.getExecutionContext().getInfo().getActivityType();
+  synchronized Object execute(String name, Values arguments, Instant at) {
+    now = at;
     return switch (name) {
       case ActivityNames.GATE_POLICY ->
           ShippedPolicy.of(arguments.get(0, GateRequest.class), runbook.definition().owner());
       case ActivityNames.TARGET -> named(arguments.get(0, TargetRequest.class).name());
-      case ActivityNames.LOCK -> ask(arguments.get(0, LockRequest.class));
       case ActivityNames.EVIDENCE ->
           new EvidenceReference(Json.digest(arguments.get(0, EvidenceRequest.class)));
       default -> action(name, arguments.get(0, ActionCall.class));
     };
-  }
-
-  /** The lock itself is the real one. */
-  private static LockAnswer ask(LockRequest request) {
-    WorkflowStub lock =
-        Activity.getExecutionContext()
-            .getWorkflowClient()
-            .newUntypedWorkflowStub(
-                LockWorkflow.TYPE,
-                WorkflowOptions.newBuilder()
-                    .setWorkflowId(LockWorkflow.idOf(request.key()))
-                    .setTaskQueue(TaskQueues.DEFAULT)
-                    .build());
-    var _ =
-        lock.signalWithStart(
-            LockWorkflow.REQUEST,
-            new Object[] {request},
-            new Object[] {LockState.free(request.key())});
-    return new LockAnswer(request.key());
   }
 
   /** Simulates a configured target other than the run's own. */
@@ -226,7 +199,7 @@ final class SimulatedHandlers implements DynamicActivity {
           .ifPresent(value -> constants.put(input, String.valueOf(value)));
     }
     SortedMap<String, Object> output = new TreeMap<>();
-    if (AnswerCompletion.complete(facts.output(), constants, says.output(), now()).answer()
+    if (AnswerCompletion.complete(facts.output(), constants, says.output(), now).answer()
         instanceof Map<?, ?> fields) {
       fields.forEach((field, value) -> output.put(String.valueOf(field), value));
     }
@@ -282,14 +255,9 @@ final class SimulatedHandlers implements DynamicActivity {
     return call.keeping().get().reduce(whole, facts.output());
   }
 
-  private static Instant now() {
-    return Instant.ofEpochMilli(
-        Activity.getExecutionContext().getInfo().getCurrentAttemptScheduledTimestamp());
-  }
-
   /** What a composed read makes of the answers to its requests; empty for other actions. */
   private Optional<Reply> composed(String path, ActionCall call, ActionFacts facts) {
-    SimulatedAws aws = new SimulatedAws(script, path, now());
+    SimulatedAws aws = new SimulatedAws(script, path, now);
     try {
       return ComposedRead.of(facts.name())
           .map(one -> new Reply.Says(aws.output(one, call.input())));

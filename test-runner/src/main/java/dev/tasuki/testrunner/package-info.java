@@ -1,6 +1,6 @@
 /**
- * Runs runbook tests: the real workflow on an in-process Temporal server with time skipping,
- * simulated handlers and scripted responders.
+ * Runs runbook tests: the real interpreter on a simulated clock, with simulated handlers and
+ * scripted responders.
  *
  * <p>Start at {@link dev.tasuki.testrunner.RunbookTestRunner}; the command is {@link
  * dev.tasuki.testrunner.RunbookTestApplication}. Test files are parsed in {@code

@@ -139,14 +139,12 @@ final class DocumentedRunbookTestsTest {
   private static void assertCasesPass(RunbookTestFile file) {
     assertThat(file.problems()).isEmpty();
     RunbookTestText text = new RunbookTestText(Locale.ENGLISH, false);
-    try (RunbookTestRunner runner = new RunbookTestRunner()) {
-      assertThat(file.cases(List.of()))
-          .isNotEmpty()
-          .allSatisfy(
-              one -> {
-                CaseResult result = runner.play(file.runbook().orElseThrow(), one);
-                assertThat(result.passed()).as(text.result(result)).isTrue();
-              });
-    }
+    assertThat(file.cases(List.of()))
+        .isNotEmpty()
+        .allSatisfy(
+            one -> {
+              CaseResult result = RunbookTestRunner.play(file.runbook().orElseThrow(), one);
+              assertThat(result.passed()).as(text.result(result)).isTrue();
+            });
   }
 }

@@ -2,9 +2,13 @@ package dev.tasuki.testrunner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.runbook.testing.RunbookTestCase;
 import dev.tasuki.testing.LongSuite;
 import dev.tasuki.testrunner.model.ModelFiles;
-import dev.tasuki.testrunner.result.CaseResult;
+import dev.tasuki.testrunner.result.CaseComparison;
+import dev.tasuki.testrunner.result.Finding;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.Severity;
 import java.nio.file.Files;
@@ -23,7 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * What checks, runs, and does what the language's description says: random runbooks on the real
- * workflow against a model that was written for this test alone. Each history is replayed.
+ * workflow against a model that was written for this test alone. Each history is replayed. The
+ * simulation of {@code tasuki test} must agree with the model too.
  */
 @Tag(LongSuite.RANDOM)
 final class ModelIT {
@@ -65,7 +70,7 @@ final class ModelIT {
 
   private static boolean playAll(
       Queue<RunbookTestFile> left, Queue<String> wrong, AtomicInteger replayed) throws Exception {
-    try (RunbookTestRunner runner = new RunbookTestRunner(ON_ONE_SERVER)) {
+    try (TemporalRunner runner = new TemporalRunner(ON_ONE_SERVER)) {
       for (RunbookTestFile file = left.poll(); file != null; file = left.poll()) {
         play(runner, file, wrong);
       }
@@ -74,7 +79,7 @@ final class ModelIT {
     return true;
   }
 
-  private static void play(RunbookTestRunner runner, RunbookTestFile file, Queue<String> wrong)
+  private static void play(TemporalRunner runner, RunbookTestFile file, Queue<String> wrong)
       throws Exception {
     List<String> errors =
         file.problems().stream()
@@ -85,10 +90,16 @@ final class ModelIT {
       wrong.add(story(file, errors));
       return;
     }
-    CaseResult result =
-        runner.play(file.runbook().orElseThrow(), file.test().get().cases().getFirst());
-    if (!result.passed()) {
-      wrong.add(story(file, result.findings()));
+    PinnedRunbook runbook = file.runbook().orElseThrow();
+    RunbookTestCase test = file.test().get().cases().getFirst();
+    List<Finding> real =
+        CaseComparison.of(test, runner.run(runbook, test, StandardCatalogue.get()));
+    if (!real.isEmpty()) {
+      wrong.add("on Temporal, " + story(file, real));
+    }
+    List<Finding> simulated = RunbookTestRunner.play(runbook, test).findings();
+    if (!simulated.isEmpty()) {
+      wrong.add("in the simulation, " + story(file, simulated));
     }
   }
 

@@ -11,8 +11,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,14 +26,7 @@ final class RunbookTestRunnerTest {
       cases:
       """;
 
-  @AutoClose private static RunbookTestRunner runner = new RunbookTestRunner();
-
   @TempDir Path folder;
-
-  @BeforeAll
-  static void begin() {
-    runner = new RunbookTestRunner();
-  }
 
   private List<CaseResult> play(String runbook, String test) {
     RunbookTestFile file =
@@ -43,7 +34,7 @@ final class RunbookTestRunnerTest {
     assertThat(file.problems()).isEmpty();
     List<CaseResult> results = new ArrayList<>();
     file.cases(List.of())
-        .forEach(one -> results.add(runner.play(file.runbook().orElseThrow(), one)));
+        .forEach(one -> results.add(RunbookTestRunner.play(file.runbook().orElseThrow(), one)));
     return results;
   }
 
@@ -285,6 +276,37 @@ final class RunbookTestRunnerTest {
               - { name: no such port, expect: { outcome: done } }
             """);
     assertThat(text(result)).contains("tcp.probe cannot be called", "\"port\"", "65535");
+  }
+
+  @Test
+  void aRunThatWouldWaitForEverFailsItsCase() {
+    CaseResult result =
+        one(
+            ResourceText.of(RunbookTestRunnerTest.class, "refused/wrong-responders/gated.yaml"),
+            """
+            test: gated
+            cases:
+              - name: held for ever
+                answers: { look: { name: n1 }, aside: { error: denied } }
+                responders: [ { at: aside, by: hanako, approve: true }, { at: aside, silent: true } ]
+                expect: { ran: [] }
+            """);
+
+    assertThat(text(result)).contains("the run never ends");
+  }
+
+  @Test
+  void aCaseGivesTheSameRunEveryTime() {
+    List<CaseResult> results =
+        play(
+            WrittenFiles.CORDON,
+            GIVEN
+                + """
+                  - { name: once, expect: { outcome: done } }
+                  - { name: again, expect: { outcome: done } }
+                """);
+
+    assertThat(results.getFirst().view()).isPresent().isEqualTo(results.getLast().view());
   }
 
   @Test

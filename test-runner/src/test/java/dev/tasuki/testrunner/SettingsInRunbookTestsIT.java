@@ -13,7 +13,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Settings and own steps, run by the real workflow. */
+/** Settings and own steps, run by the real interpreter. */
 final class SettingsInRunbookTestsIT {
   private static final Map<String, String> FILES =
       Map.of(

@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
     name = "test",
     description = {
       "Runs the tests of runbooks (ID.test.yaml).",
-      "The real workflow runs with simulated time, targets and approvers."
+      "The real engine runs with simulated time, targets and approvers."
     })
 public final class TestCommand extends LibraryCommand {
   private static final int MOST_PERCENT = 100;

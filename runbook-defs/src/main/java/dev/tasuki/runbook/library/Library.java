@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -263,14 +264,21 @@ public final class Library {
   static TestedRunbooks tested(
       SortedMap<String, CheckedRunbook> runbooks, Map<String, Problem> unsound) {
     return new TestedRunbooks() {
+      /** Each case asks for its runbook again. */
+      private final Map<CheckedRunbook, PinnedRunbook> pins = new ConcurrentHashMap<>();
+
+      private PinnedRunbook pin(CheckedRunbook runbook) {
+        return pins.computeIfAbsent(runbook, CheckedRunbook::pin);
+      }
+
       @Override
       public Optional<PinnedRunbook> find(String id) {
-        return Optional.ofNullable(runbooks.get(id)).map(CheckedRunbook::pin);
+        return Optional.ofNullable(runbooks.get(id)).map(this::pin);
       }
 
       @Override
       public Optional<PinnedRunbook> find(String id, Target target) {
-        return Optional.ofNullable(runbooks.get(id)).map(runbook -> runbook.on(target).pin());
+        return Optional.ofNullable(runbooks.get(id)).map(runbook -> pin(runbook.on(target)));
       }
 
       @Override

@@ -12,7 +12,6 @@ public final class CaseLog {
   private final List<Done> done = new ArrayList<>();
   private final List<String> asked = new ArrayList<>();
   private final List<Text> failures = new ArrayList<>();
-  private boolean still;
 
   /** A call that succeeded; of what a person did, the inputs are not known. */
   public record Done(String path, boolean change, SortedMap<String, Object> input) {
@@ -27,15 +26,6 @@ public final class CaseLog {
 
   public synchronized void asked(String path) {
     asked.add(path);
-  }
-
-  /** The server broke the run: nothing here says anything of the runbook. */
-  public synchronized void standsStill() {
-    still = true;
-  }
-
-  public synchronized boolean stoodStill() {
-    return still;
   }
 
   /** Something that fails the case, whatever it expects. */

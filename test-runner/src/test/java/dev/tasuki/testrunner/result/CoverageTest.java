@@ -44,12 +44,12 @@ final class CoverageTest {
         new WrittenFiles(folder).with("r.yaml", runbook).with("r.test.yaml", test).test();
     assertThat(file.problems()).isEmpty();
     Coverage coverage = new Coverage(file.runbook().orElseThrow());
-    try (RunbookTestRunner runner = new RunbookTestRunner()) {
-      file.cases(List.of())
-          .forEach(
-              one ->
-                  runner.play(file.runbook().orElseThrow(), one).view().ifPresent(coverage::add));
-    }
+    file.cases(List.of())
+        .forEach(
+            one ->
+                RunbookTestRunner.play(file.runbook().orElseThrow(), one)
+                    .view()
+                    .ifPresent(coverage::add));
     return coverage;
   }
 

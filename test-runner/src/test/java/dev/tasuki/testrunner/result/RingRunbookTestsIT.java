@@ -12,7 +12,7 @@ import dev.tasuki.runbook.testing.RunbookTestParser;
 import dev.tasuki.runbook.testing.TestedRunbooks;
 import dev.tasuki.starter.library.LibraryRunbooks;
 import dev.tasuki.starter.run.ConfiguredTargets;
-import dev.tasuki.testrunner.RunbookTestRunner;
+import dev.tasuki.testrunner.BothEngines;
 import dev.tasuki.values.problem.Problems;
 import dev.tasuki.values.yaml.SourceText;
 import java.nio.file.Path;
@@ -70,7 +70,7 @@ final class RingRunbookTestsIT {
     SourceText cases = SourceText.read(FOLDER.resolve("cases.yaml"), problems).orElseThrow();
     Optional<RunbookTest> test = RunbookTestParser.parse(cases, new OneRing(ring), problems);
     assertThat(problems.sorted()).isEmpty();
-    RunbookTestRunner runner = new RunbookTestRunner();
+    BothEngines runner = new BothEngines();
     return test.orElseThrow().cases().stream()
         .map(
             one ->

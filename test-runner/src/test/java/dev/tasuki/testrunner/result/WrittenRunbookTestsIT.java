@@ -3,8 +3,8 @@ package dev.tasuki.testrunner.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.runbook.testing.RunbookTestCase;
+import dev.tasuki.testrunner.BothEngines;
 import dev.tasuki.testrunner.RunbookTestFile;
-import dev.tasuki.testrunner.RunbookTestRunner;
 import dev.tasuki.testrunner.RunbookTestSuite;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
@@ -20,7 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests of runbooks that use the whole language: forms, loops, guards, locks, children, {@code
- * finally}, failed rollbacks; and those of the six runbooks that the language is written with.
+ * finally}, failed rollbacks; and those of the six runbooks that the language is written with. Each
+ * case runs in the simulation and on Temporal.
  */
 final class WrittenRunbookTestsIT {
   private static final RunbookTestText TEXT = new RunbookTestText(Locale.ENGLISH, false);
@@ -39,7 +40,7 @@ final class WrittenRunbookTestsIT {
 
   @TestFactory
   Stream<DynamicTest> everyCaseThatCannotPassSaysWhy() throws IOException {
-    RunbookTestRunner runner = new RunbookTestRunner();
+    BothEngines runner = new BothEngines();
     try (Stream<Path> folders = Files.list(REFUSED)) {
       return folders.sorted().toList().stream()
           .map(
@@ -50,7 +51,7 @@ final class WrittenRunbookTestsIT {
     }
   }
 
-  private static void refused(RunbookTestRunner runner, Path folder) throws IOException {
+  private static void refused(BothEngines runner, Path folder) throws IOException {
     List<String> lines = new ArrayList<>();
     for (RunbookTestFile file : RunbookTestSuite.read(List.of(folder), List.of())) {
       assertThat(TEXT.problems(file)).isEmpty();
@@ -95,7 +96,7 @@ final class WrittenRunbookTestsIT {
   }
 
   private static Stream<DynamicTest> played(List<Path> folders) {
-    RunbookTestRunner runner = new RunbookTestRunner();
+    BothEngines runner = new BothEngines();
     return folders.stream()
         .flatMap(folder -> RunbookTestSuite.read(List.of(folder), List.of()).stream())
         .flatMap(

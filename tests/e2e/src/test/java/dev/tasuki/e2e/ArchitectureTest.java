@@ -410,8 +410,7 @@ final class ArchitectureTest {
         .orShould()
         .accessField(System.class, "err")
         .check(MAIN);
-    // RunbookTestServer only sets the level of a logger of gRPC.
-    NO_CLASSES_SHOULD_USE_JAVA_UTIL_LOGGING.check(MAIN.that(not(simpleName("RunbookTestServer"))));
+    NO_CLASSES_SHOULD_USE_JAVA_UTIL_LOGGING.check(MAIN);
   }
 
   @Test

@@ -15,6 +15,7 @@ import dev.tasuki.runs.signed.TakeRecord;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepState;
+import dev.tasuki.runs.view.parts.OpenItems;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.Kept;
 import dev.tasuki.workflows.interpreter.attempts.Attempts;
@@ -151,6 +152,11 @@ public final class Interpreter {
   /** Like {@link #view}, at a cost that does not grow with the run. */
   public RunExcerpt excerpt() {
     return views.excerpt();
+  }
+
+  /** What the run waits for, without the cost of a view. */
+  public OpenItems openItems() {
+    return views.openItems();
   }
 
   /** Whether the step of a path runs now. */

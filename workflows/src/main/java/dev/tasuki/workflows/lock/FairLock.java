@@ -5,6 +5,7 @@ import static dev.tasuki.workflows.handler.InWorkflow.now;
 import dev.tasuki.protocol.lock.LockRequest;
 import dev.tasuki.protocol.lock.LockUpdate;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.handler.InWorkflow;
 import io.temporal.failure.ApplicationFailure;
 import io.temporal.worker.Worker;
 import io.temporal.worker.WorkflowImplementationOptions;
@@ -12,7 +13,6 @@ import io.temporal.workflow.Async;
 import io.temporal.workflow.SignalExternalWorkflowException;
 import io.temporal.workflow.Workflow;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -21,6 +21,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 
 /**
  * A first-come, first-served lock that never expires. It is freed only when its holder releases it,
@@ -39,16 +40,11 @@ public final class FairLock implements LockWorkflow {
   /** Histories of earlier builds have no events of the memo. */
   private static final String MEMO = "tasuki-lock-memo";
 
-  private final String key;
   private final Locale language;
   private final Deque<LockRequest> inbox = new ArrayDeque<>();
   private final List<LockClaim> gone = new ArrayList<>();
-  private final List<LockClaim> sharers;
-  private final List<LockClaim> queue;
-  private final List<LockClaim> untold = new ArrayList<>();
+  private final LockQueue claims;
   private final LockWatches watching;
-  private Optional<LockClaim> holder;
-  private Optional<Instant> settled;
   private Optional<LockMemo> memo = Optional.empty();
   private final boolean goesOn;
   private boolean due;
@@ -56,15 +52,11 @@ public final class FairLock implements LockWorkflow {
 
   private FairLock(LockState state, Locale language) {
     this.language = language;
-    this.key = state.key();
-    this.holder = state.holder();
-    this.sharers = new ArrayList<>(state.sharers());
-    this.queue = new ArrayList<>(state.queue());
-    this.settled = state.settled();
+    this.claims = new LockQueue(state, InWorkflow::now, new Signals());
     // After continue-as-new, process the carried state without waiting for a signal.
     this.goesOn = !state.equals(LockState.free(state.key()));
     this.due = goesOn;
-    this.watching = new LockWatches(key, gone::addAll, () -> due = true);
+    this.watching = new LockWatches(state.key(), gone::addAll, () -> due = true);
   }
 
   /** Makes a worker keep locks. */
@@ -85,22 +77,25 @@ public final class FairLock implements LockWorkflow {
     while (true) {
       Workflow.await(() -> due || !inbox.isEmpty() || !gone.isEmpty());
       due = false;
-      bury();
-      take();
-      giveOn();
-      tellWhoWaits();
-      show();
-      remember();
+      claims.bury(gone);
+      gone.clear();
+      while (!inbox.isEmpty()) {
+        claims.take(inbox.removeFirst());
+      }
+      claims.advance();
+      LockState state = state();
+      show(state);
+      remember(state);
       if (!inbox.isEmpty() || !gone.isEmpty()) {
         continue;
       }
-      if (free() && queue.isEmpty() && telling == 0) {
+      if (claims.unused() && telling == 0) {
         return;
       }
       if (telling == 0 && longEnough()) {
         Workflow.continueAsNew(state());
       }
-      watch();
+      watch(state());
     }
   }
 
@@ -109,187 +104,63 @@ public final class FairLock implements LockWorkflow {
         || Workflow.getInfo().getHistoryLength() > LONGEST_HISTORY;
   }
 
-  // Who asks, gives back, or is gone.
-
-  private void take() {
-    while (!inbox.isEmpty()) {
-      LockRequest request = inbox.removeFirst();
-      if (request.release()) {
-        release(request);
-      } else if (!renewed(request)) {
-        ask(request);
+  private final class Signals implements LockQueue.Messenger {
+    @Override
+    public boolean tell(String workflowId, LockUpdate update) {
+      try {
+        Workflow.newUntypedExternalWorkflowStub(workflowId).signal(LockWorkflow.NEWS, update);
+        return true;
+      } catch (SignalExternalWorkflowException | ApplicationFailure e) {
+        return false;
       }
     }
-  }
 
-  /**
-   * Renews the run's claim and sends the run its status again. Returns false if the run has no
-   * claim.
-   */
-  private boolean renewed(LockRequest request) {
-    if (holder.filter(h -> h.is(request.run())).isPresent()) {
-      holder = holder.map(h -> later(h, request));
-      var _ = tell(holder.orElseThrow(), LockUpdate.Word.GRANTED, 0);
-      return true;
-    }
-    Optional<LockClaim> sharer = renew(sharers, request);
-    sharer.ifPresent(
-        claim -> {
-          var _ = tell(claim, LockUpdate.Word.GRANTED, 0);
-        });
-    Optional<LockClaim> waiter = renew(queue, request);
-    waiter.ifPresent(untold::add);
-    return sharer.isPresent() || waiter.isPresent();
-  }
-
-  private static Optional<LockClaim> renew(List<LockClaim> claims, LockRequest request) {
-    claims.replaceAll(c -> c.is(request.run()) ? later(c, request) : c);
-    return claims.stream().filter(c -> c.is(request.run())).findFirst();
-  }
-
-  private static LockClaim later(LockClaim claim, LockRequest request) {
-    return claim.asked().isAfter(request.asked()) ? claim : claim.renewed(request);
-  }
-
-  private void ask(LockRequest request) {
-    LockClaim claim = LockClaim.of(request, now());
-    if (shares(claim)) {
-      share(claim);
-    } else if (queue.size() >= LONGEST_QUEUE) {
-      tellAside(claim, LockUpdate.Word.FULL);
-    } else {
-      queue.add(claim);
-      untold.add(claim);
+    @Override
+    public void aside(BooleanSupplier signal, Runnable unheard) {
+      telling++;
+      var _ =
+          Async.function(signal::getAsBoolean)
+              .handle(
+                  (heard, failure) -> {
+                    telling--;
+                    if (failure == null && !heard) {
+                      unheard.run();
+                    }
+                    due = true;
+                    return true;
+                  });
     }
   }
 
-  private void release(LockRequest request) {
-    holder = holder.filter(h -> !givesBack(h, request));
-    sharers.removeIf(s -> givesBack(s, request));
-    queue.removeIf(q -> givesBack(q, request));
-  }
-
-  private static boolean givesBack(LockClaim claim, LockRequest request) {
-    return claim.is(request.run()) && !claim.asked().isAfter(request.asked());
-  }
-
-  /**
-   * Removes the claims of runs that are gone. A claim renewed since the check belongs to a live
-   * run, and stays.
-   */
-  private void bury() {
-    for (LockClaim one : gone) {
-      queue.removeIf(q -> q.is(one.run()) && q.asked().equals(one.asked()));
-      boolean had =
-          holder.filter(h -> h.is(one.run()) && h.asked().equals(one.asked())).isPresent();
-      if (had) {
-        holder = Optional.empty();
-      }
-      had |= sharers.removeIf(s -> s.is(one.run()) && s.asked().equals(one.asked()));
-      if (had) {
-        Instant until = now().plus(one.settle());
-        settled = Optional.of(settled.filter(s -> s.isAfter(until)).orElse(until));
-      }
-    }
-    gone.clear();
-  }
-
-  // To whom it is given.
-
-  private boolean free() {
-    settled = settled.filter(until -> now().isBefore(until));
-    return holder.isEmpty() && sharers.isEmpty() && settled.isEmpty();
-  }
-
-  private void giveOn() {
-    while (free() && !queue.isEmpty()) {
-      LockClaim next = queue.removeFirst().now(now());
-      holder = Optional.of(next);
-      if (tell(next, LockUpdate.Word.GRANTED, 0)) {
-        List.copyOf(queue).stream().filter(this::shares).forEach(this::share);
-      } else {
-        // It never heard that it had it.
-        holder = holder.filter(h -> !h.equals(next));
-      }
-    }
-  }
-
-  /** Whether the holder is waiting for this run to end, so that they share the lock. */
-  private boolean shares(LockClaim claim) {
-    return holder.filter(h -> claim.under().contains(h.run())).isPresent();
-  }
-
-  private void share(LockClaim claim) {
-    queue.remove(claim);
-    LockClaim shared = claim.now(now());
-    sharers.add(shared);
-    if (!tell(shared, LockUpdate.Word.GRANTED, 0)) {
-      sharers.remove(shared);
-    }
-  }
-
-  // What runs are told.
-
-  /** Signals the run. Returns false if the run no longer exists. */
-  private boolean tell(LockClaim claim, LockUpdate.Word word, int place) {
-    Optional<String> other = holder.filter(h -> !h.is(claim.run())).map(LockClaim::shownId);
-    try {
-      Workflow.newUntypedExternalWorkflowStub(claim.run().workflowId())
-          .signal(
-              LockWorkflow.NEWS,
-              new LockUpdate(key, claim.run().firstRunId(), claim.asked(), word, place, other));
-      return true;
-    } catch (SignalExternalWorkflowException | ApplicationFailure e) {
-      return false;
-    }
-  }
-
-  private void tellWhoWaits() {
-    List<LockClaim> waiting = List.copyOf(untold);
-    untold.clear();
-    waiting.stream().filter(queue::contains).forEach(c -> tellAside(c, LockUpdate.Word.QUEUED));
-  }
-
-  /** Signals the run asynchronously, so that other runs are not delayed. */
-  private void tellAside(LockClaim claim, LockUpdate.Word word) {
-    int place = queue.indexOf(claim) + 1;
-    telling++;
-    var _ =
-        Async.function(() -> tell(claim, word, place))
-            .handle(
-                (heard, failure) -> {
-                  telling--;
-                  if (failure == null && !heard) {
-                    queue.remove(claim);
-                  }
-                  due = true;
-                  return true;
-                });
-  }
-
-  private void watch() {
-    boolean had = holder.isPresent() || !sharers.isEmpty();
+  private void watch(LockState state) {
+    boolean had = state.holder().isPresent() || !state.sharers().isEmpty();
     if (!had) {
-      settled.ifPresent(until -> watching.settle(Duration.between(now(), until)));
-    } else if (queue.isEmpty()) {
+      state.settled().ifPresent(until -> watching.settle(Duration.between(now(), until)));
+    } else if (state.queue().isEmpty()) {
       watching.watchLater();
     } else {
       watching.watch();
     }
   }
 
-  private void show() {
+  private void show(LockState state) {
     List<String> lines = new ArrayList<>();
-    holder.ifPresent(h -> lines.add(Text.of("temporal-ui.lock.holder", h.shownId()).in(language)));
-    sharers.forEach(s -> lines.add(Text.of("temporal-ui.lock.sharer", s.shownId()).in(language)));
-    queue.stream()
+    state
+        .holder()
+        .ifPresent(h -> lines.add(Text.of("temporal-ui.lock.holder", h.shownId()).in(language)));
+    state
+        .sharers()
+        .forEach(s -> lines.add(Text.of("temporal-ui.lock.sharer", s.shownId()).in(language)));
+    state.queue().stream()
         .limit(SHOWN)
         .forEach(q -> lines.add(Text.of("temporal-ui.lock.waits", q.shownId()).in(language)));
-    if (queue.size() > SHOWN) {
-      lines.add(Text.of("temporal-ui.lock.more", queue.size() - SHOWN).in(language));
+    if (state.queue().size() > SHOWN) {
+      lines.add(Text.of("temporal-ui.lock.more", state.queue().size() - SHOWN).in(language));
     }
-    settled.ifPresent(
-        until -> lines.add("\n" + Text.of("temporal-ui.lock.settles", until).in(language)));
+    state
+        .settled()
+        .ifPresent(
+            until -> lines.add("\n" + Text.of("temporal-ui.lock.settles", until).in(language)));
     Workflow.setCurrentDetails(
         lines.isEmpty() ? Text.of("temporal-ui.lock.free").in(language) : String.join("\n", lines));
   }
@@ -298,16 +169,16 @@ public final class FairLock implements LockWorkflow {
    * Updates the memo. A lock without waiters, which is the usual case, skips this to save a history
    * event.
    */
-  private void remember() {
-    LockMemo now = new LockMemo(holder.map(LockClaim::since), queue.size());
-    boolean needless = queue.isEmpty() && memo.isEmpty() && !goesOn;
+  private void remember(LockState state) {
+    LockMemo now = new LockMemo(state.holder().map(LockClaim::since), state.queue().size());
+    boolean needless = state.queue().isEmpty() && memo.isEmpty() && !goesOn;
     if (needless || memo.equals(Optional.of(now))) {
       return;
     }
     if (Workflow.getVersion(MEMO, Workflow.DEFAULT_VERSION, 1) != Workflow.DEFAULT_VERSION) {
       SortedMap<String, Object> fields = new TreeMap<>();
       fields.put(LockMemo.KEY, now);
-      holder.ifPresent(h -> fields.put(LockMemo.LIKELY_HOLDER, h.shownId()));
+      state.holder().ifPresent(h -> fields.put(LockMemo.LIKELY_HOLDER, h.shownId()));
       Workflow.upsertMemo(fields);
       memo = Optional.of(now);
     }
@@ -320,6 +191,6 @@ public final class FairLock implements LockWorkflow {
 
   @Override
   public LockState state() {
-    return new LockState(key, holder, sharers, queue, settled);
+    return claims.state();
   }
 }

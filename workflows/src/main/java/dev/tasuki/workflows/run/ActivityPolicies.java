@@ -19,7 +19,7 @@ import java.time.Duration;
  * are in the history. Temporal retries a read while its failure is retryable, within the step's
  * timeout.
  */
-final class ActivityPolicies {
+public final class ActivityPolicies {
   /** After this the inputs of a change that no worker took are resolved again. */
   private static final Duration SCHEDULE_TO_START = Duration.ofMinutes(1);
 
@@ -37,9 +37,14 @@ final class ActivityPolicies {
 
   private ActivityPolicies() {}
 
-  /** By which a call is made. Policy stands in the memory of each worker, beside the run. */
+  /** Policy stands in the memory of each worker, beside the run. */
+  public static boolean isLocal(RunOrder.Call call) {
+    return call.kind() == CallKind.POLICY;
+  }
+
+  /** By which a call is made. */
   static ActivityStub stub(RunOrder.Call call) {
-    return call.kind() == CallKind.POLICY
+    return isLocal(call)
         ? Workflow.newUntypedLocalActivityStub(
             LocalActivityOptions.newBuilder()
                 .setStartToCloseTimeout(call.attempt())
@@ -52,7 +57,7 @@ final class ActivityPolicies {
         : Workflow.newUntypedActivityStub(of(call));
   }
 
-  static ActivityOptions of(RunOrder.Call call) {
+  public static ActivityOptions of(RunOrder.Call call) {
     return switch (call.kind()) {
       case CHANGE, RESERVE, START_READ, FOLLOW ->
           ActivityOptions.newBuilder()

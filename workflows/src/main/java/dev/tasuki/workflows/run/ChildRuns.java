@@ -3,7 +3,6 @@ package dev.tasuki.workflows.run;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.activity.Lineage;
 import dev.tasuki.runbook.definition.RunbookDefinition;
-import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.values.altered.Alterations;
@@ -26,7 +25,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** Runs that runs start. */
-final class ChildRuns {
+public final class ChildRuns {
   private ChildRuns() {}
 
   /**
@@ -52,15 +51,7 @@ final class ChildRuns {
                 order,
                 own.map(of -> of.attributes(RunState.RUNNING))
                     .orElseGet(() -> RunAttributes.of(runbook, start, ""))));
-    RunInput input =
-        new RunInput(
-            Signed.unsigned(start),
-            order.runbook(),
-            announce,
-            parent,
-            Optional.empty(),
-            own,
-            order.alteredParameters().ifAny());
+    RunInput input = RunInput.ofChild(order, announce, parent, own);
     var _ =
         child
             .executeAsync(RunOutcome.class, input)
@@ -87,16 +78,23 @@ final class ChildRuns {
               .getExecution()
               .handle(
                   (execution, failure) -> {
-                    inbox.accept(
-                        failure == null
-                            ? ended(order, new RunOutcome(RunState.RUNNING, Text.EMPTY))
-                            : failed(order, failure));
+                    inbox.accept(failure == null ? started(order) : failed(order, failure));
                     return true;
                   });
     }
   }
 
-  private static Event ended(RunOrder.StartChild order, RunOutcome outcome) {
+  /** What a parent hears of a child that it does not wait for. */
+  public static Event started(RunOrder.StartChild order) {
+    return ended(order, new RunOutcome(RunState.RUNNING, Text.EMPTY));
+  }
+
+  /** Temporal keeps no result of a cancelled child, however the child has ended. */
+  public static Event cancelled(RunOrder.StartChild order) {
+    return ended(order, new RunOutcome(RunState.ABORTED, Text.of("child.cancelled")));
+  }
+
+  public static Event ended(RunOrder.StartChild order, RunOutcome outcome) {
     return new Event.ChildEnded(
         order.id(),
         order.start().workflowId(),
@@ -107,12 +105,11 @@ final class ChildRuns {
         outcome.altered().orElse(Alterations.NONE));
   }
 
-  private static Event failed(RunOrder.StartChild order, RuntimeException failure) {
+  public static Event failed(RunOrder.StartChild order, RuntimeException failure) {
     return switch (failure.getCause()) {
       case ApplicationFailure reported when reported.getDetails().getSize() > 0 ->
           ended(order, reported.getDetails().get(0, RunOutcome.class));
-      case CanceledFailure _ ->
-          ended(order, new RunOutcome(RunState.ABORTED, Text.of("child.cancelled")));
+      case CanceledFailure _ -> cancelled(order);
       case null, default ->
           new Event.Failed(
               order.id(),

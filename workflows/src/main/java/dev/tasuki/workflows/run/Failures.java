@@ -19,10 +19,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Reads what Temporal tells of a failed activity. */
-final class Failures {
+public final class Failures {
   private Failures() {}
 
-  static CallFailure of(RuntimeException thrown) {
+  public static CallFailure of(RuntimeException thrown) {
     if (thrown instanceof DataConverterException) {
       return new CallFailure(
           RunbookError.OUTCOME_UNKNOWN,

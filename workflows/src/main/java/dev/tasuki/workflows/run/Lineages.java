@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Computes the lineage of runs, by which handlers detect resets. */
-final class Lineages {
+public final class Lineages {
   private Lineages() {}
 
   /** Of this run. */
@@ -19,11 +19,18 @@ final class Lineages {
     if (input.carried().isPresent() && !reset) {
       return continued(input.carried().get().lineage(), info);
     }
+    return ofNewRun(input, original(info));
+  }
+
+  /**
+   * Of a run that takes no lineage over from an earlier execution.
+   *
+   * @param original the original execution's run id; empty if it is the first in the chain
+   */
+  public static Lineage ofNewRun(RunInput input, Optional<String> original) {
     // A child that began after its parent was reset may have run before; it is as if reset itself.
-    Optional<String> original =
-        input.parent().flatMap(Lineage::originalRunId).or(() -> original(info));
     return new Lineage(
-        original,
+        input.parent().flatMap(Lineage::originalRunId).or(() -> original),
         input.parent().map(Lineage::since).orElse(input.start().body().at()),
         input.parent().map(Lineage::under).orElse(List.of()),
         Optional.empty());
@@ -59,8 +66,9 @@ final class Lineages {
    *
    * @param awaited whether this run waits for its end; one that outlives it shares nothing with it
    */
-  static Lineage forChild(Lineage own, RunReference reference, boolean awaited) {
-    boolean reset = own.setBack(reference.firstRunId(), Workflow.getInfo().getRunId());
+  public static Lineage forChild(
+      Lineage own, RunReference reference, String runId, boolean awaited) {
+    boolean reset = own.setBack(reference.firstRunId(), runId);
     List<RunReference> under =
         awaited ? Stream.concat(Stream.of(reference), own.under().stream()).toList() : List.of();
     return new Lineage(

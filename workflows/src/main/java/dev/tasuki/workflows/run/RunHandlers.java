@@ -1,7 +1,6 @@
 package dev.tasuki.workflows.run;
 
 import static dev.tasuki.workflows.handler.InWorkflow.allowed;
-import static dev.tasuki.workflows.handler.InWorkflow.now;
 
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.LiveLine;
@@ -20,6 +19,7 @@ import dev.tasuki.workflows.interpreter.Interpreter;
 import dev.tasuki.workflows.interpreter.protocol.Event;
 import dev.tasuki.workflows.interpreter.protocol.RunOrder;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -34,9 +34,10 @@ import java.util.function.UnaryOperator;
  * and an accepted update must stay accepted even if the checks change. Signals have no validator,
  * so a replay repeats their checks.
  */
-final class RunHandlers implements RunOperations {
+public final class RunHandlers implements RunOperations {
   private final Supplier<Interpreter> run;
-  private final Signatures signatures;
+  private final InstantSource clock;
+  private final SignatureCheck signatures;
   private final RunJournal journal;
   private final LiveLines lines;
   private final UnaryOperator<RunView> noted;
@@ -52,19 +53,39 @@ final class RunHandlers implements RunOperations {
    */
   RunHandlers(
       Supplier<Interpreter> run,
-      Signatures signatures,
+      InstantSource clock,
+      SignatureCheck signatures,
       RunJournal journal,
       LiveLines lines,
       UnaryOperator<RunView> noted,
       Consumer<Event> inbox,
       Consumer<List<RunOrder>> heard) {
     this.run = run;
+    this.clock = clock;
     this.signatures = signatures;
     this.journal = journal;
     this.lines = lines;
     this.noted = noted;
     this.inbox = inbox;
     this.heard = heard;
+  }
+
+  /** The handlers of a run outside Temporal, which has no journal and no chat messages. */
+  public RunHandlers(
+      Interpreter run,
+      InstantSource clock,
+      SignatureCheck signatures,
+      Consumer<Event> inbox,
+      Consumer<List<RunOrder>> heard) {
+    this(
+        () -> run,
+        clock,
+        signatures,
+        RunJournal.none(),
+        new LiveLines(),
+        UnaryOperator.identity(),
+        inbox,
+        heard);
   }
 
   @Override
@@ -76,7 +97,7 @@ final class RunHandlers implements RunOperations {
   @Override
   public void checkDecision(Signed<DecisionRecord> decision) {
     Interpreter interpreter = run.get();
-    allowed(() -> interpreter.check(signatures.verified(decision), now()));
+    allowed(() -> interpreter.check(signatures.verified(decision), clock.instant()));
   }
 
   @Override
@@ -86,11 +107,11 @@ final class RunHandlers implements RunOperations {
     Text why = signatures.recorded(decision);
     if (why.isEmpty()) {
       try {
-        interpreter.checkLate(body, now());
+        interpreter.checkLate(body, clock.instant());
         if (interpreter.told(body.clickId(), body.person()).isEmpty()) {
           journal.counts(decision, body.clickId());
         }
-        heard.accept(interpreter.handle(new Event.Decided(decision), now()));
+        heard.accept(interpreter.handle(new Event.Decided(decision), clock.instant()));
         return;
       } catch (RunbookException e) {
         why = Text.join(": ", e.error().id(), e.text());
@@ -128,7 +149,7 @@ final class RunHandlers implements RunOperations {
   @Override
   public void checkAnswer(Signed<AnswerRecord> answer) {
     Interpreter interpreter = run.get();
-    allowed(() -> interpreter.check(signatures.verified(answer), now()));
+    allowed(() -> interpreter.check(signatures.verified(answer), clock.instant()));
   }
 
   /** Handles a click once. A repeated click gets the same answer. */
@@ -139,7 +160,7 @@ final class RunHandlers implements RunOperations {
       return new Answer(false, told.get());
     }
     journal.counts(order, clickId);
-    heard.accept(interpreter.handle(event, now()));
+    heard.accept(interpreter.handle(event, clock.instant()));
     return new Answer(true, interpreter.told(clickId, person).orElse(Text.EMPTY));
   }
 
@@ -177,7 +198,7 @@ final class RunHandlers implements RunOperations {
     if (why.isEmpty()) {
       try {
         interpreter.check(order.body());
-        heard.accept(interpreter.handle(new Event.Switched(order), now()));
+        heard.accept(interpreter.handle(new Event.Switched(order), clock.instant()));
         return;
       } catch (RunbookException e) {
         why = Text.join(": ", e.error().id(), e.text());

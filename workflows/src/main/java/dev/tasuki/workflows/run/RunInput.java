@@ -5,6 +5,7 @@ import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.values.altered.Alterations;
+import dev.tasuki.workflows.interpreter.protocol.RunOrder;
 import dev.tasuki.workflows.interpreter.state.RunMemory;
 import java.util.Optional;
 
@@ -31,13 +32,29 @@ public record RunInput(
     this(start, runbook, announce, Optional.empty(), Optional.empty(), tags, Optional.empty());
   }
 
+  /** The input of the child that an order starts. */
+  public static RunInput ofChild(
+      RunOrder.StartChild order,
+      boolean announce,
+      Optional<Lineage> parent,
+      Optional<RunTags> tags) {
+    return new RunInput(
+        Signed.unsigned(order.start()),
+        order.runbook(),
+        announce,
+        parent,
+        Optional.empty(),
+        tags,
+        order.alteredParameters().ifAny());
+  }
+
   /** The same run, in its next execution. */
   RunInput goingOn(Carried with) {
     return new RunInput(start, runbook, announce, parent, Optional.of(with), tags, altered);
   }
 
   /** What the run remembers when this execution begins. */
-  RunMemory memory() {
+  public RunMemory memory() {
     return carried
         .map(Carried::memory)
         .or(() -> altered.map(RunMemory::withAlteredParameters))

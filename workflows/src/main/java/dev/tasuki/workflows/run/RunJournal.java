@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 
@@ -48,13 +49,24 @@ final class RunJournal {
     }
   }
 
+  /** A journal that writes nothing. */
+  static RunJournal none() {
+    return new RunJournal(Journal.NONE, new Verifier(new TreeMap<>()), Optional.empty());
+  }
+
   RunJournal(Journal journal, Verifier keys, Started started) {
-    this.journal = journal;
-    this.keys = keys;
-    this.run =
+    this(
+        journal,
+        keys,
         !journal.equals(Journal.NONE) && started instanceof Started.Fine fine
             ? Optional.of(fine)
-            : Optional.empty();
+            : Optional.empty());
+  }
+
+  private RunJournal(Journal journal, Verifier keys, Optional<Started.Fine> run) {
+    this.journal = journal;
+    this.keys = keys;
+    this.run = run;
     // The execution before this one has written what is open.
     run.filter(fine -> fine.input().carried().isPresent())
         .ifPresent(fine -> notice(fine.interpreter().excerpt().view()));

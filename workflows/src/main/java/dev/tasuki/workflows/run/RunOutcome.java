@@ -4,6 +4,7 @@ import dev.tasuki.runs.view.RunState;
 import dev.tasuki.values.altered.Alterations;
 import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.protocol.RunOrder;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -33,5 +34,15 @@ public record RunOutcome(
   /** An end without outputs that leaves nothing. */
   public RunOutcome(RunState outcome, Text message) {
     this(outcome, message.english(), new TreeMap<>(), List.of(), message, Optional.empty());
+  }
+
+  public static RunOutcome of(RunOrder.Finish finish) {
+    return new RunOutcome(
+        finish.outcome(),
+        finish.message().english(),
+        finish.outputs(),
+        finish.left(),
+        finish.message(),
+        finish.alteredOutputs().ifAny());
   }
 }

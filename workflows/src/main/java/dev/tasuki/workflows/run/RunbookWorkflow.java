@@ -6,7 +6,6 @@ import static dev.tasuki.workflows.handler.InWorkflow.tell;
 
 import dev.tasuki.protocol.activity.Lineage;
 import dev.tasuki.protocol.journal.Journal;
-import dev.tasuki.protocol.lock.LockRequest;
 import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.runbook.expression.Bindings;
 import dev.tasuki.runbook.expression.Expressions;
@@ -14,6 +13,7 @@ import dev.tasuki.runs.signature.Verifier;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.handler.InWorkflow;
 import dev.tasuki.workflows.interpreter.Interpreter;
 import dev.tasuki.workflows.interpreter.protocol.CallFailure;
 import dev.tasuki.workflows.interpreter.protocol.CallKind;
@@ -33,7 +33,6 @@ import io.temporal.workflow.DynamicWorkflow;
 import io.temporal.workflow.SignalExternalWorkflowException;
 import io.temporal.workflow.Workflow;
 import io.temporal.workflow.unsafe.WorkflowUnsafe;
-import java.time.Duration;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayDeque;
@@ -89,6 +88,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
     Workflow.registerListener(
         new RunHandlers(
             this::interpreter,
+            InWorkflow::now,
             signatures,
             journal,
             lines,
@@ -150,7 +150,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
                   arguments,
                   new Signatures(none, Journal.NONE),
                   RunWatcher.NOBODY,
-                  started -> new RunJournal(Journal.NONE, none, started),
+                  _ -> RunJournal.none(),
                   Locale.ENGLISH,
                   ZoneOffset.UTC);
           views.accept(() -> run.started.noted(run.interpreter().viewWhenStopped()));
@@ -300,16 +300,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
       case RunOrder.TellAlertOver child ->
           tell(child.workflowId(), RunOperations.ALERT_RESOLVED, child.at());
       case RunOrder.ReleaseLock lock -> release(lock);
-      case RunOrder.Finish finish ->
-          outcome =
-              Optional.of(
-                  new RunOutcome(
-                      finish.outcome(),
-                      finish.message().english(),
-                      finish.outputs(),
-                      finish.left(),
-                      finish.message(),
-                      finish.alteredOutputs().ifAny()));
+      case RunOrder.Finish finish -> outcome = Optional.of(RunOutcome.of(finish));
     }
   }
 
@@ -323,7 +314,12 @@ public final class RunbookWorkflow implements DynamicWorkflow {
   private Optional<Lineage> forChild(boolean awaited) {
     return switch (started) {
       case Started.Fine fine ->
-          Optional.of(Lineages.forChild(fine.interpreter().lineage(), fine.reference(), awaited));
+          Optional.of(
+              Lineages.forChild(
+                  fine.interpreter().lineage(),
+                  fine.reference(),
+                  Workflow.getInfo().getRunId(),
+                  awaited));
       case Started.Refused _ -> Optional.empty();
     };
   }
@@ -342,10 +338,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
       case Started.Fine fine -> {
         try {
           Workflow.newUntypedExternalWorkflowStub(LockWorkflow.idOf(key))
-              .signal(
-                  LockWorkflow.REQUEST,
-                  new LockRequest(
-                      key, fine.reference(), true, lock.asked(), Duration.ZERO, List.of()));
+              .signal(LockWorkflow.REQUEST, lock.requestOf(fine.reference()));
         } catch (SignalExternalWorkflowException | ApplicationFailure e) {
           fine.interpreter().note(Text.of("lock.gone-at-release", key));
         }

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * Verifies signatures for a run. The worker's keys can change while a run is open, so replayed code
  * must never use them.
  */
-final class Signatures {
+final class Signatures implements SignatureCheck {
   private static final Logger LOG = LoggerFactory.getLogger(Signatures.class);
 
   private final Verifier verifier;
@@ -44,12 +44,8 @@ final class Signatures {
     }
   }
 
-  /**
-   * What was signed. For validators only: a handler runs again in every replay.
-   *
-   * @throws RunbookException {@code SIGNATURE_REFUSED}
-   */
-  <T extends Record> T verified(Signed<T> signed) {
+  @Override
+  public <T extends Record> T verified(Signed<T> signed) {
     try {
       return verifier.verify(signed);
     } catch (RunbookException e) {
@@ -58,8 +54,8 @@ final class Signatures {
     }
   }
 
-  /** Why the signature is refused, empty if it is not; the answer stands in the history. */
-  <T extends Record> Text recorded(Signed<T> signed) {
+  @Override
+  public <T extends Record> Text recorded(Signed<T> signed) {
     // It stays a string, which every release can replay. Earlier releases put English into it.
     String why = Workflow.sideEffect(String.class, () -> whyNot(signed));
     if (why.startsWith("[")) {

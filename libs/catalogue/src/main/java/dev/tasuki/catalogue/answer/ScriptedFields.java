@@ -5,7 +5,9 @@ import dev.tasuki.catalogue.ContractSchema;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 
 /** Checks the fields of a test's answer for their bounds, their words, and what is masked. */
 final class ScriptedFields {
@@ -42,6 +44,9 @@ final class ScriptedFields {
           Map.entry("tcp.probe", Masked.texts("error")),
           Map.entry("tls.inspect", Masked.texts("error")));
 
+  private static final Pattern INDEX = Pattern.compile("\\[\\d+]");
+  private static final Predicate<String> NUMBER = Pattern.compile("\\d+").asMatchPredicate();
+
   private final String action;
   private final Masked masked;
   private final Refusals refusals;
@@ -58,7 +63,7 @@ final class ScriptedFields {
       String at = Refusals.at(path, field.name());
       bounds(at, field, value);
       words(at, field, value);
-      if (masked.paths().contains(at.replaceAll("\\[\\d+]", ""))) {
+      if (!masked.paths().isEmpty() && masked.paths().contains(INDEX.matcher(at).replaceAll(""))) {
         masks(at, value);
       }
       if (value.isArray()) {
@@ -72,7 +77,7 @@ final class ScriptedFields {
   }
 
   private void bounds(String path, ContractSchema.Output field, JsonNode value) {
-    long most = field.max().filter(max -> max.matches("\\d+")).map(Long::valueOf).orElse(-1L);
+    long most = field.max().filter(NUMBER).map(Long::valueOf).orElse(-1L);
     long length = value.isTextual() ? value.asText().codePoints().count() : value.size();
     if (most >= 0 && length > most) {
       if (value.isTextual()) {

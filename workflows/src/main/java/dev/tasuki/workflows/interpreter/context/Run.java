@@ -143,10 +143,13 @@ public final class Run extends Outbox {
 
   /** The place that a step works on. */
   public Target target(Node node) {
-    return node.outwards().stream()
-        .flatMap(n -> step(n).target.stream())
-        .findFirst()
-        .orElse(start.body().target());
+    for (Node around : node.outwards()) {
+      Optional<Target> own = step(around).target;
+      if (own.isPresent()) {
+        return own.get();
+      }
+    }
+    return start.body().target();
   }
 
   public boolean targetUnknown(Node node) {

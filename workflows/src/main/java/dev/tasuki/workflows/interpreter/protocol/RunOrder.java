@@ -1,5 +1,7 @@
 package dev.tasuki.workflows.interpreter.protocol;
 
+import dev.tasuki.attempt.RunReference;
+import dev.tasuki.protocol.lock.LockRequest;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.StartRecord;
@@ -80,7 +82,11 @@ public sealed interface RunOrder {
    *
    * @param asked when the run asked for it
    */
-  record ReleaseLock(String key, Instant asked) implements RunOrder {}
+  record ReleaseLock(String key, Instant asked) implements RunOrder {
+    public LockRequest requestOf(RunReference run) {
+      return new LockRequest(key, run, true, asked, Duration.ZERO, List.of());
+    }
+  }
 
   /**
    * The run is over; nothing follows.

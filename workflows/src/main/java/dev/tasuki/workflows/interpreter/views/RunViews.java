@@ -136,6 +136,14 @@ public final class RunViews {
     return new Open(heldSteps.shown(), gates.shown(), forms.shown());
   }
 
+  public OpenItems openItems() {
+    return items(open());
+  }
+
+  private OpenItems items(Open open) {
+    return new OpenItems(open.approvalRequests(), open.holds(), open.forms(), locks());
+  }
+
   public RunView view() {
     return AnswerViews.addTo(view(open(), changes(), steps.all()), run.memory);
   }
@@ -167,7 +175,7 @@ public final class RunViews {
         start.target(),
         details(start),
         new RunProgress(state, run.memory.ended, wrong, now, notes),
-        new OpenItems(open.approvalRequests(), open.holds(), open.forms(), locks()),
+        items(open),
         changes,
         shown,
         List.of(),

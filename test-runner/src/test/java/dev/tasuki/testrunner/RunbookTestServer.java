@@ -80,6 +80,7 @@ final class RunbookTestServer implements AutoCloseable {
         server(
             begins,
             List.of(new RefusedCancellations(() -> player.ifPresent(now -> now.broken().run()))),
+            new CallsInOrder(),
             new IdleRunObserver(
                 view -> playerOf(view.id()).ifPresent(now -> now.seen().accept(view))));
     DynamicActivity handlers = this::act;

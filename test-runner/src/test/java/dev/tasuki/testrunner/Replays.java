@@ -1,15 +1,13 @@
 package dev.tasuki.testrunner;
 
-import com.google.common.base.Throwables;
+import static org.assertj.core.api.Assertions.assertThatCode;
+
 import dev.tasuki.runs.signature.Verifier;
-import dev.tasuki.values.message.Text;
-import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.workflows.run.RunbookWorkflow;
 import io.temporal.common.WorkflowExecutionHistory;
 import io.temporal.testing.TestWorkflowEnvironment;
 import io.temporal.testing.WorkflowReplayer;
 import io.temporal.worker.Worker;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /** Replays histories in a worker that has not seen the run. */
@@ -24,18 +22,10 @@ final class Replays implements AutoCloseable {
     RunbookWorkflow.register(worker, new Verifier(new TreeMap<>()));
   }
 
-  /** What is wrong; nothing if the replay came to the same. */
-  Optional<Text> wrong(WorkflowExecutionHistory history) {
-    try {
-      WorkflowReplayer.replayWorkflowExecution(history, worker);
-      return Optional.empty();
-    } catch (Exception e) {
-      return Optional.of(
-          Text.of(
-              "test.replay-failed",
-              history.getWorkflowExecution().getWorkflowId(),
-              CauseText.message(Throwables.getRootCause(e))));
-    }
+  void assertReplays(WorkflowExecutionHistory history) {
+    assertThatCode(() -> WorkflowReplayer.replayWorkflowExecution(history, worker))
+        .as("the replay of %s", history.getWorkflowExecution().getWorkflowId())
+        .doesNotThrowAnyException();
   }
 
   @Override
