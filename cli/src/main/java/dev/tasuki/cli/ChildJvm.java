@@ -45,6 +45,8 @@ public final class ChildJvm {
     List<String> options =
         new ArrayList<>(
             List.of("-Xmx" + heap, "-Xss512k", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+    // With the default sizes, loading and compiling its classes causes full collections.
+    options.addAll(List.of("-XX:MetaspaceSize=128m", "-XX:ReservedCodeCacheSize=128m"));
     options.addAll(installation().archiving(program, terminal.environment()));
     options.addAll(List.of("-Xlog:disable", "-Xlog:all=off"));
     return start(program, builder(program, options, arguments, new TreeMap<>()));

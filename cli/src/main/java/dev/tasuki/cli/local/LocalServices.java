@@ -40,6 +40,7 @@ final class LocalServices implements AutoCloseable {
       List.of(
           "-Xmx512m",
           "-XX:MetaspaceSize=160m",
+          "-XX:ReservedCodeCacheSize=128m",
           "-Xss512k",
           "-XX:+UseSerialGC",
           "-XX:TieredStopAtLevel=1",

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.catalogue.aws.operation.SdkJars;
 import dev.tasuki.configuration.installation.Release;
 import dev.tasuki.e2e.documents.OtherPrograms;
-import dev.tasuki.e2e.fixture.TestingTasuki;
+import dev.tasuki.e2e.install.SharedRelease;
 import dev.tasuki.harness.TestTools;
 import dev.tasuki.processes.ProgramOutput;
 import dev.tasuki.testing.MarkdownPage;
@@ -21,9 +21,11 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What users install: unpacked, moved, and started by a Java that has no compiler. */
+/**
+ * What users install: unpacked, moved, and started by a Java that has no compiler. Its user begins
+ * with an empty cache.
+ */
 final class ArchiveIT {
-  private static final String NAME = "tasuki-" + Release.VERSION;
 
   /** Pages about working on Tasuki itself, whose commands are typed in a checkout. */
   private static final Pattern FOR_CONTRIBUTORS =
@@ -37,12 +39,7 @@ final class ArchiveIT {
 
   @BeforeAll
   static void unpackAndMove() throws Exception {
-    Path archive = TestingTasuki.home().resolve("dist/target").resolve(NAME + ".tar.gz");
-    assertThat(archive).as("\"mvn package\" makes it").exists();
-    Path unpacked = Files.createDirectory(folder.resolve("unpacked"));
-    assertThat(run("", List.of("tar", "-xzf", archive.toString(), "-C", unpacked.toString())))
-        .isEmpty();
-    installed = Files.move(unpacked.resolve(NAME), folder.resolve("襷 moved here"));
+    installed = SharedRelease.copyTo(folder.resolve("襷 moved here"));
     Path java = Path.of(System.getProperty("java.home"));
     Files.createDirectories(jre().resolve("bin"));
     Files.copy(java.resolve("release"), jre().resolve("release"));
@@ -94,6 +91,24 @@ final class ArchiveIT {
                 List.of(command(), "worker", "--config", missing.toString())))
         .startsWith("openjdk version")
         .contains("none.yml");
+  }
+
+  @Test
+  void theReleasedMainClassOfRunbookTestsStillPlaysACase() throws Exception {
+    String typed =
+        """
+        cd "$0" && "$JAVA_HOME/bin/java" $JAVA_OPTS -cp "lib/sandbox-$1.jar:$(cat lib/sandbox.classpath)" \\
+          dev.tasuki.sandbox.testing.RunbookTestApplication \\
+          --case 'diagnose changes nothing' docs/examples/node-drain.test.yaml
+        echo "exit code $?"
+        """;
+
+    assertThat(
+            run(
+                SharedRelease.QUICK_JVM,
+                List.of("sh", "-c", typed, installed.toString(), Release.VERSION)))
+        .contains("passed")
+        .endsWith("exit code 0\n");
   }
 
   @Test

@@ -3,7 +3,8 @@ package dev.tasuki.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.configuration.installation.Ports;
-import dev.tasuki.e2e.fixture.TestingTasuki;
+import dev.tasuki.e2e.install.ClassArchives;
+import dev.tasuki.e2e.install.SharedRelease;
 import dev.tasuki.processes.ChildProcess;
 import dev.tasuki.processes.Http;
 import dev.tasuki.processes.ProgramOutput;
@@ -18,8 +19,6 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,21 +32,12 @@ final class ImageIT {
   private static final String JAVA =
       Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
-  private static final String QUICK_START = "-XX:TieredStopAtLevel=1";
-
   @TempDir static Path folder;
   private static Path image = Path.of("");
 
   @BeforeAll
   static void build() throws Exception {
-    Path packed = TestingTasuki.home().resolve("dist/target");
-    Assumptions.assumeTrue(Files.isDirectory(packed), "\"mvn package\" makes the archive");
-    image = Files.createDirectory(folder.resolve("image"));
-    try (Stream<Path> made = Files.list(packed)) {
-      Path archive =
-          made.filter(file -> file.toString().endsWith(".tar.gz")).findFirst().orElseThrow();
-      run("tar", "-xzf", archive.toString(), "--strip-components=1");
-    }
+    image = SharedRelease.copyTo(folder.resolve("image"));
     String step =
         Pattern.compile("^RUN (.+?[^\\\\])$", Pattern.DOTALL | Pattern.MULTILINE)
             .matcher(Files.readString(DEPLOY.resolve("image/Dockerfile")))
@@ -75,6 +65,7 @@ final class ImageIT {
                     set.group(2)
                         .replace("8080", String.valueOf(port))
                         .replace("/run/secrets/{{ . }}", folder.toString())));
+    variables.put("JDK_JAVA_OPTIONS", ClassArchives.shared().optionsWith("starter"));
     return variables;
   }
 
@@ -95,12 +86,7 @@ final class ImageIT {
         ChildProcess.start(
             new ChildProcess.Launch(
                 "starter",
-                List.of(
-                    JAVA,
-                    QUICK_START,
-                    "@" + image.resolve("starter"),
-                    "--config",
-                    configuration.toString()),
+                List.of(JAVA, "@" + image.resolve("starter"), "--config", configuration.toString()),
                 variables(port),
                 folder.resolve("log")));
     try (starter;

@@ -3,6 +3,7 @@ package dev.tasuki.e2e.extension;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.e2e.console.Visitor;
 import dev.tasuki.e2e.documents.OtherPrograms;
 import dev.tasuki.processes.Await;
 import dev.tasuki.sandbox.tools.ToolsCache;
@@ -63,9 +64,11 @@ record ExampleNamespace(TeamInstallation team, String name) {
 
   /** Returns the executions of a workflow type. */
   JsonNode executions(String type) {
-    return Json.read(
-        temporal("workflow", "list", "--query", "WorkflowType='" + type + "'", "--output", "json"),
-        JsonNode.class);
+    Visitor.Seen listed =
+        new Visitor(team.temporalUrl())
+            .get("/api/v1/namespaces/" + name + "/workflows?query=WorkflowType%3D'" + type + "'");
+    assertThat(listed.status()).as(listed.html()).isEqualTo(200);
+    return Json.read(listed.html(), JsonNode.class).path("executions");
   }
 
   /**

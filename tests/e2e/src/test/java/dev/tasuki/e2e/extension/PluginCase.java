@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.contentOf;
 import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.configuration.installation.Release;
 import dev.tasuki.e2e.console.Visitor;
+import dev.tasuki.e2e.install.SharedRelease;
 import dev.tasuki.processes.ChildProcess;
 import dev.tasuki.processes.ProgramOutput;
 import dev.tasuki.runs.view.RunView;
@@ -66,6 +67,8 @@ final class PluginCase implements ExtensionCase {
     ChildProcess fake =
         team.launch(
             "flag-service",
+            "env",
+            "JDK_JAVA_OPTIONS=" + SharedRelease.QUICK_JVM,
             System.getProperty("java.home") + "/bin/java",
             team.file("shop/src/test/java/com/example/actions/FakeFlagService.java").toString(),
             String.valueOf(port));

@@ -7,6 +7,8 @@ import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.configuration.installation.Release;
 import dev.tasuki.e2e.console.Visitor;
 import dev.tasuki.e2e.documents.OtherPrograms;
+import dev.tasuki.e2e.install.ClassArchives;
+import dev.tasuki.e2e.install.SharedRelease;
 import dev.tasuki.processes.Await;
 import dev.tasuki.processes.ChildProcess;
 import dev.tasuki.processes.Http;
@@ -16,7 +18,6 @@ import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.protocol.api.login.SignInLink;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.tools.ToolsCache;
-import dev.tasuki.testing.MarkdownPage;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -42,8 +43,6 @@ import java.util.stream.Stream;
  */
 final class TeamInstallation implements AutoCloseable {
   static final Duration PATIENCE = Duration.ofMinutes(4);
-  private static final String QUICK_JVM =
-      "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote";
 
   private final Path folder;
   private final Path logs;
@@ -61,20 +60,19 @@ final class TeamInstallation implements AutoCloseable {
     this.logs =
         Files.createTempDirectory(
             Files.createDirectories(Path.of("target/extensions").toAbsolutePath()), "logs");
-    variable("JAVA_HOME", System.getProperty("java.home"));
-    variable("JAVA_OPTS", QUICK_JVM);
-    variable("LC_ALL", "C.UTF-8");
+    environment.putAll(SharedRelease.VARIABLES);
     variable("XDG_CONFIG_HOME", file("config").toString());
-    variable("XDG_CACHE_HOME", file("cache").toString());
+    environment.putAll(ClassArchives.shared().variables());
     variable("TASUKI_SERVER", starterUrl());
     variable(
         "MAVEN_OPTS",
-        "%s -XX:TieredStopAtLevel=1 -Dmaven.repo.local=%s"
-            .formatted(System.getenv().getOrDefault("MAVEN_OPTS", ""), file("repository")));
+        "%s %s -Dmaven.repo.local=%s"
+            .formatted(
+                System.getenv().getOrDefault("MAVEN_OPTS", ""),
+                SharedRelease.QUICK_JVM,
+                file("repository")));
     PrivateRepository.create(file("repository"));
-    Path archive =
-        MarkdownPage.CHECKOUT.resolve("dist/target/tasuki-" + Release.VERSION + ".tar.gz");
-    var _ = run(folder, "tar", "-xzf", archive.toString()).ofSuccess();
+    SharedRelease.copyTo(released(""));
     Files.createDirectory(file("runbooks"));
 
     temporal =
@@ -126,6 +124,10 @@ final class TeamInstallation implements AutoCloseable {
     return temporal.address();
   }
 
+  String temporalUrl() {
+    return "http://127.0.0.1:" + temporal.httpPort();
+  }
+
   String starterUrl() {
     return "http://localhost:" + port;
   }
@@ -157,7 +159,10 @@ final class TeamInstallation implements AutoCloseable {
     return run(
             project,
             "mvn",
-            Stream.concat(Stream.of("-B", "-ntp"), Stream.of(arguments)).toArray(String[]::new))
+            Stream.concat(
+                    Stream.of("-B", "-ntp", "-DargLine=" + SharedRelease.QUICK_JVM),
+                    Stream.of(arguments))
+                .toArray(String[]::new))
         .ofSuccess();
   }
 
@@ -251,7 +256,13 @@ final class TeamInstallation implements AutoCloseable {
 
   private ChildProcess service(String name) {
     return launch(
-        name, released("bin/tasuki").toString(), name, "--config", file("tasuki.yml").toString());
+        name,
+        "env",
+        "JAVA_OPTS=" + ClassArchives.shared().optionsWith(name),
+        released("bin/tasuki").toString(),
+        name,
+        "--config",
+        file("tasuki.yml").toString());
   }
 
   private static void awaitReady(ChildProcess service, int healthPort) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.e2e.documents.OtherPrograms;
+import dev.tasuki.e2e.install.SharedRelease;
 import dev.tasuki.protocol.api.StartAnswer;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
@@ -57,8 +58,8 @@ final class WorkflowCase implements ExtensionCase {
     Path project = team.released("examples/workflow/java");
     team.maven(project, "compile", "dependency:copy-dependencies");
     java.startWorker(
+        "JDK_JAVA_OPTIONS=" + SharedRelease.QUICK_JVM,
         System.getProperty("java.home") + "/bin/java",
-        "-XX:TieredStopAtLevel=1",
         "-cp",
         project + "/target/classes:" + project + "/target/dependency/*",
         "com.example.billing.BillingWorker");

@@ -42,11 +42,12 @@ final class ChartPageIT {
     KubernetesPrograms programs = OtherPrograms.fetch(ToolsCache::fetchKubernetes);
     List<String> commands = MarkdownPage.of("deploy/README.md").section("Chart").blocks("sh");
     Machine machine = new Machine(Files.createDirectory(folder.resolve("machine")));
+    SharedRelease.copyTo(machine.file("/home"));
+    ClassArchives.shared().copyTo(machine.classArchives(), "tasuki.jsa");
     machine.program("helm", OtherPrograms.fetch(TestTools::fetchHelm));
     try (ControlPlane cluster = ControlPlane.start(programs, folder.resolve("cluster"))) {
       machine.administer(cluster, programs.kubectl());
       machine.handOver();
-      machine.type("tar xzf tasuki-VERSION.tar.gz --strip-components=1");
       Files.writeString(machine.file("/home/values.yaml"), values(machine).toString());
 
       machine.type(commands.getFirst());

@@ -31,6 +31,9 @@ final class FirstRunIT {
   void aRunThatIsKilledContinuesWithItsOwnDefinitionAndCluster() throws IOException {
     KubernetesPrograms programs = OtherPrograms.fetch(ToolsCache::fetchKubernetes);
     Machine machine = new Machine(Files.createDirectory(folder.resolve("machine")));
+    SharedRelease.copyTo(machine.file("/home"));
+    machine.handOver();
+    ClassArchives.shared().copyTo(machine.classArchives(), "{tasuki.jsa,*-run.jsa*}");
     try (ControlPlane cluster = ControlPlane.start(programs, folder.resolve("cluster"))) {
       var _ = cluster.nodes("node-", 1);
       machine.administer(cluster, programs.kubectl());
@@ -40,7 +43,6 @@ final class FirstRunIT {
       machine.handOver();
       machine.type(
           """
-          tar -xzf tasuki-VERSION.tar.gz --strip-components=1
           mkdir -p .cache/tasuki/tools/temporal-1.7.0
           ln -s /usr/local/bin/temporal .cache/tasuki/tools/temporal-1.7.0/temporal
           kubectl create namespace shop

@@ -50,6 +50,11 @@ final class InstallIT {
   @BeforeEach
   void provideAMachine() throws IOException {
     machine = new Machine(Files.createDirectory(folder.resolve("machine")));
+    machine.downloadRelease();
+    ClassArchives.shared()
+        .copyTo(machine.classArchives(), "{tasuki,tasuki-client,worker,starter}.jsa");
+    machine.classArchives().lend("worker", "worker_doctor");
+    machine.classArchives().lend("starter", "starter_doctor", "namespace_setup");
     machine.called("localhost:8080", "localhost:" + starterPort);
     machine.called("localhost:9090", "localhost:" + starterManagement);
     machine.called("localhost:9091", "localhost:" + workerManagement);
@@ -153,7 +158,7 @@ final class InstallIT {
         Json.read(answer.substring(answer.indexOf("{\"")), JsonNode.class).findValuesAsText("id");
     assertThat(runs).singleElement().asString().startsWith("restart-deployment:staging:");
     String run = runs.getFirst();
-    assertThat(Await.until(PATIENCE, () -> !show(run).at("/questions/0").isMissingNode()))
+    assertThat(Await.until(PATIENCE, () -> !poll(run).at("/questions/0").isMissingNode()))
         .as("it asks for approval")
         .isTrue();
     assertThat(machine.type("tasuki runs")).contains("waiting");
@@ -174,7 +179,7 @@ final class InstallIT {
 
     machine.type("tasuki approve %s --digest %s".formatted(run, digest));
 
-    assertThat(Await.until(PATIENCE, () -> show(run).path("state").asText().equals("done")))
+    assertThat(Await.until(PATIENCE, () -> poll(run).path("state").asText().equals("done")))
         .as("it ends well")
         .isTrue();
     assertThat(restartedBy()).isNotEmpty();
@@ -237,6 +242,15 @@ final class InstallIT {
   private JsonNode show(String run) {
     return Json.read(machine.type("tasuki show " + run + " --output json"), JsonNode.class)
         .path("view");
+  }
+
+  /** As {@link #show}, without starting a JVM. The view is missing while no worker answers. */
+  private JsonNode poll(String run) {
+    String answer =
+        machine.type(
+            "curl -sS -H \"Authorization: Bearer $TASUKI_TOKEN\" $TASUKI_SERVER/api/v1/runs/"
+                + run);
+    return Json.read(answer, JsonNode.class).path("view");
   }
 
   private void configure(UnaryOperator<String> edit) throws IOException {

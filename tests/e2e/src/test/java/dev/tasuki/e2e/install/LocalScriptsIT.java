@@ -3,12 +3,10 @@ package dev.tasuki.e2e.install;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.cli.Tasuki;
 import dev.tasuki.e2e.documents.OtherPrograms;
 import dev.tasuki.processes.Await;
 import dev.tasuki.processes.ProgramOutput;
 import dev.tasuki.sandbox.tools.ToolsCache;
-import dev.tasuki.testing.MarkdownPage;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -67,6 +65,7 @@ final class LocalScriptsIT {
   void writeTheRunbook() throws IOException {
     Files.writeString(folder.resolve("append.yaml"), RUNBOOK);
     var _ = ProgramOutput.of(List.of("mkfifo", folder.resolve("proceed").toString())).ofSuccess();
+    var _ = ClassArchives.shared().linkInto(folder.resolve("cache"));
     Files.createSymbolicLink(
         Files.createDirectories(folder.resolve("cache/tasuki/tools/temporal-1.7.0"))
             .resolve("temporal"),
@@ -153,22 +152,13 @@ final class LocalScriptsIT {
   }
 
   private ProcessBuilder command(String... more) {
-    List<String> line =
-        new ArrayList<>(
-            List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "--sun-misc-unsafe-memory-access=allow",
-                "-Dtasuki.home=" + MarkdownPage.CHECKOUT,
-                "-cp",
-                System.getProperty("java.class.path"),
-                Tasuki.class.getName()));
+    List<String> line = new ArrayList<>(List.of(SharedRelease.launcher()));
     line.addAll(List.of("run", "append.yaml", "--mode", "execute", "--state", state));
     line.addAll(List.of(more).contains("-p") ? List.of() : List.of("-p", "word=hello"));
     line.addAll(List.of(more));
     ProcessBuilder builder = new ProcessBuilder(line).directory(folder.toFile());
     builder.environment().put("CI", "true");
-    builder.environment().put("LC_ALL", "C.UTF-8");
+    builder.environment().putAll(SharedRelease.VARIABLES);
     builder.environment().put("XDG_CACHE_HOME", folder.resolve("cache").toString());
     builder.environment().put("TASUKI_SECRET_API_TOKEN", "s3cr3t-value");
     // The settings of the team's server must not reach a local run.

@@ -6,7 +6,6 @@ import dev.tasuki.configuration.installation.Release;
 import dev.tasuki.processes.ChildProcess;
 import dev.tasuki.processes.ProgramOutput;
 import dev.tasuki.sandbox.controlplane.ControlPlane;
-import dev.tasuki.testing.MarkdownPage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,9 +16,8 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * A folder in place of a server's file system, with the release archive in its user's home. What
- * users type there is typed by a user without rights: {@code sudo} changes nobody, and a machine
- * where this runs as root gives its rights away.
+ * A folder in place of a server's file system. What users type there is typed by a user without
+ * rights: {@code sudo} changes nobody, and a machine where this runs as root gives its rights away.
  */
 final class Machine {
   private static final String NOBODY = "65534";
@@ -52,17 +50,19 @@ final class Machine {
     words.put(" -o tasuki", "");
     words.put(" -g tasuki", "");
     environment.put("HOME", root.resolve("home").toString());
-    environment.put("JAVA_HOME", System.getProperty("java.home"));
+
     environment.put("PATH", root.resolve("bin") + ":" + System.getenv("PATH"));
-    environment.put("LC_ALL", "C.UTF-8");
-    environment.put(
-        "JAVA_OPTS",
-        "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote");
+    environment.putAll(SharedRelease.VARIABLES);
     words.put("VERSION", Release.VERSION);
-    String archive = "tasuki-" + Release.VERSION + ".tar.gz";
-    Files.copy(
-        MarkdownPage.CHECKOUT.resolve("dist/target").resolve(archive),
-        root.resolve("home").resolve(archive));
+  }
+
+  /** Puts the release archive into its user's home. */
+  void downloadRelease() throws IOException {
+    Files.copy(SharedRelease.ARCHIVE, file("/home").resolve(SharedRelease.ARCHIVE.getFileName()));
+  }
+
+  ClassArchives classArchives() {
+    return new ClassArchives(file("/home/.cache"));
   }
 
   /** Gives its user kubectl, as an administrator of this cluster. */
@@ -111,8 +111,9 @@ final class Machine {
     if (root()) {
       // JUnit lets nobody else into the folder above.
       assertThat(root.resolveSibling("").toFile().setExecutable(true, false)).isTrue();
-      Process process = new ProcessBuilder("chown", "-R", NOBODY, root.toString()).start();
-      assertThat(process.onExit().join().exitValue()).isZero();
+      // Only what is new: Tasuki takes a jar that chown has touched for a new one.
+      var _ =
+          ProgramOutput.of(List.of("chown", "-R", "--from=0", NOBODY, root.toString())).ofSuccess();
     }
   }
 
@@ -135,6 +136,7 @@ final class Machine {
   ChildProcess service(String name) throws IOException {
     String unit = here(Files.readString(file("/etc/systemd/system/tasuki-" + name + ".service")));
     TreeMap<String, String> variables = new TreeMap<>(environment);
+    variables.put("JAVA_OPTS", classArchives().optionsWith(name));
     List<String> command = new ArrayList<>();
     for (String line : unit.lines().toList()) {
       if (line.startsWith("Environment=")) {

@@ -2,7 +2,6 @@ package dev.tasuki.e2e.install;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.cli.Tasuki;
 import dev.tasuki.e2e.documents.OtherPrograms;
 import dev.tasuki.sandbox.tools.ToolsCache;
 import dev.tasuki.testing.MarkdownPage;
@@ -61,18 +60,8 @@ final class ReadmeExampleIT {
         while [ -e '%s' ]; do /bin/sleep 0.1; done
         """
             .formatted(paused));
-    // The checkout's launcher could start a second Maven.
-    program(
-        "tasuki",
-        """
-        exec '%s/bin/java' -XX:TieredStopAtLevel=1 --sun-misc-unsafe-memory-access=allow \\
-          -Dtasuki.home='%s' -cp '%s' %s "$@"
-        """
-            .formatted(
-                System.getProperty("java.home"),
-                MarkdownPage.CHECKOUT,
-                System.getProperty("java.class.path"),
-                Tasuki.class.getName()));
+    Files.createSymbolicLink(programs.resolve("tasuki"), Path.of(SharedRelease.launcher()));
+    var _ = ClassArchives.shared().linkInto(state.resolve("cache"));
   }
 
   private void program(String name, String script) throws IOException {
@@ -96,7 +85,8 @@ final class ReadmeExampleIT {
     environment.put("PATH", programs + ":/usr/bin:/bin");
     environment.put("HOME", state.toString());
     environment.put("XDG_CACHE_HOME", state.resolve("cache").toString());
-    environment.putAll(Map.of("LC_ALL", "C.UTF-8", "NO_COLOR", "1", "TERM", "xterm"));
+    environment.putAll(SharedRelease.VARIABLES);
+    environment.putAll(Map.of("NO_COLOR", "1", "TERM", "xterm"));
     return new TerminalSession(builder, Files.createTempFile(state, "terminal", ".log"));
   }
 }

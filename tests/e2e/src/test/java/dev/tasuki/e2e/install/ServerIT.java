@@ -61,6 +61,7 @@ final class ServerIT {
   @BeforeEach
   void makeTheMachine() throws Exception {
     machine = new Machine(Files.createDirectory(folder.resolve("machine")));
+    machine.downloadRelease();
   }
 
   @Test

@@ -40,6 +40,10 @@ final class SmallArchiveIT {
     machine.variable("JAVA_OPTS", "");
     assertThat(Files.size(archive)).isLessThan(90_000_000);
 
+    Path home = folder.resolve("options");
+    UnpackedArchives archives = new UnpackedArchives(home, archive);
+    String path = "PATH=$PWD/tasuki-cli-VERSION/bin:$PATH; ";
+
     try (ControlPlane cluster = ControlPlane.start(programs, folder.resolve("cluster"))) {
       var _ = cluster.nodes("node-", 1);
       machine.administer(cluster, programs.kubectl());
@@ -62,7 +66,7 @@ final class SmallArchiveIT {
       assertThat(found.code()).isEqualTo(1);
       // With this option, Java refuses to start if the cache of the build does not fit.
       String cached = "JAVA_OPTS=-XX:AOTMode=on ";
-      String path = "PATH=$PWD/tasuki-cli-VERSION/bin:$PATH; ";
+
       assertThat(
               machine
                   .attempt(
@@ -72,21 +76,7 @@ final class SmallArchiveIT {
                           + "kubectl tasuki diagnose deploy/api -o json")
                   .text())
           .contains("\"namespace\":\"shop\"", "\"of\":\"Deployment/api\"");
-      assertThat(
-              machine.type(
-                  path + "tasuki new our-own; tasuki check .; tasuki describe node-replace"))
-          .contains("no problems");
-      assertThat(
-              machine.attempt(path + "JAVA_OPTS=-XshowSettings:properties tasuki --version").text())
-          .containsPattern("java.home = .*/runtime");
-      for (String command : List.of("worker --config tasuki.yml", "demo", "test node-replace")) {
-        assertThat(machine.attempt(path + "tasuki " + command).text())
-            .contains("not in the small archive");
-      }
 
-      Path home = folder.resolve("options");
-      UnpackedArchives archives = new UnpackedArchives(home, archive);
-      archives.play("author.txt", Map.of());
       String address = "127.0.0.1:" + Ports.free();
       try (ChildProcess _ = prometheus(home, address)) {
         archives.play(
@@ -98,6 +88,20 @@ final class SmallArchiveIT {
                 "http://" + address));
       }
     }
+
+    assertThat(
+            machine.type(path + "tasuki new our-own; tasuki check .; tasuki describe node-replace"))
+        .contains("no problems");
+    assertThat(
+            machine.attempt(path + "JAVA_OPTS=-XshowSettings:properties tasuki --version").text())
+        .containsPattern("java.home = .*/runtime");
+    for (String command : List.of("worker --config tasuki.yml", "demo", "test node-replace")) {
+      assertThat(machine.attempt(path + "tasuki " + command).text())
+          .contains("not in the small archive");
+    }
+
+    machine.classArchives().copyTo(new ClassArchives(home.resolve(".cache")), "tasuki.jsa");
+    archives.play("author.txt", Map.of());
   }
 
   private static ChildProcess prometheus(Path home, String address) throws IOException {

@@ -58,7 +58,7 @@ final class TerminalSession implements AutoCloseable {
   }
 
   /** A process that nobody has reaped has no command. */
-  private static boolean isRunning(ProcessHandle one) {
+  static boolean isRunning(ProcessHandle one) {
     return one.isAlive() && one.info().command().isPresent();
   }
 

@@ -2,7 +2,6 @@ package dev.tasuki.e2e.install;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.configuration.installation.Release;
 import dev.tasuki.configuration.installation.UserFolder;
 import dev.tasuki.processes.Await;
 import dev.tasuki.processes.ChildProcess;
@@ -38,9 +37,7 @@ public final class UnpackedArchives {
     Files.createSymbolicLink(
         Files.createDirectories(folder.resolve(".cache/tasuki")).resolve("tools"),
         Files.createDirectories(UserFolder.CACHE.in(System.getenv()).resolve("tools")));
-    unpack(
-        MarkdownPage.CHECKOUT.resolve("dist/target/tasuki-" + Release.VERSION + ".tar.gz"),
-        "whole");
+    SharedRelease.copyTo(folder.resolve("whole"));
     var _ =
         ProgramOutput.of(List.of("cp", "-r", Transcript.FOLDER + "/files/.", folder.toString()))
             .ofSuccess();
@@ -106,11 +103,7 @@ public final class UnpackedArchives {
     all.put("HOME", folder.toString());
     all.put("XDG_STATE_HOME", folder.resolve(".state").toString());
     all.put("XDG_CACHE_HOME", folder.resolve(".cache").toString());
-    all.put("JAVA_HOME", System.getProperty("java.home"));
-    all.put(
-        "JAVA_OPTS",
-        "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote");
-    all.put("LC_ALL", "C.UTF-8");
+    all.putAll(SharedRelease.VARIABLES);
     all.put("NEXT_WEEK", LocalDate.now(ZoneOffset.UTC).plusWeeks(1).toString());
     return all;
   }

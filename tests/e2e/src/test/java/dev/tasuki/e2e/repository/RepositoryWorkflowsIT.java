@@ -3,18 +3,16 @@ package dev.tasuki.e2e.repository;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.configuration.installation.Release;
-import dev.tasuki.e2e.Cli;
 import dev.tasuki.e2e.documents.OtherPrograms;
 import dev.tasuki.e2e.documents.ShownConfiguration;
+import dev.tasuki.e2e.install.ClassArchives;
+import dev.tasuki.e2e.install.SharedRelease;
 import dev.tasuki.harness.TestTools;
 import dev.tasuki.processes.ProgramOutput;
-import dev.tasuki.testing.MarkdownPage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -23,8 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands of both workflows of a new repository, with the release archive and Git. */
 final class RepositoryWorkflowsIT {
-  private static final Path ARCHIVE =
-      MarkdownPage.CHECKOUT.resolve("dist/target/tasuki-" + Release.VERSION + ".tar.gz");
+
   private static final String GITHUB = ".github/workflows/runbooks.yml";
 
   @TempDir static Path folder;
@@ -42,7 +39,10 @@ final class RepositoryWorkflowsIT {
             git add -A && git commit -q -m Begin
             sed -i 's/min: 3/min: 0/' runbooks/free-disk.yaml && git commit -q -a -m Widen
             """
-                    .formatted(Cli.program(folder), ARCHIVE.toUri(), ARCHIVE))
+                    .formatted(
+                        SharedRelease.launcher(),
+                        SharedRelease.ARCHIVE.toUri(),
+                        SharedRelease.ARCHIVE))
             .ofSuccess();
   }
 
@@ -71,8 +71,7 @@ final class RepositoryWorkflowsIT {
 
   @Test
   void theGitLabJobsPassAndLeaveTheirArtifacts() throws IOException {
-    // An archive that only starts the checkout's command saves unpacking the release again.
-    Path light = Cli.program(folder);
+    // An archive that only links to the shared command saves unpacking the release again.
     JsonNode pipeline = workflow(".gitlab-ci.yml");
     String jobs =
         Stream.of("/default/before_script", "/check/script", "/changes/script")
@@ -84,11 +83,11 @@ final class RepositoryWorkflowsIT {
         shell(
                 """
             git clone -q . ../gitlab && cd ../gitlab
-            mkdir -p ../light/bin && cp '%s' ../light/bin && tar -C .. -czf ../light.tgz light
+            mkdir -p ../light/bin && ln -s '%s' ../light/bin && tar -C .. -czf ../light.tgz light
             sed -i "s|^url=.*|url=file://$PWD/../light.tgz|; s|^sha256=.*|sha256=$(sha256sum <../light.tgz | cut -c 1-64)|" ci/install-tasuki.sh
             export CI_PROJECT_DIR=$PWD CI_MERGE_REQUEST_DIFF_BASE_SHA=$(git rev-parse HEAD^)
             """
-                        .formatted(light)
+                        .formatted(SharedRelease.launcher())
                     + jobs)
             .ofSuccess();
 
@@ -133,16 +132,9 @@ final class RepositoryWorkflowsIT {
   private static ProgramOutput shell(String commands) throws IOException {
     ProcessBuilder shell =
         new ProcessBuilder("bash", "-e", "-c", commands).directory(repository().toFile());
-    shell
-        .environment()
-        .putAll(
-            Map.of(
-                "JAVA_HOME", System.getProperty("java.home"),
-                "JAVA_OPTS",
-                    "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote",
-                "XDG_CACHE_HOME", folder.resolve("cache").toString(),
-                "TMPDIR", folder.toString(),
-                "LC_ALL", "C.UTF-8"));
+    shell.environment().putAll(SharedRelease.VARIABLES);
+    shell.environment().putAll(ClassArchives.shared().variables());
+    shell.environment().put("TMPDIR", folder.toString());
     return ProgramOutput.of(shell);
   }
 }

@@ -16,6 +16,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 
 /**
@@ -27,6 +28,9 @@ import java.util.stream.IntStream;
 record ShiftedClock(long seconds) {
   /** What Go's {@code time.Now} adds to Unix time, because it counts seconds from 1885. */
   private static final long GO_EPOCH = 2_682_288_000L;
+
+  /** Searching a program for that constant takes seconds. */
+  private static final Map<Path, Integer> PLACES = new ConcurrentHashMap<>();
 
   /** A clock that has just passed this time. */
   static ShiftedClock after(Instant time) {
@@ -55,7 +59,7 @@ record ShiftedClock(long seconds) {
     // The pinned version, since one on the PATH may expect another schema.
     Path pinned = ReleasedBuild.TOOLS.fetch().python().resolveSibling("temporal");
     Path copy = Files.copy(pinned, sandbox.folder().resolve("shifted-temporal"));
-    shift(copy);
+    shift(copy, placeOfEpoch(pinned));
     return TemporalServer.start(
         new TemporalServer.Options(
             copy,
@@ -70,7 +74,18 @@ record ShiftedClock(long seconds) {
    * Temporal has no setting for its clock, and libfaketime cannot reach a static Go program. So
    * this changes the one place where the program holds {@link #GO_EPOCH}.
    */
-  private void shift(Path program) throws IOException {
+  private void shift(Path program, int place) throws IOException {
+    ByteBuffer shifted = ByteBuffer.allocate(Integer.BYTES).order(ByteOrder.LITTLE_ENDIAN);
+    try (FileChannel file = FileChannel.open(program, StandardOpenOption.WRITE)) {
+      file.write(shifted.putInt(0, (int) (GO_EPOCH + seconds)), place);
+    }
+  }
+
+  private static int placeOfEpoch(Path program) throws IOException {
+    Integer known = PLACES.get(program);
+    if (known != null) {
+      return known;
+    }
     int[] places;
     try (FileChannel file = FileChannel.open(program)) {
       ByteBuffer code =
@@ -81,9 +96,7 @@ record ShiftedClock(long seconds) {
               .toArray();
     }
     assertThat(places).as("places of the constant of Go's time.Now in %s", program).hasSize(1);
-    ByteBuffer shifted = ByteBuffer.allocate(Integer.BYTES).order(ByteOrder.LITTLE_ENDIAN);
-    try (FileChannel file = FileChannel.open(program, StandardOpenOption.WRITE)) {
-      file.write(shifted.putInt(0, (int) (GO_EPOCH + seconds)), places[0]);
-    }
+    PLACES.put(program, places[0]);
+    return places[0];
   }
 }

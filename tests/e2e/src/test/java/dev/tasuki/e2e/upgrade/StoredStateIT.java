@@ -3,6 +3,7 @@ package dev.tasuki.e2e.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.configuration.installation.Program;
 import dev.tasuki.e2e.Recovery;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.processes.ChildProcess;
@@ -54,9 +55,13 @@ final class StoredStateIT {
       Recovery asking = recording.asking().in(sandbox);
       String askingRun = recording.asking().id();
       team.addToKeys(recording.keys());
+      if (format > 2) {
+        // The file is the same for every format, so only the first loads the whole library with it.
+        team.addToKeys("shipped: [node-replace]\n");
+      }
       String config = team.configuration();
-      var _ = team.worker("worker");
-      var _ = team.starter("starter");
+      ChildProcess worker = team.worker("worker");
+      ChildProcess starter = team.starter("starter");
 
       assertThat(Recovery.watching(sandbox).awaitEnd(recording.finishedRun()).state())
           .isEqualTo(RunState.DONE);
@@ -98,6 +103,8 @@ final class StoredStateIT {
       for (String bundle : List.of(oldBundle, newBundle)) {
         assertThat(team.tasuki("evidence", "verify", bundle)).contains("from its start to its end");
       }
+      TeamServers.leaveClassArchive(Program.STARTER, starter);
+      TeamServers.leaveClassArchive(Program.WORKER, worker);
     }
   }
 

@@ -3,15 +3,18 @@ package dev.tasuki.e2e.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.configuration.installation.Installation;
+import dev.tasuki.configuration.installation.JavaOptions;
 import dev.tasuki.configuration.installation.Ports;
+import dev.tasuki.configuration.installation.Program;
 import dev.tasuki.e2e.Cli;
+import dev.tasuki.e2e.install.ClassArchives;
+import dev.tasuki.e2e.install.SharedRelease;
 import dev.tasuki.processes.ChildProcess;
 import dev.tasuki.processes.Http;
 import dev.tasuki.processes.ProgramOutput;
 import dev.tasuki.runs.signature.SigningKeys;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
-import dev.tasuki.sandbox.process.Application;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.ResourceText;
 import java.io.IOException;
@@ -23,6 +26,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -119,7 +123,7 @@ final class TeamServers implements AutoCloseable {
 
   ChildProcess worker(String name) throws IOException {
     Own own = own(name);
-    return ready(launch(Application.WORKER, own, own.workerManagement()), own.workerManagement());
+    return ready(launch(Program.WORKER, own), own.workerManagement());
   }
 
   /** Callers reach this one once it is ready. */
@@ -131,12 +135,20 @@ final class TeamServers implements AutoCloseable {
   /** Callers reach this one once it is ready. */
   ChildProcess starter(String name) throws IOException {
     Own own = own(name);
-    return reached(own, launch(Application.STARTER, own, own.starterManagement()));
+    return reached(own, launch(Program.STARTER, own));
   }
 
   /** Ends one as its operator does. */
   static void stop(ChildProcess process) {
     process.stop(STOP);
+  }
+
+  /** A service writes its class archive when it is stopped, and never when it is killed. */
+  static void leaveClassArchive(Program program, ChildProcess service) {
+    if (!Installation.at(SharedRelease.home())
+        .archived(program, ClassArchives.shared().variables())) {
+      service.stop(READY);
+    }
   }
 
   private ChildProcess reached(Own own, ChildProcess.Launch launch) {
@@ -158,15 +170,15 @@ final class TeamServers implements AutoCloseable {
     return process.awaitReady(READY, () -> Http.ok(url));
   }
 
-  private ChildProcess.Launch launch(Application application, Own own, int management) {
-    return application.describe(
-        new Application.Place(
-            Installation.at(ReleasedBuild.HOME),
-            own.configuration(),
-            management,
-            System.getenv(),
-            own.log()),
-        false);
+  private static ChildProcess.Launch launch(Program program, Own own) {
+    Installation installation = Installation.at(SharedRelease.home());
+    List<String> options = new ArrayList<>(List.of("-Xmx256m", "-Xlog:disable"));
+    options.addAll(installation.archiving(program, ClassArchives.shared().variables()));
+    List<String> command =
+        new ArrayList<>(
+            installation.command(program, JavaOptions.of(options, SharedRelease.VARIABLES)));
+    command.addAll(List.of("--config", own.configuration().toString()));
+    return new ChildProcess.Launch(program.module(), command, new TreeMap<>(), own.log());
   }
 
   /** What one process has for itself. */
