@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.catalogue.aws.operation.SdkJars;
 import dev.tasuki.configuration.installation.Release;
 import dev.tasuki.e2e.documents.OtherPrograms;
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.e2e.install.SharedRelease;
 import dev.tasuki.harness.TestTools;
 import dev.tasuki.processes.ProgramOutput;

@@ -3,6 +3,7 @@ package dev.tasuki.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.configuration.installation.Ports;
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.e2e.install.ClassArchives;
 import dev.tasuki.e2e.install.SharedRelease;
 import dev.tasuki.processes.ChildProcess;

@@ -1,6 +1,5 @@
 package dev.tasuki.e2e.install;
 
-import java.util.function.BooleanSupplier;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
@@ -26,6 +25,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,7 +38,7 @@ final class KilledServerIT {
 
   private volatile boolean askedAgain;
 
-@TempDir Path folder;
+  @TempDir Path folder;
 
   @Test
   void theRestartedServerFinishesTheRunAndTheChangeHappensOnce() throws IOException {
@@ -50,14 +50,16 @@ final class KilledServerIT {
       install("http://127.0.0.1:" + flags.getAddress().getPort());
       String run;
       try (ChildProcess server = serve("killed")) {
-        String started = tasuki("start flag-off --mode execute --reason test --yes --output json").ofSuccess(); run = Json.read(started.lines().toList().getLast(), JsonNode.class).path("id").asText();
+        String started =
+            tasuki("start flag-off --mode execute --reason test --yes --output json").ofSuccess();
+        run = Json.read(started.lines().toList().getLast(), JsonNode.class).path("id").asText();
         await(run, () -> !changes.isEmpty());
         killAndAwaitItsParts(server);
       }
 
       try (ChildProcess server = serve("restarted")) {
         await(run, () -> askedAgain);
-await(run, () -> tasuki("show " + run).text().contains("[done]"));
+        await(run, () -> tasuki("show " + run).text().contains("[done]"));
         killAndAwaitItsParts(server);
       }
       assertThat(changes).containsExactly("{\"enabled\":false}");
@@ -67,11 +69,11 @@ await(run, () -> tasuki("show " + run).text().contains("[done]"));
   }
 
   private void await(String run, BooleanSupplier condition) {
-assertThat(Await.until(PATIENCE, condition)).as(() -> tasuki("show " + run).text()).isTrue();
-}
+    assertThat(Await.until(PATIENCE, condition)).as(() -> tasuki("show " + run).text()).isTrue();
+  }
 
-private void answer(HttpExchange exchange) throws IOException {
-askedAgain = !changes.isEmpty();
+  private void answer(HttpExchange exchange) throws IOException {
+    askedAgain = !changes.isEmpty();
     if (exchange.getRequestMethod().equals("PUT")) {
       changes.add(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
       if (changes.size() == 1) {

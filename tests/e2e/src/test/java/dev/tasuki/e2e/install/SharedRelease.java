@@ -49,7 +49,13 @@ public final class SharedRelease {
       Path unpacked = FOLDER.resolve("unpacked-" + Files.getLastModifiedTime(ARCHIVE).toMillis());
       if (!Files.exists(unpacked)) {
         run("rm", "-rf", FOLDER.toString());
-        run("tar", "-xzf", ARCHIVE.toString(), "-C", Files.createDirectory(FOLDER).toString());
+        run(
+            "tar",
+            "--no-same-owner",
+            "-xzf",
+            ARCHIVE.toString(),
+            "-C",
+            Files.createDirectory(FOLDER).toString());
         Files.createFile(unpacked);
       }
     } catch (IOException e) {

@@ -10,6 +10,7 @@ import dev.tasuki.e2e.ManualStart;
 import dev.tasuki.e2e.Recovery;
 import dev.tasuki.e2e.SecretSearch;
 import dev.tasuki.e2e.console.Visitor;
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.harness.ssh.SshHost;
 import dev.tasuki.harness.ssh.SshHosts;
 import dev.tasuki.processes.Await;
@@ -17,7 +18,7 @@ import dev.tasuki.runs.signature.HistoryKey;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
-import dev.tasuki.sandbox.SandboxOptions;
+import dev.tasuki.sandbox.process.Application;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.ResourceText;
 import java.io.IOException;
@@ -45,9 +46,8 @@ final class ScriptOutputIT {
   @Test
   void usersSeeEachLineOnceAndOnlyTheScriptsOfTheRunSeeItsSecrets() throws IOException {
     assumeTrue(SshHosts.isPossible());
-    Path home = Path.of(System.getProperty("tasuki.home", "../..")).toAbsolutePath().normalize();
     try (SshHosts hosts = new SshHosts(folder.resolve("hosts"));
-        Sandbox sandbox = Sandbox.prepare(SandboxOptions.quiet(home, folder.resolve("sandbox")))) {
+        Sandbox sandbox = TestingTasuki.prepare(folder.resolve("sandbox"))) {
       SshHost host = hosts.start("vault");
       Path runbooks = Files.createDirectory(folder.resolve("runbooks"));
       for (String name : List.of("hand-on.yaml", "take-over.yaml")) {
@@ -81,7 +81,8 @@ final class ScriptOutputIT {
               yaml.replace("runbooks: []", "runbooks: [" + runbooks + "]")
                       .replace("\nkeys:\n", keys)
                   + settings);
-      sandbox.startApplications();
+      sandbox.startAsProcess(Application.WORKER);
+      sandbox.startStarter();
       rotate(sandbox, host);
     }
   }

@@ -67,9 +67,9 @@ final class TeamServers implements AutoCloseable {
     return keys.replace(folder.toString(), "${team}");
   }
 
-  /** What this version's {@code tasuki} prints. */
+  /** What this version's {@code tasuki} prints. It runs in this JVM, on the machine's clock. */
   String tasuki(String... arguments) {
-    Cli.Said said = Cli.run(List.of(arguments), environment);
+    Cli.Said said = Cli.run(List.of(arguments));
     assertThat(said.code()).as(said.text()).isZero();
     return said.text();
   }
