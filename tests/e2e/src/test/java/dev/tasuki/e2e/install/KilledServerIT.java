@@ -100,6 +100,7 @@ final class KilledServerIT {
             worker: { management-port: %d }
             journal: { folder: data/journal }
             evidence: { folder: data/evidence }
+            outbound: { allow-loopback: true }
             shipped: []
             runbooks: [runbooks]
             people:
