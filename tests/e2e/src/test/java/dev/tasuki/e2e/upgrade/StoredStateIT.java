@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.configuration.installation.Program;
 import dev.tasuki.e2e.Recovery;
-import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.processes.ChildProcess;
 import dev.tasuki.runs.view.RunState;
@@ -44,9 +43,9 @@ final class StoredStateIT {
     ReleaseRecording recording = ReleaseRecording.unpack(format, stored);
     assertThat(recording.commit()).isEqualTo(ReleasedBuild.commit(format));
     ShiftedClock clock = ShiftedClock.after(recording.stoppedAt());
+    // Not the shared moto: only a new one gives the instances the ids of the recording.
     SandboxOptions options = SandboxOptions.quiet(ReleasedBuild.HOME, folder.resolve("sandbox"));
-    try (Sandbox sandbox =
-            TestingTasuki.prepareWithOwnTemporal(options.withNodes(ReleaseRecording.NODES));
+    try (Sandbox sandbox = Sandbox.prepare(options.withNodes(ReleaseRecording.NODES));
         TeamServers team = new TeamServers(stored, sandbox, clock.environment());
         ChildProcess _ =
             clock.replaceTemporal(sandbox, stored.resolve(ReleaseRecording.DATABASE))) {
