@@ -43,7 +43,7 @@ enum ChangedBuild {
    *
    * @param home the checkout
    * @param folder for sources and classes
-   * @return what goes before our own classes
+   * @return the classes that replace ours
    */
   Path compile(Path home, Path folder) {
     Path interpreter = copy(home, folder, Interpreter.class);
@@ -102,7 +102,10 @@ enum ChangedBuild {
     List<String> options = new ArrayList<>();
     options.addAll(
         List.of(
-            "-classpath", WorkerClasses.ofThisJvm(Rig.home()).path(), "-d", classes.toString()));
+            "-classpath",
+            System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
+            "-d",
+            classes.toString()));
     options.addAll(List.of("-proc:none", "-implicit:none", "-parameters", "-nowarn"));
     try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null)) {
       Files.createDirectories(classes);

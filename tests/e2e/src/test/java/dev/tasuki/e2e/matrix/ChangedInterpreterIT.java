@@ -17,71 +17,83 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs that stand still while everything is stopped, and started again with another interpreter:
  * one waits at a gate, one is held, one sleeps. {@code docs/develop/changing-workflows.md}.
  */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class ChangedInterpreterIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final Duration SLEEP = Duration.ofSeconds(20);
-  private static final String PARKED = "asks-before";
-  private static final String HELD = "held-before";
-  private static final String SLEEPING = "sleeps-before";
-  private static final List<String> ALL = List.of(PARKED, HELD, SLEEPING);
+
+  @AutoClose private static Rig rig;
+
+  private final String parked = rig.name("asks-before");
+  private final String held = rig.name("held-before");
+  private final String sleeping = rig.name("sleeps-before");
+  private final List<String> all = List.of(parked, held, sleeping);
 
   @TempDir Path folder;
+
+  @BeforeAll
+  static void start() {
+    rig = new Rig();
+  }
 
   @Test
   void whatIsParkedGoesOnByTheRulesThatItBeganWithAndWhatIsNewHasTheNewOnes() {
     Path next = ChangedBuild.BEHIND_THE_VERSION.compile(Rig.home(), folder);
-    try (Rig rig = new Rig()) {
-      standStill(rig);
-      restartEverything(rig, "a", () -> rig.startWorkerOfBuild("b", next));
+    standStill();
+    restartEverything(() -> rig.startWorkerOfBuild("b", next));
 
-      Together.each(ALL, run -> assertEndsByTheOldRules(rig, run));
-      String fresh = rig.start("begins-after", ParkedRunbook.asking("Write it anew?"));
-      RunView end = rig.person(fresh).attend();
-      assertThat(end.state()).as("%s", end).isEqualTo(RunState.DONE);
-      assertThat(end.progress().now()).contains(ChangedBuild.NEW_MESSAGE);
-      assertThat(timersOfTheNewRules(rig, fresh)).isEqualTo(1);
-    }
+    Together.each(all, this::assertEndsByTheOldRules);
+    String fresh = rig.start("begins-after", ParkedRunbook.asking("Write it anew?"));
+    RunView end = rig.person(fresh).attend();
+    assertThat(end.state()).as("%s", end).isEqualTo(RunState.DONE);
+    assertThat(end.progress().now()).contains(ChangedBuild.NEW_MESSAGE);
+    assertThat(timersOfTheNewRules(fresh)).isEqualTo(1);
   }
 
+  /** It comes first, because it leaves a worker of the old build, which the other test needs. */
   @Test
+  @Order(1)
   void aChangeThatIsNotBehindTheVersionDoesNothingAndTheOldBuildGoesOn() {
     Path wrong = ChangedBuild.FOR_EVERYBODY.compile(Rig.home(), folder);
-    try (Rig rig = new Rig()) {
-      standStill(rig);
-      long asked = ALL.stream().mapToLong(rig.ledger::asked).sum();
-      restartEverything(rig, "a", () -> rig.startWorkerOfBuild("b", wrong));
+    standStill();
+    long asked = all.stream().mapToLong(rig.ledger::asked).sum();
+    restartEverything(() -> rig.startWorkerOfBuild("b", wrong));
 
-      // The one that sleeps wakes by itself; the others are looked at.
-      boolean refused =
-          Await.until(
-              PATIENCE,
-              () -> {
-                boolean nobody = rig.person(PARKED).look().isEmpty();
-                return nobody && brokenReplay(rig.worker("b").log());
-              });
-      assertThat(refused).as("the replay breaks: %s", rig.chronicle().events(SLEEPING)).isTrue();
-      assertThat(ALL.stream().mapToLong(rig.ledger::asked).sum())
-          .as("changes while nobody agrees with the histories")
-          .isEqualTo(asked);
+    // The one that sleeps wakes by itself; the others are looked at.
+    boolean refused =
+        Await.until(
+            PATIENCE,
+            () -> {
+              boolean nobody = rig.person(parked).look().isEmpty();
+              return nobody && brokenReplay(rig.worker("b").log());
+            });
+    assertThat(refused).as("the replay breaks: %s", rig.chronicle().events(sleeping)).isTrue();
+    assertThat(all.stream().mapToLong(rig.ledger::asked).sum())
+        .as("changes while nobody agrees with the histories")
+        .isEqualTo(asked);
 
-      restartEverything(rig, "b", () -> rig.startWorker("c", rig.temporalPort()));
-      Together.each(ALL, run -> assertEndsByTheOldRules(rig, run));
-    }
+    restartEverything(() -> rig.startWorker("a", rig.temporalPort()));
+    Together.each(all, this::assertEndsByTheOldRules);
   }
 
   /**
    * The history keeps only a task's first attempt, which may time out on a worker that is starting.
    */
-  private static boolean brokenReplay(Path log) {
+  private boolean brokenReplay(Path log) {
     try {
-      return Pattern.compile("WorkflowId=" + SLEEPING + ",.*\\R.*NonDeterministicException")
+      return Pattern.compile("WorkflowId=" + sleeping + ",.*\\R.*NonDeterministicException")
           .matcher(Files.readString(log, StandardCharsets.ISO_8859_1))
           .find();
     } catch (IOException e) {
@@ -89,19 +101,19 @@ final class ChangedInterpreterIT {
     }
   }
 
-  private static void standStill(Rig rig) {
-    rig.startWorker("a", rig.temporalPort());
-    String parked = rig.start(PARKED, ParkedRunbook.asking("Write it?"));
+  private void standStill() {
+    rig.ensureWorker("a");
+    var _ = rig.start(parked, ParkedRunbook.asking("Write it?"));
     rig.person(parked).awaitApprovalRequest();
 
-    String held = rig.start(HELD, ParkedRunbook.unknowable());
+    var _ = rig.start(held, ParkedRunbook.unknowable());
     Barrier change = rig.ledger.hold(new Entry(held, "ask"), Ask.What.CHANGE, Moment.AFTER_EFFECT);
     rig.person(held).approve();
     change.awaitReached(PATIENCE);
     change.drop();
     rig.person(held).await("is held", view -> !view.open().held().isEmpty());
 
-    String sleeping = rig.start(SLEEPING, ParkedRunbook.sleeping(SLEEP));
+    var _ = rig.start(sleeping, ParkedRunbook.sleeping(SLEEP));
     rig.person(sleeping)
         .await(
             "sleeps",
@@ -111,25 +123,25 @@ final class ChangedInterpreterIT {
                         step -> step.path().equals("sleep") && step.state() == StepState.WAITING));
   }
 
-  private static void restartEverything(Rig rig, String old, Runnable worker) {
-    rig.killWorker(old);
+  private static void restartEverything(Runnable worker) {
+    rig.killWorkers();
     rig.killServer();
     rig.startServer();
     worker.run();
   }
 
-  private static void assertEndsByTheOldRules(Rig rig, String run) {
+  private void assertEndsByTheOldRules(String run) {
     RunView end = rig.person(run).attend();
     assertThat(end.state()).as("%s: %s", run, end).isEqualTo(RunState.DONE);
     assertThat(end.progress().now()).as(run).endsWith(ChangedBuild.OLD_MESSAGE);
-    assertThat(timersOfTheNewRules(rig, run)).as(run).isZero();
-    LedgerAction first = run.equals(HELD) ? LedgerAction.ASK : LedgerAction.SAFE;
+    assertThat(timersOfTheNewRules(run)).as(run).isZero();
+    LedgerAction first = run.equals(held) ? LedgerAction.ASK : LedgerAction.SAFE;
     assertThat(rig.ledger.effects(new Entry(run, first.word())))
         .as("effects of %s", run)
         .isEqualTo(1);
   }
 
-  private static long timersOfTheNewRules(Rig rig, String run) {
+  private static long timersOfTheNewRules(String run) {
     return rig.chronicle().events(run).stream()
         .filter(event -> event.getEventType() == EventType.EVENT_TYPE_TIMER_STARTED)
         .filter(

@@ -66,14 +66,16 @@ final class ContinuedMatrixIT {
   }
 
   @Test
-  void aKilledWorker() {
+  void aKilledWorkerAndALockThatIsHandedOver() {
     List<Round.Hit> hits =
         ALL
             ? Round.inTurn(List.of(Construct.values()), MOMENTS)
             : Round.inTurn(
                 List.of(Construct.PLAIN, Construct.UNDO, Construct.CHILD, Construct.LOOP_UNDO),
                 List.of(At.ON_ITS_WAY, At.BEFORE_REPORT, At.AT_GATE));
-    Round.parts(hits).forEach(round::killWorker);
+    List<List<Round.Hit>> parts = Round.parts(hits);
+    parts.subList(0, parts.size() - 1).forEach(round::killWorker);
+    round.killWorker(parts.getLast(), new Handover(rig, LedgerAction.PROBE));
   }
 
   /** The SDK would close a child that was cancelled and then goes on as new, with its undo lost. */
@@ -87,11 +89,6 @@ final class ContinuedMatrixIT {
   @OnlyInLongSuite
   void aKilledTemporalServer() {
     Round.parts(Round.inTurn(List.of(Construct.values()), MOMENTS)).forEach(round::killServer);
-  }
-
-  @Test
-  void aLockThatIsHandedOver() {
-    new Handover(rig, LedgerAction.PROBE).whileItsHolderIsHit();
   }
 
   @Test

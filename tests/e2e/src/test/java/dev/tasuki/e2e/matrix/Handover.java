@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Pairs of runs that want one lock each: the first one has it, the second one waits, and the worker
@@ -51,42 +52,50 @@ final class Handover {
     return new Pair(key, first, second, barrier);
   }
 
-  /** At each moment of its first change, and of its last. */
-  void whileItsHolderIsHit() {
-    List<Pair> pairs = new ArrayList<>();
-    List<String> entries = List.of(kind.word(), SECOND);
-    for (String entry : entries) {
-      pairs.add(pair(entry, Ask.What.READ, Moment.BEFORE_EFFECT));
-      pairs.add(pair(entry, Ask.What.CONFIRM, Moment.BEFORE_EFFECT));
-      pairs.add(pair(entry, Ask.What.CHANGE, Moment.AFTER_EFFECT));
+  /** Holds a lock's holder at each moment of its first change, and of its last. */
+  Holders lineUp() {
+    Holders holders = new Holders();
+    for (String entry : List.of(kind.word(), SECOND)) {
+      holders.held.add(pair(entry, Ask.What.READ, Moment.BEFORE_EFFECT));
+      holders.held.add(pair(entry, Ask.What.CONFIRM, Moment.BEFORE_EFFECT));
+      holders.happened.add(holders.beforeChange(entry, Moment.AFTER_EFFECT));
+      holders.onItsWay.add(holders.beforeChange(entry, Moment.BEFORE_EFFECT));
     }
-    List<Pair> onItsWay = onItsWay(entries);
-    rig.killWorker("a");
-    pairs.forEach(pair -> pair.barrier().drop());
-    onItsWay.forEach(pair -> pair.barrier().release());
-    rig.startWorker("a", rig.temporalPort());
-    Together.each(pairs, this::assertOneAfterTheOther);
-    Together.each(onItsWay, this::assertOneAfterTheOther);
+    return holders;
   }
 
-  /**
-   * A change that is held longer than its action declares is rightly taken for lost and sent again.
-   * So these wait in the read before it until all is ready.
-   */
-  private List<Pair> onItsWay(List<String> entries) {
-    List<Pair> reading =
-        entries.stream().map(entry -> pair(entry, Ask.What.READ, Moment.BEFORE_EFFECT)).toList();
-    List<Pair> changing = new ArrayList<>();
-    for (int i = 0; i < entries.size(); i++) {
-      Pair pair = reading.get(i);
-      Barrier change =
-          rig.ledger.hold(
-              new Entry(pair.first(), entries.get(i)), Ask.What.CHANGE, Moment.BEFORE_EFFECT);
-      changing.add(new Pair(pair.key(), pair.first(), pair.second(), change));
-      pair.barrier().release();
+  /** The pairs that wait for the kill. */
+  final class Holders {
+    private final List<Pair> held = new ArrayList<>();
+    private final List<Pair> reading = new ArrayList<>();
+    private final List<Barrier> happened = new ArrayList<>();
+    private final List<Barrier> onItsWay = new ArrayList<>();
+
+    /**
+     * A change that is held longer than its action declares is rightly taken for lost and sent
+     * again. So its run waits in the read before it until all is ready.
+     */
+    private Barrier beforeChange(String entry, Moment moment) {
+      Pair pair = pair(entry, Ask.What.READ, Moment.BEFORE_EFFECT);
+      reading.add(pair);
+      return rig.ledger.hold(new Entry(pair.first(), entry), Ask.What.CHANGE, moment);
     }
-    changing.forEach(pair -> pair.barrier().awaitReached(PATIENCE));
-    return changing;
+
+    void killWorker() {
+      reading.forEach(pair -> pair.barrier().release());
+      happened.forEach(change -> change.awaitReached(PATIENCE));
+      onItsWay.forEach(change -> change.awaitReached(PATIENCE));
+      rig.killWorker("a");
+      held.forEach(pair -> pair.barrier().drop());
+      happened.forEach(Barrier::drop);
+      onItsWay.forEach(Barrier::release);
+    }
+
+    void assertHandedOver() {
+      Together.each(
+          Stream.concat(held.stream(), reading.stream()).toList(),
+          Handover.this::assertOneAfterTheOther);
+    }
   }
 
   /** The first one has given it back, and the lock has not heard of it. */

@@ -13,13 +13,17 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 
 /**
  * A change of each repeat class, in every construct around it, interrupted at every moment. By
  * default a sample; {@code .ci/long kills} runs everything.
  */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag(LongSuite.KILLS)
 final class KillMatrixIT {
   static final boolean ALL = LongSuite.isRunning();
@@ -38,21 +42,17 @@ final class KillMatrixIT {
   static void start() {
     rig = new Rig();
     round = new Round(rig);
-    rig.startWorker("a", rig.temporalPort());
-  }
-
-  @Test
-  void aKilledWorker() {
-    round.killWorker(
-        Round.all(
-            Construct.PLAIN,
-            KINDS,
-            ALL ? MOMENTS : List.of(At.ON_ITS_WAY, At.AFTER_EFFECT, At.SETTLING, At.PROBING)));
   }
 
   @Test
   void aKilledWorkerInEveryConstruct() {
-    List<Round.Hit> hits = new ArrayList<>();
+    rig.ensureWorker("a");
+    List<Round.Hit> hits =
+        new ArrayList<>(
+            Round.all(
+                Construct.PLAIN,
+                KINDS,
+                ALL ? MOMENTS : List.of(At.ON_ITS_WAY, At.AFTER_EFFECT, At.SETTLING, At.PROBING)));
     if (ALL) {
       hits.addAll(Round.inTurn(Construct.more(), MOMENTS));
       hits.addAll(Round.all(Construct.UNDO, KINDS, At.OF_ATTEMPT));
@@ -64,6 +64,7 @@ final class KillMatrixIT {
 
   @Test
   void aKilledTemporalServer() {
+    rig.ensureWorker("a");
     round.killServer(
         Round.all(
             Construct.PLAIN,
@@ -74,7 +75,9 @@ final class KillMatrixIT {
     }
   }
 
+  /** It comes first, because it has no use for a worker that another test leaves. */
   @Test
+  @Order(1)
   void aWorkerThatIsCutOffFromTemporalButNotFromItsTarget() {
     round.cutOff(
         Round.all(
@@ -89,6 +92,7 @@ final class KillMatrixIT {
   /** One run has a change on its way, one is about to repeat a change, and one begins. */
   @Test
   void aJournalThatIsAwayHoldsRunsAndLosesNothingThoughTheWorkerDies() throws IOException {
+    rig.ensureWorker("a");
     Standing answered =
         round
             .standing(
@@ -123,17 +127,24 @@ final class KillMatrixIT {
   @Test
   @OnlyInLongSuite
   void aLockThatIsHandedOver() {
+    rig.ensureWorker("a");
     for (LedgerAction kind : KINDS) {
-      new Handover(rig, kind).whileItsHolderIsHit();
+      round.killWorker(List.of(), new Handover(rig, kind));
     }
     new Handover(rig, LedgerAction.TOKEN).betweenReleaseAndGrant();
   }
 
   /** Together, since after a reset each waits for most of a minute. */
   @Test
-  void aResetToEveryWorkflowTaskAndOneAfterWhichAnOldApprovalCountsNoMore() {
+  void aResetToEveryWorkflowTaskToAnOldApprovalAndWhileAChangeIsOnItsWay() {
+    rig.ensureWorker("a");
+    List<Standing> onItsWay = resetWhileAChangeIsOnItsWay(Construct.PLAIN);
     Together.each(
-        List.<Runnable>of(this::resetToEveryTask, this::resetToTheApproval), Runnable::run);
+        List.<Runnable>of(
+            this::resetToEveryTask,
+            this::resetToTheApproval,
+            () -> Together.each(onItsWay, Standing::assertEverythingHappenedOnce)),
+        Runnable::run);
   }
 
   private void resetToEveryTask() {
@@ -168,20 +179,19 @@ final class KillMatrixIT {
   }
 
   @Test
-  void aResetWhileAChangeIsOnItsWay() {
-    List<Standing> all = round.standing(Round.all(Construct.PLAIN, KINDS, List.of(At.ON_ITS_WAY)));
-    all.forEach(one -> rig.chronicle().reset(one.run(), "--type", "FirstWorkflowTask"));
-    all.forEach(Standing::goOn);
-    Together.each(all, Standing::assertEverythingHappenedOnce);
-  }
-
-  @Test
   @OnlyInLongSuite
   void aChildThatIsResetWhileAChangeOfItIsOnItsWay() {
-    List<Standing> all = round.standing(Round.all(Construct.CHILD, KINDS, List.of(At.ON_ITS_WAY)));
-    all.forEach(
+    rig.ensureWorker("a");
+    Together.each(
+        resetWhileAChangeIsOnItsWay(Construct.CHILD), Standing::assertEverythingHappenedOnce);
+  }
+
+  private static List<Standing> resetWhileAChangeIsOnItsWay(Construct construct) {
+    List<Standing> all = round.standing(Round.all(construct, KINDS, List.of(At.ON_ITS_WAY)));
+    Together.each(
+        all,
         one -> rig.chronicle().reset(one.plan().runOf(one.run()), "--type", "FirstWorkflowTask"));
     all.forEach(Standing::goOn);
-    Together.each(all, Standing::assertEverythingHappenedOnce);
+    return all;
   }
 }

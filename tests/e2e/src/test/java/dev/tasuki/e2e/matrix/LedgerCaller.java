@@ -14,7 +14,7 @@ import java.time.Duration;
 
 /** Asks the ledger, from a worker's process. */
 final class LedgerCaller {
-  private final HttpClient http =
+  private static final HttpClient HTTP =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private final String url;
 
@@ -30,7 +30,7 @@ final class LedgerCaller {
             .POST(BodyPublishers.noBody())
             .build();
     try {
-      HttpResponse<String> answer = http.send(request, BodyHandlers.ofString());
+      HttpResponse<String> answer = HTTP.send(request, BodyHandlers.ofString());
       if (answer.statusCode() == Ledger.REFUSED) {
         throw new RunbookException(
             RunbookError.TARGET_DENIED, "the ledger refuses " + ask.entry().name());

@@ -17,6 +17,7 @@ import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.parts.OpenForm;
 import dev.tasuki.workflows.run.RunOperations;
 import io.grpc.StatusRuntimeException;
+import io.temporal.api.workflow.v1.WorkflowExecutionInfo;
 import io.temporal.client.UpdateOptions;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowException;
@@ -46,6 +47,10 @@ final class Responder {
   private final Plan.Manner manner;
   private final SortedMap<String, String> clicks = new ConcurrentSkipListMap<>();
   private int approvals;
+  private volatile Optional<Seen> last = Optional.empty();
+
+  /** A view, and the execution as Temporal described it just before. */
+  private record Seen(WorkflowExecutionInfo execution, RunView view) {}
 
   /**
    * One who answers.
@@ -133,10 +138,23 @@ final class Responder {
         view -> view.state().ended() || order(view, "", 0, new Plan.Manner(WayOn.ABORT, true)));
   }
 
-  /** Empty while there is nobody to answer. */
+  /**
+   * Empty while there is nobody to answer. A query costs far more than a description, so a run is
+   * queried again only when its history has changed.
+   */
   Optional<RunView> look() {
     try {
-      return Optional.of(stub().query(RunOperations.VIEW, RunView.class));
+      // Each heartbeat counts as a transition.
+      WorkflowExecutionInfo execution =
+          stub().describe().getWorkflowExecutionInfo().toBuilder()
+              .clearStateTransitionCount()
+              .build();
+      Seen seen =
+          last.filter(before -> before.execution().equals(execution))
+              .orElseGet(
+                  () -> new Seen(execution, stub().query(RunOperations.VIEW, RunView.class)));
+      last = Optional.of(seen);
+      return Optional.of(seen.view());
     } catch (WorkflowException | StatusRuntimeException e) {
       return Optional.empty();
     }

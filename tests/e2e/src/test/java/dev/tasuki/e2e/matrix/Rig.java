@@ -1,9 +1,9 @@
 package dev.tasuki.e2e.matrix;
 
+import dev.tasuki.configuration.installation.Installation;
 import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.processes.Await;
 import dev.tasuki.processes.ChildProcess;
-import dev.tasuki.processes.Http;
 import dev.tasuki.processes.TemporalServer;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
@@ -12,6 +12,7 @@ import dev.tasuki.runs.signature.SigningKeys;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunState;
+import dev.tasuki.sandbox.process.Application;
 import dev.tasuki.sandbox.tools.ToolsCache;
 import dev.tasuki.workflows.lock.LockState;
 import dev.tasuki.workflows.lock.LockWorkflow;
@@ -30,7 +31,6 @@ import io.temporal.client.WorkflowOptions;
 import io.temporal.client.WorkflowStub;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import io.temporal.serviceclient.WorkflowServiceStubsOptions;
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -38,7 +38,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -56,7 +55,6 @@ final class Rig implements AutoCloseable {
 
   final Ledger ledger;
   final MatrixJournal journal;
-  private final WorkerClasses classes = WorkerClasses.ofThisJvm(home());
   private final SigningKeys keys = SigningKeys.make("matrix");
   private final Path folder;
   private final Path binary;
@@ -80,13 +78,9 @@ final class Rig implements AutoCloseable {
    * @param history events after which a run goes on in a new execution; 0 for the server's measure
    */
   Rig(int history) {
-    this(history, temporaryFolder());
-    classes.archiveOnce(Rig::playOneRun);
-  }
-
-  private Rig(int history, Path folder) {
     this.history = history;
-    this.folder = folder;
+    this.folder = temporaryFolder();
+    WorkerCommand.ensureArchive(folder.resolve("sandbox"));
     this.journal = new MatrixJournal(folder);
     this.ledger = new Ledger(journal::arrived);
     this.binary =
@@ -103,15 +97,6 @@ final class Rig implements AutoCloseable {
         WorkflowClient.newInstance(
             stubs,
             WorkflowClientOptions.newBuilder().setDataConverter(TasukiData.converter()).build());
-  }
-
-  /** On a server of its own, since tests count the runs of theirs. */
-  private static void playOneRun() {
-    try (Rig rig = new Rig(0, temporaryFolder())) {
-      rig.startWorker("first", rig.port);
-      rig.person(rig.start(Construct.PLAIN.plan(LedgerAction.SAFE))).attend();
-      rig.worker("first").stop(READY);
-    }
   }
 
   static Path home() {
@@ -159,6 +144,10 @@ final class Rig implements AutoCloseable {
     worker(name).kill();
   }
 
+  void killWorkers() {
+    workers.values().forEach(ChildProcess::kill);
+  }
+
   ChildProcess worker(String name) {
     return Optional.ofNullable(workers.get(name)).orElseThrow();
   }
@@ -196,14 +185,21 @@ final class Rig implements AutoCloseable {
     startWorker(name, temporal, "", "");
   }
 
+  /** Starts this worker, unless an earlier test has left it running. */
+  void ensureWorker(String name) {
+    if (!workers.containsKey(name) || !worker(name).alive()) {
+      startWorker(name, port);
+    }
+  }
+
   /** Starts a worker that keeps so many runs in memory. */
   void startWorkerWithCache(String name, int runs) {
     startWorker(name, port, ", cached-runs: " + runs, "");
   }
 
-  /** Starts a worker of another build: the classes of a folder stand before ours. */
+  /** Starts a worker of another build: the classes of a folder replace ours. */
   void startWorkerOfBuild(String name, Path classes) {
-    startWorker(name, port, "", classes + File.pathSeparator);
+    startWorker(name, port, "", classes.toString());
   }
 
   /** Starts a worker that was told when Temporal's database came back from its backup. */
@@ -211,7 +207,7 @@ final class Rig implements AutoCloseable {
     startWorker(name, port, ", restored-at: " + Instant.now().truncatedTo(ChronoUnit.SECONDS), "");
   }
 
-  private void startWorker(String name, int temporal, String more, String before) {
+  private void startWorker(String name, int temporal, String more, String build) {
     int management = Ports.free();
     Path configuration = folder.resolve(name + ".yml");
     try {
@@ -232,35 +228,25 @@ final class Rig implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write " + configuration, e);
     }
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    if (before.isEmpty()) {
-      command.addAll(classes.archiving());
-    } else {
-      command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
-    }
-    command.addAll(
-        List.of(
-            "-Xmx192m",
-            "-XX:MetaspaceSize=128m",
-            "-XX:+UseSerialGC",
-            "-XX:TieredStopAtLevel=1",
-            "-Xlog:cds=off",
-            "-Xlog:cds+dynamic=off",
-            "--sun-misc-unsafe-memory-access=allow",
-            "--enable-native-access=ALL-UNNAMED",
-            "-cp",
-            before + classes.path(),
-            MatrixWorker.class.getName(),
-            ledger.url(),
-            "--config",
-            configuration.toString()));
+    Application.Place place =
+        new Application.Place(
+            Installation.at(home()),
+            configuration,
+            management,
+            System.getenv(),
+            folder.resolve(name + ".log"));
+    List<String> command =
+        WorkerCommand.of(
+            place,
+            List.of(
+                "-Xmx192m",
+                "-D" + MatrixWorker.LEDGER + "=" + ledger.url(),
+                "-D" + MatrixWorker.BUILD + "=" + build));
     ChildProcess process =
         ChildProcess.start(
-            new ChildProcess.Launch(
-                "worker " + name, command, journal.environment(), folder.resolve(name + ".log")));
+            new ChildProcess.Launch("worker " + name, command, journal.environment(), place.log()));
     workers.put(name, process);
-    process.awaitReady(READY, () -> Http.ok("http://127.0.0.1:" + management + "/health/ready"));
+    Application.WORKER.awaitReady(process, place);
   }
 
   /** Starts a run of this plan; its id. */
@@ -393,7 +379,7 @@ final class Rig implements AutoCloseable {
 
   @Override
   public void close() {
-    workers.values().forEach(ChildProcess::kill);
+    killWorkers();
     stubs.shutdownNow();
     server.close();
     ledger.close();

@@ -57,6 +57,9 @@ final class Round {
    * these are together.
    */
   static List<List<Hit>> parts(List<Hit> hits) {
+    if (hits.size() <= AT_ONCE) {
+      return List.of(hits);
+    }
     List<List<Hit>> parts = divided(hits.stream().filter(hit -> hit.at() != At.PROBING).toList());
     parts.addAll(divided(hits.stream().filter(hit -> hit.at() == At.PROBING).toList()));
     return parts;
@@ -108,13 +111,24 @@ final class Round {
         () -> rig.startWorker("a", rig.temporalPort()));
   }
 
+  /** The same kill also hits the holders of locks. */
+  void killWorker(List<Hit> hits, Handover handover) {
+    Handover.Holders holders = handover.lineUp();
+    interrupt(
+        standing(hits),
+        holders::killWorker,
+        Standing::senderDied,
+        () -> rig.startWorker("a", rig.temporalPort()));
+    holders.assertHandedOver();
+  }
+
   void killServer(List<Hit> hits) {
     interrupt(standing(hits), rig::killServer, Standing::goOn, rig::startServer);
   }
 
   /** The worker "a" is away, and another one loses Temporal, but not its target. */
   void cutOff(List<Hit> hits) {
-    rig.killWorker("a");
+    rig.killWorkers();
     try (Cut wire = new Cut(rig.temporalPort())) {
       rig.startWorker("b", wire.port());
       List<Standing> all = standing(hits);
