@@ -166,7 +166,9 @@ final class Components {
                 kubeconfig(ControlPlaneSecrets.User.KWOK, authority),
                 "--manage-all-nodes=true",
                 "--cidr=10.244.0.0/16",
-                "--node-lease-duration-seconds=40",
+                // Renewed after a quarter of this, well within the nodes' grace period. With the
+                // usual 40 s, hundreds of nodes keep the API server busy.
+                "--node-lease-duration-seconds=600",
                 "--config=" + folder.resolve("stages.yaml")));
     Path key = certificates().resolveSibling("apiserver.key");
     arguments.addAll(

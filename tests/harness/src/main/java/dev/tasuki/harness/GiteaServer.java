@@ -76,6 +76,11 @@ public final class GiteaServer implements AutoCloseable {
       SQLITE_TIMEOUT = 20000
       [security]
       INSTALL_LOCK = true
+      ; By default, each new server generates an RSA key of 4,096 bits.
+      [oauth2]
+      JWT_SIGNING_ALGORITHM = HS256
+      [indexer]
+      ISSUE_INDEXER_TYPE = db
       [actions]
       ENABLED = false
       [cron.update_checker]

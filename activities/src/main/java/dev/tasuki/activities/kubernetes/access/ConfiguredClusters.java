@@ -1,5 +1,6 @@
 package dev.tasuki.activities.kubernetes.access;
 
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.targets.ArgoCdSettings;
 import dev.tasuki.configuration.targets.ClusterAccess;
@@ -33,6 +34,9 @@ import java.util.function.Supplier;
  */
 public final class ConfiguredClusters implements KubernetesClients, AutoCloseable {
   private static final int CONNECT_MILLIS = 3_000;
+
+  /** Shared, because each new one inspects the model's classes again and keeps the result. */
+  private static final KubernetesSerialization SERIALIZATION = new KubernetesSerialization();
 
   private record Place(String cluster, Identity identity) {}
 
@@ -181,7 +185,7 @@ public final class ConfiguredClusters implements KubernetesClients, AutoCloseabl
       Optional<BearerToken> token,
       Optional<Supplier<Config>> renewal) {
     Config config = bounded(route.config(), identity);
-    return new KubernetesClientBuilder()
+    return new KubernetesClientBuilder().withKubernetesSerialization(SERIALIZATION)
         .withConfig(renewal.map(read -> renewedBy(read, config)).orElse(config))
         .withHttpClientFactory(
             new BoundedHttp(

@@ -1,5 +1,6 @@
 package dev.tasuki.activities.tests.git;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import com.google.common.base.Suppliers;
 import com.google.common.io.Closer;
 import com.google.common.io.MoreFiles;
@@ -17,26 +18,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** The fake GitHub, the fake GitLab, and a real Gitea that starts when it is first asked for. */
+/** The fake GitHub, the fake GitLab, and a real Gitea that starts at its first use and ends with the JVM. */
 final class GitHosts implements AutoCloseable {
   static final List<String> FAKES = List.of("github", "gitlab");
   static final List<String> ALL = List.of("github", "gitlab", "gitea");
 
-  private final Closer started = Closer.create();
+private static final Supplier<GiteaServer> GITEA = Suppliers.memoize(GitHosts::startGitea);
+private static final Supplier<String> HANAKO = Suppliers.memoize(() -> GITEA.get().addUser("hanako"));
+private static final AtomicInteger CREATED = new AtomicInteger();
+
+
   private final FakeGitServer github = new FakeGitServer(FakeGitServer.Product.GITHUB);
   private final FakeGitServer gitlab = new FakeGitServer(FakeGitServer.Product.GITLAB);
-  private final Supplier<GiteaServer> gitea = Suppliers.memoize(this::startGitea);
-  private final Supplier<String> hanako = Suppliers.memoize(() -> gitea.get().addUser("hanako"));
-  private int created;
+  
+
 
   /** A new repository on the server of this kind. */
   GitFixture on(String kind) {
-    String name = "deploy-" + ++created;
+    String name = "deploy-" + CREATED.incrementAndGet();
     return new GitFixture(
         switch (kind) {
           case "github" -> new RepositoryOnFake(kind, github, "acme/" + name);
           case "gitlab" -> new RepositoryOnFake(kind, gitlab, "acme/" + name);
-          default -> new RepositoryOnGitea(gitea.get(), hanako.get(), name);
+          default -> new RepositoryOnGitea(GITEA.get(), HANAKO.get(), name);
         });
   }
 
@@ -44,14 +48,12 @@ final class GitHosts implements AutoCloseable {
     return github.app();
   }
 
-  private GiteaServer startGitea() {
+  private static GiteaServer startGitea() {
     Path program = NeededTool.fetch("Gitea", TestTools::fetchGitea).get();
     try {
       Path folder = Files.createTempDirectory("tasuki-gitea");
-      started.register(
-          () -> MoreFiles.deleteRecursively(folder, RecursiveDeleteOption.ALLOW_INSECURE));
       GiteaServer server = new GiteaServer(program, folder);
-      started.register(server::close);
+      Runtime.getRuntime().addShutdownHook(new Thread(() -> remove(server, folder)));
       server.call("POST /orgs", Map.of("username", "acme"));
       return server;
     } catch (IOException e) {
@@ -59,10 +61,14 @@ final class GitHosts implements AutoCloseable {
     }
   }
 
+private static void remove(GiteaServer server, Path folder) {
+server.close();
+try { MoreFiles.deleteRecursively(folder, RecursiveDeleteOption.ALLOW_INSECURE); } catch (IOException e) { throw new UncheckedIOException(e); }
+}
+
   @Override
-  public void close() throws IOException {
+  public void close() {
     github.close();
     gitlab.close();
-    started.close();
   }
 }

@@ -1,5 +1,6 @@
 package dev.tasuki.activities.tests.kubernetes;
 
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import dev.tasuki.sandbox.controlplane.ControlPlane;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
@@ -13,6 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 record Premises(ControlPlane plane, KubernetesClient client, String namespace, List<String> nodes)
     implements AutoCloseable {
   private static final AtomicInteger NAMED = new AtomicInteger();
+private static final KubernetesSerialization SERIALIZATION = new KubernetesSerialization();
 
   /** A name that no test of this JVM, and so of its control plane, is given again. */
   static String newName(Class<?> test) {
@@ -29,7 +31,7 @@ record Premises(ControlPlane plane, KubernetesClient client, String namespace, L
             .build();
     return new Premises(
         plane,
-        new KubernetesClientBuilder().withConfig(config).build(),
+        new KubernetesClientBuilder().withKubernetesSerialization(SERIALIZATION).withConfig(config).build(),
         namespace,
         plane.nodes(namespace + "-", nodes));
   }
