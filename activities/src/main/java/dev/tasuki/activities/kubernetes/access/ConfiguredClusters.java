@@ -1,6 +1,5 @@
 package dev.tasuki.activities.kubernetes.access;
 
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.targets.ArgoCdSettings;
 import dev.tasuki.configuration.targets.ClusterAccess;
@@ -14,6 +13,7 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.net.URI;
 import java.time.InstantSource;
 import java.util.Collection;
@@ -185,7 +185,8 @@ public final class ConfiguredClusters implements KubernetesClients, AutoCloseabl
       Optional<BearerToken> token,
       Optional<Supplier<Config>> renewal) {
     Config config = bounded(route.config(), identity);
-    return new KubernetesClientBuilder().withKubernetesSerialization(SERIALIZATION)
+    return new KubernetesClientBuilder()
+        .withKubernetesSerialization(SERIALIZATION)
         .withConfig(renewal.map(read -> renewedBy(read, config)).orElse(config))
         .withHttpClientFactory(
             new BoundedHttp(

@@ -110,7 +110,7 @@ final class AwsRunsIT {
         some.stream().map(plan -> new InterruptedAwsRun(world, plan)).toList();
     runs = passing(runs, InterruptedAwsRun::awaitGate, softly);
 
-    SharedKills kills = new SharedKills(world);
+    SharedKills kills = new SharedKills(world, ALL);
     kills.pause();
     runs = passing(runs, InterruptedAwsRun::approve, softly);
     runs = passing(runs, InterruptedAwsRun::awaitPause, softly);

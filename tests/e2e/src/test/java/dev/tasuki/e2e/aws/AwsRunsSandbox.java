@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.e2e.ManualStart;
 import dev.tasuki.e2e.Recovery;
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.processes.Await;
 import dev.tasuki.protocol.api.CommandRequest;
 import dev.tasuki.protocol.api.SwitchRequest;
@@ -11,12 +12,11 @@ import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
-import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.StarterApi;
 import dev.tasuki.sandbox.aws.FakeAws;
 import dev.tasuki.sandbox.aws.wire.WireModels;
+import dev.tasuki.sandbox.process.Application;
 import dev.tasuki.sandbox.tools.Tools;
-import dev.tasuki.sandbox.tools.ToolsCache;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,7 +24,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -53,9 +52,8 @@ record AwsRunsSandbox(Sandbox sandbox, FakeAws aws) implements AutoCloseable {
     for (Map.Entry<String, String> runbook : runbooks.entrySet()) {
       Files.writeString(library.resolve(runbook.getKey() + ".yaml"), runbook.getValue());
     }
-    Path home = Path.of(System.getProperty("tasuki.home", "../..")).toAbsolutePath().normalize();
-    Tools tools = new ToolsCache(home, System.getenv(), _ -> {}, Locale.ENGLISH).fetch();
-    Sandbox sandbox = Sandbox.prepare(SandboxOptions.quiet(home, folder.resolve("sandbox")));
+    Tools tools = TestingTasuki.tools().fetch();
+    Sandbox sandbox = TestingTasuki.prepare(folder.resolve("sandbox"));
     AwsRunsSandbox world = new AwsRunsSandbox(sandbox, FakeAws.alone(WireModels.of(tools), REGION));
     try {
       world.aws.play(EMPTY_ACCOUNTS);
@@ -70,7 +68,8 @@ record AwsRunsSandbox(Sandbox sandbox, FakeAws aws) implements AutoCloseable {
                       accounts.stream()
                           .map(world::account)
                           .collect(Collectors.joining("", "accounts:\n", ""))));
-      sandbox.startApplications();
+      sandbox.startAsProcess(Application.WORKER);
+      sandbox.startStarter();
       return world;
     } catch (IOException | RuntimeException e) {
       world.close();

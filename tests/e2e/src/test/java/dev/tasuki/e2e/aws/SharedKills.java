@@ -6,6 +6,7 @@ import dev.tasuki.processes.Await;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.fake.Barrier;
 import dev.tasuki.sandbox.fake.Moment;
+import dev.tasuki.sandbox.process.Application;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,9 +27,12 @@ final class SharedKills {
   private record AwaitedRequest(InterruptedAwsRun run, AwsChangeCase step, Barrier barrier) {}
 
   private final AwsRunsSandbox world;
+  private final boolean killsFollow;
   private final List<AwaitedRequest> awaited = new ArrayList<>();
 
-  SharedKills(AwsRunsSandbox world) {
+  /** The worker must be a process. Unless later rounds kill too, its successor runs in this JVM. */
+  SharedKills(AwsRunsSandbox world, boolean killsFollow) {
+    this.killsFollow = killsFollow;
     this.world = world;
   }
 
@@ -99,7 +103,11 @@ final class SharedKills {
       }
       awaited.remove(request);
     }
-    world.sandbox().startWorker();
+    if (awaited.isEmpty() && !killsFollow) {
+      world.sandbox().startWorker();
+    } else {
+      world.sandbox().startAsProcess(Application.WORKER);
+    }
   }
 
   private List<AwaitedRequest> arrived() {

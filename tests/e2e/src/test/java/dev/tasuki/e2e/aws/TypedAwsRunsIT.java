@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.io.Resources;
 import dev.tasuki.e2e.ManualStart;
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.sandbox.Sandbox;
-import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.aws.FakeAws;
 import dev.tasuki.sandbox.fake.Effect;
 import dev.tasuki.testing.LongSuite;
@@ -163,8 +163,7 @@ final class TypedAwsRunsIT {
     for (TypedCase one : CASES) {
       Files.writeString(library.resolve(one.runbookId() + ".yaml"), one.runbook());
     }
-    Path home = Path.of(System.getProperty("tasuki.home", "../..")).toAbsolutePath().normalize();
-    Sandbox sandbox = Sandbox.prepare(SandboxOptions.quiet(home, folder.resolve("sandbox")));
+    Sandbox sandbox = TestingTasuki.prepare(folder.resolve("sandbox"));
     world = new AwsRunsSandbox(sandbox, sandbox.aws());
     Files.writeString(
         sandbox.configuration(),

@@ -16,6 +16,7 @@ import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.parts.HeldStep;
+import dev.tasuki.sandbox.process.Application;
 import dev.tasuki.testing.LongSuite;
 import dev.tasuki.testing.OnlyInLongSuite;
 import java.io.IOException;
@@ -68,6 +69,7 @@ final class HostScriptsIT {
 
   @Test
   void aScriptOutlivesItsConnectionAndItsWorkerAndLeavesNothingBehind() {
+    world.sandbox.startAsProcess(Application.WORKER);
     List<String> before = filesOfScripts();
     AppendingRun endsMeanwhile = begin("append-line").runUntil(BEFORE);
     AppendingRun goesOn = begin("append-line").runUntil(AFTER);
@@ -138,6 +140,7 @@ final class HostScriptsIT {
   @EnumSource
   @Order(Integer.MAX_VALUE)
   void aScriptRunsOnceAtWhicheverTurnItIsInterrupted(Interruption outage) {
+    world.sandbox.startAsProcess(Application.WORKER);
     List<String> before = filesOfScripts();
     int turn = 0;
     int interrupted = 0;
@@ -257,6 +260,7 @@ final class HostScriptsIT {
   @OnlyInLongSuite
   @Test
   void wavesOverFiftyHostsGoOnAfterAKilledWorkerAndStopAtTheFirstFailedCheck() throws IOException {
+    world.sandbox.startAsProcess(Application.WORKER);
     SshHost slow = world.fleet.get(8);
     SshHost broken = world.fleet.get(27);
     slow.write("/srv/slow", "");
@@ -300,7 +304,7 @@ final class HostScriptsIT {
       case WORKER_KILLED -> {
         world.sandbox.killWorker();
         world.links.forEach(HostLink::release);
-        world.sandbox.startWorker();
+        world.sandbox.startAsProcess(Application.WORKER);
       }
       case TEMPORAL_KILLED -> {
         world.sandbox.killTemporal();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.e2e.ManualStart;
 import dev.tasuki.e2e.Recovery;
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.harness.ssh.HostLink;
 import dev.tasuki.harness.ssh.SshHost;
 import dev.tasuki.harness.ssh.SshHosts;
@@ -17,7 +18,6 @@ import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
-import dev.tasuki.sandbox.tools.ToolsCache;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.ResourceText;
 import java.io.IOException;
@@ -27,7 +27,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
@@ -39,9 +38,6 @@ import java.util.stream.Stream;
  */
 final class HostsSandbox implements AutoCloseable {
   static final String TOKEN = "plum-wine-4711-at-dusk";
-
-  private static final Path HOME =
-      Path.of(System.getProperty("tasuki.home", "../..")).toAbsolutePath().normalize();
 
   final SshHosts hosts;
   final SshHost web;
@@ -55,7 +51,10 @@ final class HostsSandbox implements AutoCloseable {
     web = hosts.start("web");
     links = Stream.generate(() -> hosts.newLink(web)).limit(linkCount).toList();
     fleet = IntStream.range(0, fleetSize).mapToObj(number -> hosts.start("app-" + number)).toList();
-    sandbox = Sandbox.prepare(SandboxOptions.quiet(HOME, folder.resolve("sandbox")));
+    // A test searches Temporal's database for the secret.
+    sandbox =
+        TestingTasuki.prepareWithOwnTemporal(
+            SandboxOptions.quiet(TestingTasuki.home(), folder.resolve("sandbox")));
     runs = Recovery.watching(sandbox);
   }
 
@@ -160,8 +159,7 @@ final class HostsSandbox implements AutoCloseable {
   }
 
   private String temporal(String run, String... arguments) {
-    Path program =
-        new ToolsCache(HOME, System.getenv(), _ -> {}, Locale.ENGLISH).fetch().temporal();
+    Path program = TestingTasuki.tools().fetch().temporal();
     List<String> command = new ArrayList<>(List.of(program.toString(), "workflow"));
     command.addAll(List.of(arguments));
     command.addAll(List.of("--address", sandbox.temporalAddress(), "--workflow-id", run));

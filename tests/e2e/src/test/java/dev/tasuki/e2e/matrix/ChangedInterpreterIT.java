@@ -2,6 +2,7 @@ package dev.tasuki.e2e.matrix;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.processes.Await;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
@@ -50,7 +51,7 @@ final class ChangedInterpreterIT {
 
   @Test
   void whatIsParkedGoesOnByTheRulesThatItBeganWithAndWhatIsNewHasTheNewOnes() {
-    Path next = ChangedBuild.BEHIND_THE_VERSION.compile(Rig.home(), folder);
+    Path next = ChangedBuild.BEHIND_THE_VERSION.compile(TestingTasuki.home(), folder);
     standStill();
     restartEverything(() -> rig.startWorkerOfBuild("b", next));
 
@@ -66,7 +67,7 @@ final class ChangedInterpreterIT {
   @Test
   @Order(1)
   void aChangeThatIsNotBehindTheVersionDoesNothingAndTheOldBuildGoesOn() {
-    Path wrong = ChangedBuild.FOR_EVERYBODY.compile(Rig.home(), folder);
+    Path wrong = ChangedBuild.FOR_EVERYBODY.compile(TestingTasuki.home(), folder);
     standStill();
     long asked = all.stream().mapToLong(rig.ledger::asked).sum();
     restartEverything(() -> rig.startWorkerOfBuild("b", wrong));

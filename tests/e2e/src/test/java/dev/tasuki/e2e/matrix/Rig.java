@@ -2,6 +2,7 @@ package dev.tasuki.e2e.matrix;
 
 import dev.tasuki.configuration.installation.Installation;
 import dev.tasuki.configuration.installation.Ports;
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.processes.Await;
 import dev.tasuki.processes.ChildProcess;
 import dev.tasuki.processes.TemporalServer;
@@ -13,7 +14,6 @@ import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.sandbox.process.Application;
-import dev.tasuki.sandbox.tools.ToolsCache;
 import dev.tasuki.workflows.lock.LockState;
 import dev.tasuki.workflows.lock.LockWorkflow;
 import dev.tasuki.workflows.payload.TasukiData;
@@ -39,7 +39,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -83,8 +82,7 @@ final class Rig implements AutoCloseable {
     WorkerCommand.ensureArchive(folder.resolve("sandbox"));
     this.journal = new MatrixJournal(folder);
     this.ledger = new Ledger(journal::arrived);
-    this.binary =
-        new ToolsCache(home(), System.getenv(), _ -> {}, Locale.ENGLISH).fetch().temporal();
+    this.binary = TestingTasuki.tools().fetch().temporal();
     this.server = launch();
     this.stubs =
         WorkflowServiceStubs.newServiceStubs(
@@ -97,10 +95,6 @@ final class Rig implements AutoCloseable {
         WorkflowClient.newInstance(
             stubs,
             WorkflowClientOptions.newBuilder().setDataConverter(TasukiData.converter()).build());
-  }
-
-  static Path home() {
-    return Path.of(System.getProperty("tasuki.home", "../..")).toAbsolutePath().normalize();
   }
 
   private static Path temporaryFolder() {
@@ -230,7 +224,7 @@ final class Rig implements AutoCloseable {
     }
     Application.Place place =
         new Application.Place(
-            Installation.at(home()),
+            Installation.at(TestingTasuki.home()),
             configuration,
             management,
             System.getenv(),

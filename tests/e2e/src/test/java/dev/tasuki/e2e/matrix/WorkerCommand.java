@@ -3,8 +3,8 @@ package dev.tasuki.e2e.matrix;
 import dev.tasuki.configuration.installation.Installation;
 import dev.tasuki.configuration.installation.Program;
 import dev.tasuki.e2e.Recovery;
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.sandbox.Sandbox;
-import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.process.Application;
 import java.io.File;
 import java.io.IOException;
@@ -21,7 +21,7 @@ import java.util.List;
  * class path, so both use the same class archive.
  */
 final class WorkerCommand {
-  private static final Path TARGET = Rig.home().resolve("tests/e2e/target");
+  private static final Path TARGET = TestingTasuki.home().resolve("tests/e2e/target");
 
   private WorkerCommand() {}
 
@@ -43,8 +43,10 @@ final class WorkerCommand {
     try (FileChannel file =
             FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         FileLock _ = file.lock()) {
-      if (!Installation.at(Rig.home()).archived(Program.WORKER, System.getenv())) {
-        try (Sandbox sandbox = Sandbox.start(SandboxOptions.quiet(Rig.home(), folder))) {
+      if (!Installation.at(TestingTasuki.home()).archived(Program.WORKER, System.getenv())) {
+        try (Sandbox sandbox = TestingTasuki.prepare(folder)) {
+          sandbox.startAsProcess(Application.WORKER);
+          sandbox.startStarter();
           Recovery recovery = Recovery.ofSomeNode(sandbox);
           var _ = recovery.awaitEnd(recovery.begin());
         }

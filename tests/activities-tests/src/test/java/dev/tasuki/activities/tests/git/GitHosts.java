@@ -1,8 +1,6 @@
 package dev.tasuki.activities.tests.git;
 
-import java.util.concurrent.atomic.AtomicInteger;
 import com.google.common.base.Suppliers;
-import com.google.common.io.Closer;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import dev.tasuki.harness.GiteaServer;
@@ -16,22 +14,24 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
-/** The fake GitHub, the fake GitLab, and a real Gitea that starts at its first use and ends with the JVM. */
+/**
+ * The fake GitHub, the fake GitLab, and a real Gitea that starts at its first use and ends with the
+ * JVM.
+ */
 final class GitHosts implements AutoCloseable {
   static final List<String> FAKES = List.of("github", "gitlab");
   static final List<String> ALL = List.of("github", "gitlab", "gitea");
 
-private static final Supplier<GiteaServer> GITEA = Suppliers.memoize(GitHosts::startGitea);
-private static final Supplier<String> HANAKO = Suppliers.memoize(() -> GITEA.get().addUser("hanako"));
-private static final AtomicInteger CREATED = new AtomicInteger();
-
+  private static final Supplier<GiteaServer> GITEA = Suppliers.memoize(GitHosts::startGitea);
+  private static final Supplier<String> HANAKO =
+      Suppliers.memoize(() -> GITEA.get().addUser("hanako"));
+  private static final AtomicInteger CREATED = new AtomicInteger();
 
   private final FakeGitServer github = new FakeGitServer(FakeGitServer.Product.GITHUB);
   private final FakeGitServer gitlab = new FakeGitServer(FakeGitServer.Product.GITLAB);
-  
-
 
   /** A new repository on the server of this kind. */
   GitFixture on(String kind) {
@@ -61,10 +61,14 @@ private static final AtomicInteger CREATED = new AtomicInteger();
     }
   }
 
-private static void remove(GiteaServer server, Path folder) {
-server.close();
-try { MoreFiles.deleteRecursively(folder, RecursiveDeleteOption.ALLOW_INSECURE); } catch (IOException e) { throw new UncheckedIOException(e); }
-}
+  private static void remove(GiteaServer server, Path folder) {
+    server.close();
+    try {
+      MoreFiles.deleteRecursively(folder, RecursiveDeleteOption.ALLOW_INSECURE);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
 
   @Override
   public void close() {

@@ -1,11 +1,11 @@
 package dev.tasuki.activities.tests.kubernetes;
 
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import dev.tasuki.sandbox.controlplane.ControlPlane;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 record Premises(ControlPlane plane, KubernetesClient client, String namespace, List<String> nodes)
     implements AutoCloseable {
   private static final AtomicInteger NAMED = new AtomicInteger();
-private static final KubernetesSerialization SERIALIZATION = new KubernetesSerialization();
+  private static final KubernetesSerialization SERIALIZATION = new KubernetesSerialization();
 
   /** A name that no test of this JVM, and so of its control plane, is given again. */
   static String newName(Class<?> test) {
@@ -31,7 +31,10 @@ private static final KubernetesSerialization SERIALIZATION = new KubernetesSeria
             .build();
     return new Premises(
         plane,
-        new KubernetesClientBuilder().withKubernetesSerialization(SERIALIZATION).withConfig(config).build(),
+        new KubernetesClientBuilder()
+            .withKubernetesSerialization(SERIALIZATION)
+            .withConfig(config)
+            .build(),
         namespace,
         plane.nodes(namespace + "-", nodes));
   }
