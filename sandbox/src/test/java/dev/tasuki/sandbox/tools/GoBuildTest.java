@@ -33,7 +33,8 @@ class GoBuildTest {
   @BeforeEach
   void makeFolders() throws IOException {
     bin = Files.createDirectories(folder.resolve("bin"));
-    // Found before one that the machine itself may have.
+    // Found before those that the machine itself may have.
+    script(bin.resolve("apt-get"), "exit 100");
     script(bin.resolve("micromamba"), "echo nothing provides it; exit 1");
   }
 
@@ -147,6 +148,35 @@ class GoBuildTest {
     assertThat(builds())
         .hasSize(2)
         .noneSatisfy(build -> assertThat(build).contains("kube-apiserver"));
+  }
+
+  @Test
+  void debianGivesEtcd() throws IOException {
+    pretendGo("true");
+    pretendDebian("echo etcd Version: 3.5.16");
+
+    Path etcd = cache("").fetchKubernetes().etcd();
+
+    assertThat(etcd).content().contains("3.5.16");
+    assertThat(etcd.getParent()).isDirectoryNotContaining("glob:**/apt.*");
+    assertThat(builds()).hasSize(2).noneMatch(build -> build.contains("go.etcd.io"));
+  }
+
+  @Test
+  void etcdIsBuiltIfThatOfDebianDoesNotRunHere() throws IOException {
+    pretendGo("true");
+    pretendDebian("echo GLIBC_2.34 not found; exit 1");
+
+    cache("").fetchKubernetes();
+
+    assertThat(builds()).anyMatch(build -> build.contains("go.etcd.io"));
+  }
+
+  private void pretendDebian(String etcd) throws IOException {
+    Path packaged = folder.resolve("etcd");
+    script(packaged, etcd);
+    script(bin.resolve("apt-get"), "echo file:/mirror");
+    script(bin.resolve("dpkg"), "mkdir -p usr/bin; cp '%s' usr/bin".formatted(packaged));
   }
 
   @Test
