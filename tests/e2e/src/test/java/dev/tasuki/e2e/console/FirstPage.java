@@ -14,6 +14,11 @@ public final class FirstPage {
 
   private final Visitor visitor;
 
+  /** For a visitor who has signed in. */
+  public FirstPage(Visitor visitor) {
+    this.visitor = visitor;
+  }
+
   /** Signs in by the link in what {@code tasuki open} has printed. */
   public FirstPage(String site, String printed) {
     visitor = new Visitor(site);

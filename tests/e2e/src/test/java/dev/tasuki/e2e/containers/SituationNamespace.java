@@ -84,9 +84,16 @@ final class SituationNamespace implements AutoCloseable {
 
   /** Without those that are only Ready between two crashes. */
   long servingSteadily() {
-    return servingPods()
-        .filter(one -> one.findValues("restartCount").stream().allMatch(n -> n.asInt() == 0))
-        .count();
+    return servingPods().filter(one -> !restarted(one)).count();
+  }
+
+  String restartedPod() {
+    return podsOf("api").stream()
+        .filter(SituationNamespace::restarted)
+        .findFirst()
+        .orElseThrow()
+        .at("/metadata/name")
+        .asText();
   }
 
   @Override
@@ -173,6 +180,10 @@ final class SituationNamespace implements AutoCloseable {
   private Stream<JsonNode> servingPods() {
     return list("pods?labelSelector=app").stream()
         .filter(one -> ready(one) && !one.path("metadata").has("deletionTimestamp"));
+  }
+
+  private static boolean restarted(JsonNode pod) {
+    return pod.findValues("restartCount").stream().anyMatch(count -> count.asInt() > 0);
   }
 
   private static boolean ready(JsonNode object) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Throwables;
+import dev.tasuki.e2e.pods.ScriptInAJob;
 import dev.tasuki.sandbox.containers.ContainerCluster;
 import dev.tasuki.sandbox.scenario.ScenarioSandbox;
 import dev.tasuki.testing.LongSuite;
@@ -22,7 +23,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,8 +36,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Whole runbooks meet the failures of {@code situations/situations.yaml} in real containers, with
  * the roles that {@code tasuki permissions} prints. {@code -Dtasuki.situations=a,b} chooses some.
+ *
+ * <p>A fix's button and a script in a Job are tested meanwhile, so that {@code .ci/run} starts no
+ * cluster and no Tasuki for them. They come before the situations that break a node.
  */
 @ExtendWith(NeedsContainers.class)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag(LongSuite.SITUATIONS)
 final class SituationsIT {
   private static final int AT_ONCE = 8;
@@ -41,6 +50,7 @@ final class SituationsIT {
 
   @TempDir private static Path folder;
   @AutoClose private static ScenarioSandbox tasuki;
+  @AutoClose private static ScriptInAJob script;
 
   private record Played(List<String> faults, String transcript) {}
 
@@ -52,6 +62,14 @@ final class SituationsIT {
         .kubectl()
         .run("delete", "namespace", "shop", "--wait=false");
     tasuki.sandbox().aws().play(Situation.defaults("/aws").toPrettyString());
+    script = new ScriptInAJob(tasuki.sandbox());
+    tasuki.adjust(
+        settings -> {
+          script.declareIn(settings);
+          FixButton.declareIn(settings);
+          return settings;
+        });
+    script.prepare();
     tasuki.startApplications();
     chosen().stream()
         .filter(one -> !one.alone())
@@ -61,6 +79,18 @@ final class SituationsIT {
   @AfterAll
   static void stop() {
     THREADS.shutdownNow();
+  }
+
+  @Test
+  @Order(1)
+  void theButtonOfAnAlertLeadsToAVerifiedFix() throws IOException {
+    new FixButton(tasuki.sandbox()).assertRollsBackABadRelease();
+  }
+
+  @Test
+  @Order(2)
+  void aScriptRunsOnceInAJobThoughTheAnswerToItsStartIsLost() {
+    script.assertRunsOnceThoughAnAnswerIsLost();
   }
 
   /** Those that need the cluster for themselves come last. */

@@ -12,6 +12,7 @@ import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.sandbox.DemoPerson;
+import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.StarterApi;
 import dev.tasuki.sandbox.fake.Barrier;
 import dev.tasuki.sandbox.fake.Moment;
@@ -53,6 +54,7 @@ final class KubernetesScriptsIT {
   private static final String ENDLESS = "98765";
 
   @TempDir private static Path folder;
+  @AutoClose private static Sandbox sandbox;
   @AutoClose private static ScriptCluster cluster;
   private static Recovery runs;
 
@@ -64,9 +66,10 @@ final class KubernetesScriptsIT {
 
   @BeforeAll
   static void start() throws IOException {
-    cluster = new ScriptCluster(folder);
+    sandbox = Sandbox.prepare(NeedsContainers.sandboxOptions(folder));
+    cluster = new ScriptCluster(sandbox);
     cluster.start();
-    runs = Recovery.watching(cluster.sandbox);
+    runs = Recovery.watching(sandbox);
   }
 
   @BeforeEach
@@ -104,14 +107,14 @@ final class KubernetesScriptsIT {
       switch (interruption) {
         case CONNECTION_CUT -> barriers.forEach(Barrier::drop);
         case WORKER_KILLED -> {
-          cluster.sandbox.killWorker();
+          sandbox.killWorker();
           barriers.forEach(Barrier::drop);
-          cluster.sandbox.startWorker();
+          sandbox.startWorker();
         }
         case TEMPORAL_KILLED -> {
-          cluster.sandbox.killTemporal();
+          sandbox.killTemporal();
           barriers.forEach(Barrier::release);
-          cluster.sandbox.startTemporal();
+          sandbox.startTemporal();
         }
       }
     } finally {
@@ -145,7 +148,7 @@ final class KubernetesScriptsIT {
     HeldStep held = held(run);
     assertThat(held.unknown()).as(held.why()).isTrue();
     assertThat(cluster.ledger(file).lines()).hasSize(1);
-    awaitNoJob();
+    cluster.awaitNoJob();
     if (loss.equals("restarted")) {
       // The script's files stay in the pod if its container was down when the run cleaned up.
       cluster.kubectl("delete", "pod", pod);
@@ -199,7 +202,7 @@ final class KubernetesScriptsIT {
     assertThat(cluster.onNode("ls /var/lib/ledger").lines()).doesNotContain("ran");
     assertThat(cluster.ledger("secret-" + runner)).isEqualTo(made);
     places.put("requests", cluster.relay.audited());
-    places.putAll(SecretSearch.places(cluster.sandbox));
+    places.putAll(SecretSearch.places(sandbox));
     SecretSearch.assertNowhere(Map.of("given", ScriptCluster.PASSWORD, "made", made), places);
     awaitNothingLeft();
   }
@@ -221,25 +224,24 @@ final class KubernetesScriptsIT {
     assertThat(outputs(run).get("stdout"))
         .asString()
         .isEqualToIgnoringNewLines("second configured proxied");
-    awaitNoJob();
+    cluster.awaitNoJob();
   }
 
   @Test
   void aDiagnosisReadsUnderTheReadingAccountAndNeverAsRoot() {
     StarterApi.Answer started =
-        cluster
-            .sandbox
+        sandbox
             .api()
             .post(
                 "/api/v1/runs",
-                cluster.sandbox.person(DemoPerson.TARO),
+                sandbox.person(DemoPerson.TARO),
                 Json.write(Map.of("runbook", "read-root", "target", "prod-a", "mode", "diagnose")));
     assertThat(started.status()).as(started.body()).isEqualTo(202);
     String run = Json.read(started.body(), JsonNode.class).path("id").asText();
 
     assertThat(String.valueOf(outputs(run).get("stdout")).lines())
         .containsExactly("65534", "ops:view", "/tmp");
-    awaitNoJob();
+    cluster.awaitNoJob();
   }
 
   @Test
@@ -255,7 +257,7 @@ final class KubernetesScriptsIT {
               assertThat(held.why()).contains("the script did not run", why);
               assertThat(held.unknown()).isFalse();
             });
-    awaitNoJob();
+    cluster.awaitNoJob();
   }
 
   @ParameterizedTest
@@ -275,7 +277,7 @@ final class KubernetesScriptsIT {
   }
 
   private static String begin(String runbook, Map<String, Object> parameters) {
-    return ManualStart.execute(cluster.sandbox, runbook, parameters, "to test a script");
+    return ManualStart.execute(sandbox, runbook, parameters, "to test a script");
   }
 
   private static String approved(String runbook, Map<String, Object> parameters) {
@@ -310,7 +312,7 @@ final class KubernetesScriptsIT {
   }
 
   private static List<String> webPods() {
-    return cluster.sandbox.kubernetes().pods().stream()
+    return sandbox.kubernetes().pods().stream()
         .filter(
             pod ->
                 pod.at("/spec/serviceAccountName").asText().equals("web")
@@ -320,12 +322,8 @@ final class KubernetesScriptsIT {
         .toList();
   }
 
-  private static void awaitNoJob() {
-    cluster.kubectl.await(ScriptCluster.NAMESPACE, "jobs", jobs -> jobs.path("items").isEmpty());
-  }
-
   private static void awaitNothingLeft() {
-    awaitNoJob();
+    cluster.awaitNoJob();
     for (String pod : webPods()) {
       assertThat(
               Await.until(

@@ -2,7 +2,6 @@ package dev.tasuki.e2e.pods;
 
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.runner.Runner;
-import dev.tasuki.e2e.containers.NeedsContainers;
 import dev.tasuki.runbook.runner.RunnerRoles;
 import dev.tasuki.runs.signature.HistoryKey;
 import dev.tasuki.sandbox.Sandbox;
@@ -24,43 +23,63 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Tasuki beside real nodes, with the runners of {@code runners.yaml}. Their namespace enforces the
- * restricted Pod Security Standard, and the worker has only the roles of {@code tasuki
- * permissions}.
+ * A namespace for scripts on a sandbox's real nodes. It enforces the restricted Pod Security
+ * Standard, and the worker has only the roles of {@code tasuki permissions}.
  */
 final class ScriptCluster implements AutoCloseable {
   static final String NAMESPACE = "ops";
   static final String PASSWORD = "plums-ripen-in-early-june";
 
-  final Sandbox sandbox;
+  final Path runbooks;
   final ExecRelay relay;
   final Kubectl kubectl;
+  private final Sandbox sandbox;
   private final ContainerCluster cluster;
   private final String node;
 
-  ScriptCluster(Path folder) throws IOException {
-    sandbox = Sandbox.prepare(NeedsContainers.sandboxOptions(folder));
+  ScriptCluster(Sandbox sandbox) throws IOException {
+    this.sandbox = sandbox;
+    runbooks = Files.createDirectory(sandbox.folder().resolve("script-runbooks"));
     cluster = ContainerCluster.of(sandbox.kubernetes());
     kubectl = cluster.kubectl();
     relay = new ExecRelay(cluster.admin());
     node = sandbox.kubernetes().nodes().getFirst().at("/metadata/name").asText();
   }
 
+  /** Starts Tasuki with the runners of {@code runners.yaml}, and the workloads that they name. */
   void start() throws IOException {
     kubectl.run("delete", "namespace", "shop", "--wait=false");
+    declareRunners();
+    prepareRunners(sandbox.clusterName(), sandbox.kubeconfig());
+    kubectl.apply(NAMESPACE, resource("objects"));
+    sandbox.startApplications();
+  }
+
+  /**
+   * Gives the configured runners their namespace and runbooks, and writes the target's kubeconfig.
+   */
+  void prepareRunners(String target, Path kubeconfig) throws IOException {
     kubectl.run("label", "node", node, "ledger=here");
     onNode("mkdir -m 777 /var/lib/ledger");
-    kubectl.apply(NAMESPACE, resource("objects"));
+    kubectl.apply(NAMESPACE, resource("ledger"));
     kubectl.run("label", "namespace", NAMESPACE, "pod-security.kubernetes.io/enforce=restricted");
-    Collection<Runner> runners = declareRunners();
-    RunnerRoles roles = RunnerRoles.of(runners, sandbox.clusterName()).getFirst();
+    Collection<Runner> runners = configuredRunners();
+    writeRunbooks(runners);
+    RunnerRoles roles = RunnerRoles.of(runners, target).getFirst();
     Files.writeString(
-        sandbox.kubeconfig(),
+        kubeconfig,
         new Logins(
                 login("worker", roles.readRole("worker")),
                 login("worker-changes", roles.changeRole("worker-changes").orElseThrow()))
             .kubeconfig(sandbox.clusterName()));
-    sandbox.startApplications();
+  }
+
+  String toolsImage() throws IOException {
+    return ImageRegistry.ADDRESS + "/tools@" + cluster.registry().digest("tools:1");
+  }
+
+  void awaitNoJob() {
+    kubectl.await(NAMESPACE, "jobs", jobs -> jobs.path("items").isEmpty());
   }
 
   /** Runs kubectl in the namespace. */
@@ -86,8 +105,7 @@ final class ScriptCluster implements AutoCloseable {
     return cluster.node(node).run("sh", "-ec", command).ofSuccess();
   }
 
-  private Collection<Runner> declareRunners() throws IOException {
-    Path runbooks = Files.createDirectory(sandbox.folder().resolve("script-runbooks"));
+  private void declareRunners() throws IOException {
     secret("script-password", PASSWORD);
     secret("history-key", HistoryKey.newText());
     sandbox.configure(
@@ -97,26 +115,30 @@ final class ScriptCluster implements AutoCloseable {
                 "\nkeys:\n  history: { current: one, known: [{ id: one, key: 'file:history-key' }] }\n"));
     String declared =
         resource("runners")
-            .replace(
-                "TOOLS", ImageRegistry.ADDRESS + "/tools@" + cluster.registry().digest("tools:1"))
+            .replace("TOOLS", toolsImage())
             .replace("ROOT", ImageRegistry.ADDRESS + "/app@" + cluster.registry().digest("app:v1"))
             .replace("ABSENT", ImageRegistry.ADDRESS + "/app@sha256:" + "0".repeat(64));
     sandbox.configure(
         yaml ->
             yaml.replace("runbooks: []", "runbooks: [" + Json.write(runbooks.toString()) + "]")
                 + declared);
+  }
+
+  private Collection<Runner> configuredRunners() throws IOException {
     var loaded =
         ConfigurationReader.read(
             sandbox.configuration(),
             Files.readString(sandbox.configuration()),
             new TreeMap<>(),
             _ -> {});
-    Collection<Runner> runners =
-        loaded
-            .configuration()
-            .orElseThrow(() -> new AssertionError(loaded.text()))
-            .runners()
-            .values();
+    return loaded
+        .configuration()
+        .orElseThrow(() -> new AssertionError(loaded.text()))
+        .runners()
+        .values();
+  }
+
+  private void writeRunbooks(Collection<Runner> runners) throws IOException {
     for (Runner runner : runners) {
       for (String id : runner.runbooks()) {
         Files.writeString(
@@ -126,7 +148,6 @@ final class ScriptCluster implements AutoCloseable {
                 .replace("PADDING", "it's long ".repeat(4_000)));
       }
     }
-    return runners;
   }
 
   private void secret(String name, String value) throws IOException {
@@ -154,8 +175,6 @@ final class ScriptCluster implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    try (sandbox) {
-      relay.close();
-    }
+    relay.close();
   }
 }
