@@ -53,7 +53,7 @@ public final class OpenSandbox implements AutoCloseable {
   public OpenSandbox(SandboxOptions options, List<Path> folders) throws IOException {
     this.cluster = options.cluster();
     this.folders = List.copyOf(folders);
-    this.scenarios = new ScenarioSandbox(options, false, false);
+    this.scenarios = new ScenarioSandbox(Sandbox::prepare, options, false, false);
     sandbox().reloadRunbooks();
     sandbox().aws().play(NodeOutage.QUIET_AWS);
   }

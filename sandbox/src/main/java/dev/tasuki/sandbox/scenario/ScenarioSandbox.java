@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -60,12 +61,23 @@ public final class ScenarioSandbox implements AutoCloseable {
    * @param monitoring whether Prometheus and Alertmanager are the real ones
    */
   public ScenarioSandbox(SandboxOptions options, boolean monitoring) throws IOException {
-    this(options, monitoring, true);
+    this(Sandbox::prepare, options, monitoring);
   }
 
-  ScenarioSandbox(SandboxOptions options, boolean monitoring, boolean leastRights)
+  /** The same in a sandbox that the caller prepares. */
+  public ScenarioSandbox(
+      Function<SandboxOptions, Sandbox> prepare, SandboxOptions options, boolean monitoring)
       throws IOException {
-    sandbox = Sandbox.prepare(options);
+    this(prepare, options, monitoring, true);
+  }
+
+  ScenarioSandbox(
+      Function<SandboxOptions, Sandbox> prepare,
+      SandboxOptions options,
+      boolean monitoring,
+      boolean leastRights)
+      throws IOException {
+    sandbox = prepare.apply(options);
     servers =
         new ScenarioServers(
             sandbox,

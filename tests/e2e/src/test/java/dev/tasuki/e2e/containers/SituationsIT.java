@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Throwables;
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.e2e.pods.ScriptInAJob;
 import dev.tasuki.sandbox.containers.ContainerCluster;
 import dev.tasuki.sandbox.scenario.ScenarioSandbox;
@@ -56,7 +57,8 @@ final class SituationsIT {
 
   @BeforeAll
   static void start() throws IOException {
-    tasuki = new ScenarioSandbox(NeedsContainers.sandboxOptions(folder), false);
+    tasuki =
+        new ScenarioSandbox(TestingTasuki::prepare, NeedsContainers.sandboxOptions(folder), false);
     // The budget of the sandbox's own shop would take part in every drain.
     ContainerCluster.of(tasuki.sandbox().kubernetes())
         .kubectl()

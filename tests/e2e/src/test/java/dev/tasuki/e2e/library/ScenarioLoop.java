@@ -1,6 +1,7 @@
 package dev.tasuki.e2e.library;
 
 import dev.tasuki.configuration.installation.Installation;
+import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.scenario.ScenarioSandbox;
 import java.io.BufferedReader;
 import java.io.File;
@@ -23,7 +24,7 @@ public final class ScenarioLoop {
   public static void main(String[] arguments) throws IOException {
     BufferedReader typed =
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-    try (ScenarioSandbox scenarios = ScenariosIT.sandbox(Path.of(arguments[0]))) {
+    try (ScenarioSandbox scenarios = ScenariosIT.sandbox(Sandbox::prepare, Path.of(arguments[0]))) {
       long built = built();
       for (String name = typed.readLine();
           name != null && !name.isBlank();

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.e2e.NeedsAControlPlane;
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.library.Library;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
+import dev.tasuki.sandbox.process.Application;
 import dev.tasuki.sandbox.scenario.FailureScenario;
 import dev.tasuki.sandbox.scenario.FinishedScenario;
 import dev.tasuki.sandbox.scenario.ScenarioAudience;
@@ -20,6 +23,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -49,13 +53,16 @@ final class ScenariosIT {
 
   @BeforeAll
   static void start() throws IOException {
-    scenarios = sandbox(folder);
+    // In a long series, the worker that replaces a killed one is killed next, so it is a process.
+    scenarios = sandbox(LongSuite.isRunning() ? Sandbox::prepare : TestingTasuki::prepare, folder);
   }
 
-  static ScenarioSandbox sandbox(Path folder) throws IOException {
-    Path home = Path.of(System.getProperty("tasuki.home", "../..")).toAbsolutePath().normalize();
+  static ScenarioSandbox sandbox(Function<SandboxOptions, Sandbox> prepare, Path folder)
+      throws IOException {
     return new ScenarioSandbox(
-        SandboxOptions.quiet(home, folder.resolve("scenarios")).on(SandboxOptions.Cluster.REAL),
+        prepare,
+        SandboxOptions.quiet(TestingTasuki.home(), folder.resolve("scenarios"))
+            .on(SandboxOptions.Cluster.REAL),
         true);
   }
 
@@ -103,6 +110,7 @@ final class ScenariosIT {
   static RunView assertFixed(ScenarioSandbox scenarios, String name) throws IOException {
     FailureScenario scenario = scenarios.prepare(name);
     RequestedRights rights = allowOnly(scenarios, scenario);
+    scenarios.sandbox().startAsProcess(Application.WORKER);
 
     FinishedScenario played = scenarios.play(scenario, printing(name));
     new LeftMeasures(scenarios.sandbox()).assertListedUntilAborted(played.end());
