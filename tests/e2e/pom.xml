@@ -112,18 +112,6 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- Workers of tests start quicker from it: Java archives no classes of folders. -->
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>test-classes</id>
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <!-- This module is the last, so it sums up the tests of all. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
