@@ -7,6 +7,7 @@ import dev.tasuki.runs.view.UndoState;
 import dev.tasuki.runs.view.parts.RunChange;
 import dev.tasuki.testrunner.result.CaseLog;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
@@ -43,7 +44,14 @@ final class Observation {
             .map(took -> took.truncatedTo(ChronoUnit.SECONDS))
             .orElse(Duration.ZERO),
         ledger.failures(),
-        inputs(done));
+        inputs(done),
+        times(done));
+  }
+
+  private static SortedMap<String, Instant> times(List<CaseLog.Done> done) {
+    SortedMap<String, Instant> times = new TreeMap<>();
+    done.forEach(one -> one.at().ifPresent(at -> times.putIfAbsent(one.path(), at)));
+    return times;
   }
 
   private static SortedMap<String, SortedMap<String, Object>> inputs(List<CaseLog.Done> done) {

@@ -161,7 +161,7 @@ final class SimulatedHandlers {
     Reply.Crashes lost = crashed.get(path);
     if (lost != null && lost.after()) {
       crashed.remove(path);
-      ledger.did(path, true, call.input());
+      ledger.did(path, true, call.input(), Optional.of(now));
     }
     return answer;
   }
@@ -208,7 +208,7 @@ final class SimulatedHandlers {
       given = AbsentFields.noted(given, says.output());
     }
     boolean changes = facts.risk().changes();
-    ledger.did(path, changes, call.input());
+    ledger.did(path, changes, call.input(), Optional.of(now));
     return kept(
         new ActionAnswer(
                 new TreeMap<>(given), changes && !Boolean.FALSE.equals(output.get(CHANGED)))
@@ -329,7 +329,7 @@ final class SimulatedHandlers {
     crashed.remove(path);
     boolean change = paths.find(path).map(StepPath::changes).orElse(false);
     if (change) {
-      ledger.did(path, true, new TreeMap<>());
+      ledger.did(path, true, new TreeMap<>(), Optional.empty());
     }
   }
 }

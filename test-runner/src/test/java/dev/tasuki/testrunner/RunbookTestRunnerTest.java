@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class RunbookTestRunnerTest {
   private static final String GIVEN =
@@ -85,6 +87,43 @@ final class RunbookTestRunnerTest {
     assertThat(play(runbook, test))
         .hasSize(2)
         .allSatisfy(result -> assertThat(result.findings()).isEmpty());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "first a b c d last, true",
+    // The order that 0.5.0 gave.
+    "first a b d c last, true",
+    "a first b c d last, false",
+    "first a b c last d, false",
+    "first a b c c last, false",
+    "first a b c last, false"
+  })
+  void onlyStepsThatRanAtOneMomentMayBeListedInAnyOrder(String order, boolean passes) {
+    String runbook =
+        """
+        runbook: tell-all
+        title: Tell everybody
+        category: node
+        owner: "@sre"
+        target: cluster
+        steps:
+          - { id: first, POST }
+          - parallel: [ { id: a, POST }, { id: b, POST }, { id: c, POST }, { id: d, POST } ]
+          - { id: last, POST }
+        """
+            .replace(
+                "POST",
+                "action: slack.post, with: { channel: C012AB3CD, text: hi }, undo: { none: Said. }");
+    String test =
+        """
+        test: tell-all
+        given: { target: { name: prod-a } }
+        cases: [ { name: all hear it, expect: { outcome: done, ran: [%s] } } ]
+        """
+            .formatted(order.replace(" ", ", "));
+
+    assertThat(one(runbook, test).findings()).hasSize(passes ? 0 : 1);
   }
 
   @Test

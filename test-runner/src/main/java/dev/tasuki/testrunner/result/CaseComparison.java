@@ -152,6 +152,7 @@ public final class CaseComparison {
                 new TreeMap<>(),
                 Duration.ZERO,
                 List.of(),
+                new TreeMap<>(),
                 new TreeMap<>()));
     Expectations expect = test.expect();
     expect.message().ifPresent(comparison::message);
@@ -198,7 +199,7 @@ public final class CaseComparison {
 
   private void lists(String what, Wanted<List<String>> wanted, List<String> actual) {
     List<String> expected = wanted.value();
-    if (!expected.equals(actual)) {
+    if (!seen.inSameOrder(expected, actual)) {
       findings.add(
           new Finding(
               wanted.place(),

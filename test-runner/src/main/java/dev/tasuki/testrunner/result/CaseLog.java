@@ -1,9 +1,11 @@
 package dev.tasuki.testrunner.result;
 
 import dev.tasuki.values.message.Text;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -13,15 +15,17 @@ public final class CaseLog {
   private final List<String> asked = new ArrayList<>();
   private final List<Text> failures = new ArrayList<>();
 
-  /** A call that succeeded; of what a person did, the inputs are not known. */
-  public record Done(String path, boolean change, SortedMap<String, Object> input) {
+  /** A call that succeeded; of what a person did, the inputs and the time are not known. */
+  public record Done(
+      String path, boolean change, SortedMap<String, Object> input, Optional<Instant> at) {
     public Done {
       input = Collections.unmodifiableSortedMap(new TreeMap<>(input));
     }
   }
 
-  public synchronized void did(String path, boolean change, SortedMap<String, Object> input) {
-    done.add(new Done(path, change, input));
+  public synchronized void did(
+      String path, boolean change, SortedMap<String, Object> input, Optional<Instant> at) {
+    done.add(new Done(path, change, input, at));
   }
 
   public synchronized void asked(String path) {
