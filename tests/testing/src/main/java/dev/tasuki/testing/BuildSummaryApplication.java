@@ -76,6 +76,10 @@ public final class BuildSummaryApplication {
         out.printf("The tests of %s are not counted: %s%n", report, e.getMessage());
       }
     }
+    if (classes.isEmpty()) {
+      out.println("No test has run.");
+      return;
+    }
     out.println("The test classes that cost most, in CPU seconds and in seconds:");
     classes.stream()
         .sorted(

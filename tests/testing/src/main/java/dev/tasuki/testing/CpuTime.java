@@ -15,7 +15,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 /**
  * Writes the CPU seconds of each test class to {@code target/cpu-seconds}, for {@link
  * BuildSummaryApplication}. They include the processes that the test JVM has started, so the first
- * class that needs a shared server pays for its start. It measures only on Linux.
+ * class that needs a shared server pays for its start. A process whose parent was killed is not
+ * counted. It measures only on Linux.
  */
 public final class CpuTime implements BeforeAllCallback {
   private static final Duration TICK = Duration.ofMillis(10);

@@ -3,6 +3,8 @@ package dev.tasuki.e2e.library;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.configuration.installation.Installation;
+import dev.tasuki.configuration.installation.Program;
 import dev.tasuki.e2e.NeedsAControlPlane;
 import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.runbook.check.CheckedRunbook;
@@ -85,6 +87,12 @@ final class ScenariosIT {
   @MethodSource("chosen")
   void itsRunbookFixesIt(String name) throws IOException {
     assertFixed(scenarios, name);
+    // A killed worker leaves no class archive, and without one each successor starts slowly.
+    if (LongSuite.isRunning()
+        && !Installation.at(TestingTasuki.home()).archived(Program.WORKER, System.getenv())) {
+      scenarios.sandbox().endApplications();
+      scenarios.sandbox().startApplications();
+    }
   }
 
   static List<String> undoable() {
