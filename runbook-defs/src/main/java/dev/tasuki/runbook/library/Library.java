@@ -264,7 +264,7 @@ public final class Library {
   static TestedRunbooks tested(
       SortedMap<String, CheckedRunbook> runbooks, Map<String, Problem> unsound) {
     return new TestedRunbooks() {
-      /** Each case asks for its runbook again. */
+      // Each case asks for its runbook again.
       private final Map<CheckedRunbook, PinnedRunbook> pins = new ConcurrentHashMap<>();
 
       private PinnedRunbook pin(CheckedRunbook runbook) {
