@@ -42,16 +42,16 @@ record FixButton(Sandbox sandbox) {
               Instant.now(), sandbox.clusterName(), NAMESPACE, namespace.restartedPod());
       assertThat(sandbox.sendAlert(alert).runs()).isNotEmpty();
 
-      String fix = pageOf(DemoPerson.JIRO).openFix(ROW);
+      String fix = pageOf(DemoPerson.JIRO).press(ROW);
+      String id = URI.create(fix).getPath().replace("/console/runs/", "");
+      Recovery runs = Recovery.watching(sandbox);
+      var _ = runs.awaitApprovalRequest(id);
       assertThat(arguments()).as("before the approval").contains("exit 1");
       pageOf(DemoPerson.HANAKO).approve(fix);
 
       RunView end =
-          Recovery.watching(sandbox)
-              .await(
-                  URI.create(fix).getPath().replace("/console/runs/", ""),
-                  "ends or is held",
-                  run -> run.state().ended() || !run.open().held().isEmpty());
+          runs.await(
+              id, "ends or is held", run -> run.state().ended() || !run.open().held().isEmpty());
       assertThat(end.results().verified()).as("%s", end).contains(true);
       assertThat(arguments()).doesNotContain("exit 1");
       assertThat(namespace.servingSteadily()).isEqualTo(2);
