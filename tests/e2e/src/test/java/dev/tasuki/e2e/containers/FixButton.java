@@ -18,13 +18,6 @@ import java.time.Instant;
 record FixButton(Sandbox sandbox) {
   private static final String NAMESPACE = "button";
   private static final String ROW = NAMESPACE + "/Deployment/api";
-  private static final String ALERT =
-      """
-      { "version": "4", "status": "firing", "alerts": [{
-          "status": "firing", "startsAt": "%s", "fingerprint": "5d1c0a7be2f34968", "annotations": {},
-          "labels": { "alertname": "KubePodCrashLooping", "severity": "warning", "cluster": "%s",
-                      "namespace": "%s", "pod": "%s", "container": "app", "reason": "CrashLoopBackOff" } }] }
-      """;
 
   /**
    * A button takes no parameters, so only {@code tasuki.yml} can shorten the watch after its fix.
@@ -38,8 +31,13 @@ record FixButton(Sandbox sandbox) {
     try (SituationNamespace namespace = new SituationNamespace(sandbox, NAMESPACE)) {
       namespace.take(Situation.named("release-exits").entry().path("steps"));
       String alert =
-          ALERT.formatted(
-              Instant.now(), sandbox.clusterName(), NAMESPACE, namespace.restartedPod());
+          """
+          { "version": "4", "status": "firing", "alerts": [{
+              "status": "firing", "startsAt": "%s", "fingerprint": "5d1c0a7be2f34968", "annotations": {},
+              "labels": { "alertname": "KubePodCrashLooping", "severity": "warning", "cluster": "%s",
+                          "namespace": "%s", "pod": "%s", "container": "app", "reason": "CrashLoopBackOff" } }] }
+          """
+              .formatted(Instant.now(), sandbox.clusterName(), NAMESPACE, namespace.restartedPod());
       assertThat(sandbox.sendAlert(alert).runs()).isNotEmpty();
 
       String fix = pageOf(DemoPerson.JIRO).press(ROW);

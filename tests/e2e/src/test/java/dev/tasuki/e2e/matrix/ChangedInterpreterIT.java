@@ -37,9 +37,9 @@ final class ChangedInterpreterIT {
 
   @AutoClose private static Rig rig;
 
-  private final String parked = rig.name("asks-before");
-  private final String held = rig.name("held-before");
-  private final String sleeping = rig.name("sleeps-before");
+  private final String parked = runName("asks-before");
+  private final String held = runName("held-before");
+  private final String sleeping = runName("sleeps-before");
   private final List<String> all = List.of(parked, held, sleeping);
 
   @TempDir Path folder;
@@ -47,6 +47,10 @@ final class ChangedInterpreterIT {
   @BeforeAll
   static void start() {
     rig = new Rig();
+  }
+
+  private static String runName(String prefix) {
+    return rig.name(prefix);
   }
 
   @Test

@@ -24,13 +24,6 @@ import java.util.Map;
  */
 public final class ScriptInAJob implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
-  private static final String RUNNER =
-      """
-      { "job": { "namespace": "ops", "image": "%s", "memory-mib": 32,
-                 "volumes": [{ "path": "/ledger", "claim": "ledger" }] },
-        "identities": { "admin": { "service-account": "admin" } },
-        "runbooks": ["append-job"], "targets": ["%s"] }
-      """;
 
   private final Sandbox sandbox;
   private final ScriptCluster cluster;
@@ -43,7 +36,16 @@ public final class ScriptInAJob implements AutoCloseable {
     cluster = new ScriptCluster(sandbox);
     target = sandbox.neighbourName();
     kubeconfig = sandbox.kubeconfig().resolveSibling("scripts-kubeconfig");
-    runner = Json.read(RUNNER.formatted(cluster.toolsImage(), target), JsonNode.class);
+    runner =
+        Json.read(
+            """
+      { "job": { "namespace": "ops", "image": "%s", "memory-mib": 32,
+                 "volumes": [{ "path": "/ledger", "claim": "ledger" }] },
+        "identities": { "admin": { "service-account": "admin" } },
+        "runbooks": ["append-job"], "targets": ["%s"] }
+      """
+                .formatted(cluster.toolsImage(), target),
+            JsonNode.class);
   }
 
   /** Adds the runner and its runbook to {@code tasuki.yml}. */
