@@ -42,6 +42,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -56,6 +57,12 @@ final class TemporalEngine implements CaseEngine {
   /** On an idle machine. A run that does not answer an update at once was broken by the server. */
   private static final Duration PATIENCE = Duration.ofSeconds(5);
 
+  /**
+   * On an idle machine. The server skips every wait, also that of a run which would never end. So a
+   * run is silent for this long only if the server has stopped skipping time, or has lost a task.
+   */
+  private static final Duration LONGEST_SILENCE = Duration.ofSeconds(15);
+
   private static final Signer SIGNER = RunbookTestServer.KEYS.signer();
 
   private final RunbookTestServer server;
@@ -64,6 +71,7 @@ final class TemporalEngine implements CaseEngine {
   private final ExecutorService updates = Executors.newVirtualThreadPerTaskExecutor();
   private final Map<String, RunView> views = new ConcurrentHashMap<>();
   private final AtomicBoolean ended = new AtomicBoolean();
+  private final AtomicBoolean advanced = new AtomicBoolean();
 
   /** The responders that are waiting or acting, and the thread that waits for them. */
   private final Phaser busy = new Phaser(1);
@@ -91,6 +99,7 @@ final class TemporalEngine implements CaseEngine {
     WorkflowStub run = newStub(runbook.definition().id(), id);
     RunTags tags = RunTags.of(true, false, runbook.definition(), start, "");
     var _ = run.start(new RunInput(SIGNER.sign(start), runbook, false, Optional.of(tags)));
+    updates.execute(this::breakOffWhenSilent);
     try {
       var _ = run.getResult(RunOutcome.class);
     } catch (WorkflowException e) {
@@ -110,6 +119,22 @@ final class TemporalEngine implements CaseEngine {
     busy.arriveAndAwaitAdvance();
     updates.shutdownNow();
     return Optional.ofNullable(views.get(id));
+  }
+
+  /** Runs until the end of the case interrupts it. */
+  private void breakOffWhenSilent() {
+    try {
+      var _ = LoadAwareDeadline.after(LONGEST_SILENCE).await(new CompletableFuture<>());
+    } catch (TimeoutException | ExecutionException e) {
+      if (advanced.getAndSet(false)) {
+        breakOffWhenSilent();
+      } else {
+        System.out.println("This run has stalled:\n" + client.fetchHistory(id).toJson(false));
+        breakOff();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   private WorkflowStub newStub(String type, String workflowId) {
@@ -145,6 +170,7 @@ final class TemporalEngine implements CaseEngine {
     if (view.id().equals(id) && view.state().ended() && !ended.getAndSet(true)) {
       clock.stop();
     }
+    advanced.set(true);
     views.put(view.id(), view);
     around.idle(
         new RunReference(view.id(), view.start().firstRunId(), view.runbook()), view.open());
