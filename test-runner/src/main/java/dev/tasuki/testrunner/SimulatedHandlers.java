@@ -20,6 +20,8 @@ import dev.tasuki.protocol.activity.EvidenceRequest;
 import dev.tasuki.protocol.activity.FailureDetails;
 import dev.tasuki.protocol.activity.TargetRequest;
 import dev.tasuki.protocol.approval.GateRequest;
+import dev.tasuki.protocol.pause.SwitchWait;
+import dev.tasuki.protocol.pause.SwitchWaits;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.input.GivenInputs;
 import dev.tasuki.runbook.input.Inputs;
@@ -92,6 +94,8 @@ final class SimulatedHandlers {
     return switch (name) {
       case ActivityNames.GATE_POLICY ->
           ShippedPolicy.of(arguments.get(0, GateRequest.class), runbook.definition().owner());
+      case ActivityNames.SWITCHES ->
+          new SwitchWaits(arguments.get(0, SwitchWait.class).run().workflowId());
       case ActivityNames.TARGET -> named(arguments.get(0, TargetRequest.class).name());
       case ActivityNames.EVIDENCE ->
           new EvidenceReference(Json.digest(arguments.get(0, EvidenceRequest.class)));

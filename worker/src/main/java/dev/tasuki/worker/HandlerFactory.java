@@ -251,7 +251,7 @@ final class HandlerFactory {
     engine.add(new LackingRights(configuration, clusters, accounts));
     engine.add(new AskForReview(client));
     engine.add(new WhoCancelled(client));
-    engine.add(new AskForSwitches(client));
+    engine.add(new AskForSwitches(client, switches));
     engine.add(new StoreEvidence(store));
     engine.add(new ListUnitAccounts(accounts, aws, verifier, InstantSource.system()));
     engine.add(new ListChoices(clusters, verifier, InstantSource.system()));

@@ -33,17 +33,13 @@ import dev.tasuki.runs.payload.PayloadStore;
 import dev.tasuki.trust.Proven;
 import dev.tasuki.values.message.Text;
 import io.temporal.activity.Activity;
-import io.temporal.activity.ActivityExecutionContext;
-import io.temporal.activity.ActivityInfo;
 import io.temporal.activity.DynamicActivity;
-import io.temporal.client.WorkflowException;
 import io.temporal.common.converter.EncodedValues;
 import io.temporal.common.converter.RawValue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -109,11 +105,15 @@ public final class ActionActivity implements DynamicActivity {
 
   @Override
   public Object execute(EncodedValues arguments) {
-    ActivityExecutionContext context = Activity.getExecutionContext();
-    String name = context.getInfo().getActivityType();
+    return execute(ActivityTask.of(Activity.getExecutionContext()), arguments);
+  }
+
+  /** Makes one attempt. A failure is thrown as an {@code ApplicationFailure}. */
+  public Object execute(ActivityTask task, EncodedValues arguments) {
+    String name = task.name();
     EngineActivity<?, ?> own = engine.get(name);
     if (own != null) {
-      return run(own, name, offload(context), arguments);
+      return run(own, name, new AnswerOffload(task.encoder()), arguments);
     }
     String action = ActivityNames.actionOf(name);
     Optional<ActionHandler<?, ?>> handler = handlers.find(action);
@@ -123,23 +123,22 @@ public final class ActionActivity implements DynamicActivity {
     }
     long began = System.nanoTime();
     ActionCall call = call(handler.get(), name, arguments);
-    Object answer = run(handler.get(), name, context, call);
+    Object answer = run(handler.get(), name, task, call);
     return answer instanceof ActionAnswer first
             && !call.next().isEmpty()
             && !changes(handler.get(), call)
-        ? readOn(first, call, Duration.ofNanos(System.nanoTime() - began), context)
+        ? readOn(first, call, Duration.ofNanos(System.nanoTime() - began), task)
         : answer;
   }
 
   /** The answer of a read, with the results of those that follow it and were quick. */
   private ActionAnswer readOn(
-      ActionAnswer first, ActionCall call, Duration spent, ActivityExecutionContext context) {
-    Duration time = NextReads.window(context.getInfo().getStartToCloseTimeout()).minus(spent);
+      ActionAnswer first, ActionCall call, Duration spent, ActivityTask task) {
+    Duration time = NextReads.window(task.startToClose()).minus(spent);
     List<NextAnswer> next =
-        NextReads.after(
-            first, call.next(), time, read -> read(read.action(), call.of(read), context));
+        NextReads.after(first, call.next(), time, read -> read(read.action(), call.of(read), task));
     try {
-      return offload(context).ready(first.followedBy(next));
+      return new AnswerOffload(task.encoder()).ready(first.followedBy(next));
     } catch (RunbookException e) {
       LOG.info("The reads after {} are made one by one: {}", call.step(), e.getMessage());
       return first;
@@ -147,12 +146,11 @@ public final class ActionActivity implements DynamicActivity {
   }
 
   /** Runs a follow-up read with the same checks as a separate call. Changes never run this way. */
-  private Optional<ActionAnswer> read(
-      String action, ActionCall call, ActivityExecutionContext context) {
+  private Optional<ActionAnswer> read(String action, ActionCall call, ActivityTask task) {
     return handlers
         .find(action)
         .filter(handler -> !changes(handler, call) && !(handler instanceof DetachedHandler))
-        .map(handler -> (ActionAnswer) run(handler, action, context, call));
+        .map(handler -> (ActionAnswer) run(handler, action, task, call));
   }
 
   private <I extends Record> Object run(
@@ -164,29 +162,28 @@ public final class ActionActivity implements DynamicActivity {
     }
   }
 
-  private Object run(
-      ActionHandler<?, ?> handler, String name, ActivityExecutionContext context, ActionCall call) {
+  private Object run(ActionHandler<?, ?> handler, String name, ActivityTask task, ActionCall call) {
     try (LogFields _ =
         LogFields.ofRun(call.run().workflowId(), call.run().runbook(), call.target())
             .atStep(call.step())) {
-      return checkAndRun(handler, name, context, call);
+      return checkAndRun(handler, name, task, call);
     }
   }
 
   private <I extends Record, O> Object checkAndRun(
-      ActionHandler<I, O> handler, String name, ActivityExecutionContext context, ActionCall call) {
-    AnswerOffload offload = offload(context);
+      ActionHandler<I, O> handler, String name, ActivityTask task, ActionCall call) {
+    AnswerOffload offload = new AnswerOffload(task.encoder());
     boolean changes = changes(handler, call) && acts(handler, name);
-    Proven proven = check(handler, call, name, changes, context.getInfo());
+    Proven proven = check(handler, call, name, changes, task);
     Switches.Change change =
         new Switches.Change(
             call, proven.aside(), place(handler, call) != TargetKind.NONE, proven.requester());
     if (ActivityNames.isResetCheck(name)) {
-      resetCheck.refuseIfOpen(handler.contract().name(), call, context.getInfo());
+      resetCheck.refuseIfOpen(handler.contract().name(), call, task);
       return offload.ready(Look.of(new TreeMap<>(), List.of(), Fidelity.NONE));
     }
     if (changes && !ActivityNames.isProbe(name)) {
-      resetCheck.refuseIfOpen(handler.contract().name(), call, context.getInfo());
+      resetCheck.refuseIfOpen(handler.contract().name(), call, task);
       try {
         pass(change, handler.contract().facts(call.input()), false);
       } catch (RuntimeException e) {
@@ -199,9 +196,8 @@ public final class ActionActivity implements DynamicActivity {
             pass(change, handler.contract().facts(call.input()), sent);
           }
         };
-    try (TemporalAttempt attempt = attempt(handler, call, proven, context, pass)) {
-      AttemptJournal record =
-          new AttemptJournal(journal, handler.contract(), attempt, context.getInfo());
+    try (TemporalAttempt attempt = attempt(handler, call, proven, task, pass)) {
+      AttemptJournal record = new AttemptJournal(journal, handler.contract(), attempt, task);
       try {
         if (ActivityNames.isIdentify(name)) {
           return offload.ready(
@@ -243,6 +239,8 @@ public final class ActionActivity implements DynamicActivity {
               answer.changed() ? "has made its change" : "had nothing to change");
         }
         return attempt.sent() ? offload.readyAfterChange(answer, attempt) : offload.ready(answer);
+      } catch (AttemptJournal.HistoryLost e) {
+        throw e.asFailure();
       } catch (RuntimeException e) {
         throw record.failed(
             failures.map(
@@ -297,10 +295,6 @@ public final class ActionActivity implements DynamicActivity {
     }
   }
 
-  private static AnswerOffload offload(ActivityExecutionContext context) {
-    return new AnswerOffload(context.getWorkflowClient().getOptions().getDataConverter());
-  }
-
   /**
    * A change of several requests stops between two of them only where it can go on from there; any
    * other one is finished once it has begun, since half of it would be an unknown outcome.
@@ -317,15 +311,13 @@ public final class ActionActivity implements DynamicActivity {
       ActionCall call,
       String name,
       boolean changes,
-      ActivityInfo info) {
+      ActivityTask task) {
     try {
       ContractFacts facts = handler.contract().facts(call.input());
-      String workflow = info.getWorkflowId();
-      String run = info.getWorkflowRunId();
-      if (workflow == null || run == null) {
-        throw new RunbookException(RunbookError.RUN_UNPROVEN, Text.of("call.no-run"));
-      }
-      Caller caller = new Caller(workflow, run);
+      Caller caller =
+          task.caller()
+              .orElseThrow(
+                  () -> new RunbookException(RunbookError.RUN_UNPROVEN, Text.of("call.no-run")));
       credentials.checkContract(call, handler.contract(), DetachedCalls.use(name, call), caller);
       TargetKind place = placeForRights(handler, call, changes);
       if (place != TargetKind.NONE) {
@@ -350,10 +342,9 @@ public final class ActionActivity implements DynamicActivity {
             "{}: {} of run \"{}\" refused: {}",
             refused.error().id(),
             name,
-            info.getWorkflowId(),
+            task.workflowId(),
             refused.getMessage());
-        SignedEntries.refused(
-            journal, Objects.requireNonNullElse(info.getWorkflowId(), ""), refused);
+        SignedEntries.refused(journal, task.workflowId(), refused);
       }
       throw failures.map(e, new FailureMapper.Progress(name, changes, false));
     }
@@ -401,38 +392,25 @@ public final class ActionActivity implements DynamicActivity {
       ActionHandler<?, ?> handler,
       ActionCall call,
       Proven proven,
-      ActivityExecutionContext context,
+      ActivityTask task,
       TemporalAttempt.Pass pass) {
-    ActivityInfo info = context.getInfo();
+
     return new TemporalAttempt(
             call,
             proven,
-            new TemporalHeartbeats(
-                context.getWorkflowClient(), call.run().workflowId(), info.getTaskToken()),
+            task.heartbeats(),
             pass,
-            new LineReports(line -> tell(call, line, context), System::nanoTime),
-            info.getStartToCloseTimeout(),
+            new LineReports(
+                line -> task.lines().accept(new LiveLine(call.step(), line)), task.nanos()),
+            task.startToClose(),
             handler instanceof CleaningHandler
-                    && info.getHeartbeatTimeout().isZero()
-                    && !previews(info.getActivityType())
+                    && task.heartbeat().isZero()
+                    && !previews(task.name())
                 ? HEARTBEAT_OF_A_READ
-                : info.getHeartbeatTimeout(),
-            System::nanoTime)
+                : task.heartbeat(),
+            task.nanos())
         .interruptible(call.execution().isPresent() || ofTeam(handler))
-        .numbered(info.getAttempt());
-  }
-
-  private static void tell(ActionCall call, Text line, ActivityExecutionContext context) {
-    String run = context.getInfo().getWorkflowId();
-    try {
-      context
-          .getWorkflowClient()
-          .newUntypedWorkflowStub(run)
-          .signal(LiveLine.SIGNAL, new LiveLine(call.step(), line));
-    } catch (WorkflowException e) {
-      // The heartbeat has said it too; nothing hangs on this.
-      LOG.warn("{} could not be told how far {} is: {}", run, call.step(), e.getMessage());
-    }
+        .numbered(task.attempt());
   }
 
   private <I extends Record, O> ActionAnswer act(

@@ -4,8 +4,8 @@ import dev.tasuki.activity.Attempt;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Text;
-import io.temporal.common.converter.DataConverter;
 import java.time.Duration;
+import java.util.function.Consumer;
 
 /**
  * Offloads a large result to the payload store while the activity can still handle a failure. If
@@ -15,14 +15,14 @@ final class AnswerOffload {
   private static final int TRIES = 10;
   private static final Duration PAUSE = Duration.ofSeconds(2);
 
-  private final DataConverter converter;
+  private final Consumer<Object> converter;
 
   /**
    * For answers of an activity.
    *
    * @param converter that the SDK will write the answer with; it remembers what it has stored
    */
-  AnswerOffload(DataConverter converter) {
+  AnswerOffload(Consumer<Object> converter) {
     this.converter = converter;
   }
 
@@ -32,7 +32,7 @@ final class AnswerOffload {
    * @throws RunbookException as the converter throws it
    */
   <T> T ready(T answer) {
-    converter.toPayload(answer);
+    converter.accept(answer);
     return answer;
   }
 

@@ -75,6 +75,14 @@ final class Answers {
 
   /** The work is over, so a result that cannot be passed on fails the step. */
   ExecutionReport reduced(ExecutionReport report, ContractFacts facts, ActionCall call) {
+    if (report instanceof ExecutionReport.Failed(Text why, Optional<ActionAnswer> reported)
+        && reported.isPresent()) {
+      return reduced(new ExecutionReport.Succeeded(reported.get()), facts, call)
+                  instanceof ExecutionReport.Succeeded(ActionAnswer kept)
+              && kept.flaw().isEmpty()
+          ? new ExecutionReport.Failed(why, Optional.of(kept))
+          : new ExecutionReport.Failed(why);
+    }
     if (!(report instanceof ExecutionReport.Succeeded succeeded)) {
       return report;
     }

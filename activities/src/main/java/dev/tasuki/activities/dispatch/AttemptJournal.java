@@ -2,24 +2,29 @@ package dev.tasuki.activities.dispatch;
 
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.attempt.ActionAnswer;
+import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.catalogue.ActionContract;
+import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.declared.DeclaredAction;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.ExecutionReport;
 import dev.tasuki.protocol.activity.FailureDetails;
+import dev.tasuki.protocol.activity.SentAttempts;
 import dev.tasuki.protocol.journal.AttemptEntries;
+import dev.tasuki.protocol.journal.IntentId;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.journal.JournalEntry;
 import dev.tasuki.values.message.Text;
-import io.temporal.activity.ActivityInfo;
 import io.temporal.failure.ApplicationFailure;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 
 /**
  * Writes a change's intent before the handler acts, and its outcome before Temporal hears of it.
@@ -29,13 +34,32 @@ final class AttemptJournal {
   private final AttemptEntries entries;
   private final Attempt attempt;
   private final long deadlineNanos;
+  private final ActionContract<?, ?> contract;
   private boolean outcomeDue;
 
+  /** The journal has an attempt that the run's history lacks. The run takes that as a reset. */
+  static final class HistoryLost extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    /** Names the loss. All steps that report the same one share one new approval. */
+    private final long found;
+
+    private HistoryLost(long found) {
+      this.found = found;
+    }
+
+    ApplicationFailure asFailure() {
+      return FailureMapper.reset(
+          "history lost before " + Instant.ofEpochMilli(found), Text.of("journal.begun"));
+    }
+  }
+
   AttemptJournal(
-      Journal journal, ActionContract<?, ?> contract, Attempt attempt, ActivityInfo info) {
+      Journal journal, ActionContract<?, ?> contract, Attempt attempt, ActivityTask task) {
     this.journal = journal;
     this.attempt = attempt;
-    this.deadlineNanos = System.nanoTime() + info.getStartToCloseTimeout().toNanos();
+    this.contract = contract;
+    this.deadlineNanos = System.nanoTime() + task.startToClose().toNanos();
     this.entries =
         new AttemptEntries(
             contract.name(),
@@ -45,14 +69,57 @@ final class AttemptJournal {
 
   /** Throws unless the handler may act. */
   void intend() {
-    if (!journal.appendFirst(
-        entries.intent(attempt.proven().requester(), attempt.proven().approvers()))) {
-      throw new RunbookException(RunbookError.OUTCOME_UNKNOWN, Text.of("journal.begun"));
+    ActionCall call = attempt.call();
+    if (!journal.recentIds(entries.intentIdOfEarlierRelease()).isEmpty()
+        || !journal.appendFirst(
+            entries.intent(attempt.proven().requester(), attempt.proven().approvers()))) {
+      throw new HistoryLost(
+          call.sent().map(SentAttempts::latest).orElseGet(System::currentTimeMillis));
+    }
+    SentAttempts sent = call.sent().orElse(SentAttempts.NONE);
+    long forgotten = forgotten().mapToLong(IntentId::time).max().orElse(0);
+    // One acknowledgement of a reset covers all steps that are safe to repeat.
+    boolean acknowledged =
+        !call.cleared().isEmpty() && contract.facts(call.input()).repeat() == Repeat.SAFE;
+    if (!acknowledged && forgotten > sent.examinedUntil()) {
+      var _ = stored(entries.notDone(Text.of("journal.begun")));
+      throw new HistoryLost(forgotten < sent.lossFound() ? sent.lossFound() : sent.latest());
     }
     outcomeDue = true;
   }
 
-  ProbeAnswer probed(ProbeAnswer answer) {
+  /** The attempts of this step that may have changed something, and that the run does not know. */
+  private Stream<IntentId> forgotten() {
+    ActionCall call = attempt.call();
+    return IntentId.of(call).stream()
+        .flatMap(own -> IntentId.inJournal(journal, own.parent(), own.run(), own.step()).stream())
+        .filter(it -> !call.sent().orElseThrow().times().contains(it.time()));
+  }
+
+  /**
+   * A child that a reset parent starts again has new tokens. Plug-ins and scripts allow for that
+   * themselves.
+   */
+  private boolean mayHaveHadOtherTokens() {
+    ActionCall call = attempt.call();
+    if (journal.equals(Journal.NONE)) {
+      return attempt.proven().root().isPresent()
+          && call.lineage().originalRunId().isPresent()
+          && DeclaredAction.ofTeam(contract).isEmpty()
+          && contract.repeat() != Repeat.ATTACH;
+    }
+    return forgotten()
+        .anyMatch(it -> !it.request().equals(IntentId.of(call).orElseThrow().request()));
+  }
+
+  /** A probe does not look for a forgotten attempt that had other inputs or tokens. */
+  ProbeAnswer probed(ProbeAnswer found) {
+    boolean blind =
+        found instanceof ProbeAnswer.DidNotHappen
+            && attempt.call().group() == ActionCall.ANY_GROUP
+            && mayHaveHadOtherTokens();
+    ProbeAnswer answer =
+        blind ? new ProbeAnswer.CannotTell(Text.of("journal.other-attempt")) : found;
     var _ = stored(entries.probe(answer));
     return answer;
   }

@@ -3,10 +3,16 @@ package dev.tasuki.activities.dispatch;
 import java.util.SortedMap;
 
 /** Sends an attempt's heartbeats to Temporal, and returns whether the attempt is still current. */
-interface Heartbeats {
+public interface Heartbeats {
   /** Sends one heartbeat and waits for the answer. */
   Standing beat(SortedMap<String, Object> details);
 
+  /** Runs the loop that sends heartbeats while the handler works. */
+  default void keepSending(String step, Runnable loop) {
+    Thread.ofVirtual().name("heartbeat of " + step).start(loop);
+  }
+
+  /** What Temporal says of an attempt. */
   enum Standing {
     CURRENT,
     CANCELLED,

@@ -1,11 +1,10 @@
 package dev.tasuki.activities.dispatch;
 
+import dev.tasuki.activities.trust.Caller;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.protocol.activity.Lineage;
 import dev.tasuki.values.message.Text;
-import io.temporal.activity.ActivityInfo;
 import java.time.Instant;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -34,9 +33,8 @@ record ResetCheck(Optional<Instant> restoredAt) {
         : Optional.of(word.toString());
   }
 
-  void refuseIfOpen(String action, ActionCall call, ActivityInfo activity) {
-    Optional<String> open =
-        openFor(call, Objects.requireNonNullElse(activity.getWorkflowRunId(), ""));
+  void refuseIfOpen(String action, ActionCall call, ActivityTask task) {
+    Optional<String> open = openFor(call, task.caller().map(Caller::runId).orElse(""));
     if (open.isPresent()) {
       throw FailureMapper.reset(open.get(), Text.of("call.reset", action));
     }

@@ -106,7 +106,7 @@ final class TemporalAttempt implements Attempt, AutoCloseable {
     this.reports = reports;
     this.deadlineNanos = nanos.getAsLong() + startToClose.toNanos();
     if (heartbeat.isPositive()) {
-      Thread.ofVirtual().name("heartbeat of " + call.step()).start(() -> beatEvery(heartbeat));
+      heartbeats.keepSending(call.step(), () -> beatEvery(heartbeat));
     }
   }
 

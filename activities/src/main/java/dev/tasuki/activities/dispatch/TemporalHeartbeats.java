@@ -45,16 +45,20 @@ final class TemporalHeartbeats implements Heartbeats {
       client.heartbeat(taskToken, new RawValue(ofRun.toPayload(details).orElseThrow()));
       return Standing.CURRENT;
     } catch (ActivityCompletionException | RunbookException e) {
-      // The SDK's completion client wraps what the server has reported.
-      return switch (e.getCause() instanceof ActivityCompletionException cause ? cause : e) {
-        case ActivityCanceledException _ -> Standing.CANCELLED;
-        case ActivityPausedException _, ActivityResetException _ -> Standing.SUSPENDED;
-        case ActivityNotExistsException _ -> Standing.GONE;
-        default -> {
-          LOG.warn("a heartbeat got no answer: {}", e.getMessage());
-          yield Standing.UNREACHABLE;
-        }
-      };
+      return after(e);
     }
+  }
+
+  static Standing after(RuntimeException e) {
+    // The SDK's completion client wraps what the server has reported.
+    return switch (e.getCause() instanceof ActivityCompletionException cause ? cause : e) {
+      case ActivityCanceledException _ -> Standing.CANCELLED;
+      case ActivityPausedException _, ActivityResetException _ -> Standing.SUSPENDED;
+      case ActivityNotExistsException _ -> Standing.GONE;
+      default -> {
+        LOG.warn("a heartbeat got no answer: {}", e.getMessage());
+        yield Standing.UNREACHABLE;
+      }
+    };
   }
 }

@@ -43,7 +43,8 @@ final class DepartureTest {
   private final Refusing codec = new Refusing();
   private final AnswerOffload offload =
       new AnswerOffload(
-          new CodecDataConverter(DefaultDataConverter.newDefaultInstance(), List.of(codec)));
+          new CodecDataConverter(DefaultDataConverter.newDefaultInstance(), List.of(codec))
+              ::toPayload);
   private final RecordingAttempt attempt = new RecordingAttempt(Calls.of("node", "n1"));
   private final Instant began = attempt.instant();
 

@@ -6,6 +6,7 @@ import dev.tasuki.protocol.activity.FailureDetails;
 import dev.tasuki.protocol.activity.Keeping;
 import dev.tasuki.protocol.activity.Lineage;
 import dev.tasuki.protocol.activity.NextRead;
+import dev.tasuki.protocol.activity.SentAttempts;
 import dev.tasuki.protocol.approval.GateProof;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
@@ -43,6 +44,7 @@ import java.util.TreeMap;
  * @param next reads that the worker may do after this one, in order
  * @param alertResolved when the source reported the run's alert as resolved
  * @param execution present for an action of the repeat class {@code attach}
+ * @param sent present for a change
  */
 @LeavesOutEmpty
 public record ActionCall(
@@ -65,7 +67,8 @@ public record ActionCall(
     Optional<Integer> turnedAway,
     List<NextRead> next,
     Optional<Instant> alertResolved,
-    Optional<Execution> execution) {
+    Optional<Execution> execution,
+    Optional<SentAttempts> sent) {
   /** Matches every attempt group. After a reset, the run no longer knows how many there were. */
   public static final int ANY_GROUP = 0;
 
@@ -76,6 +79,52 @@ public record ActionCall(
     cleared = List.copyOf(cleared);
     changes = List.copyOf(changes);
     next = List.copyOf(next);
+  }
+
+  /** A call as the tests of own actions construct it against 0.5.0. */
+  public ActionCall(
+      SortedMap<String, Object> input,
+      Target target,
+      RunReference run,
+      Mode mode,
+      String step,
+      int group,
+      int attempt,
+      Optional<SortedMap<String, Object>> approvedFacts,
+      Optional<SortedMap<String, Object>> hint,
+      Optional<GateProof> approval,
+      Optional<Risk> risk,
+      Lineage lineage,
+      List<String> cleared,
+      Optional<Keeping> keeping,
+      List<Signed<CommandRecord>> changes,
+      Optional<Signed<CommandRecord>> pass,
+      Optional<Integer> turnedAway,
+      List<NextRead> next,
+      Optional<Instant> alertResolved,
+      Optional<Execution> execution) {
+    this(
+        input,
+        target,
+        run,
+        mode,
+        step,
+        group,
+        attempt,
+        approvedFacts,
+        hint,
+        approval,
+        risk,
+        lineage,
+        cleared,
+        keeping,
+        changes,
+        pass,
+        turnedAway,
+        next,
+        alertResolved,
+        execution,
+        Optional.empty());
   }
 
   /** A call without an execution, as the tests of own actions construct it. */
@@ -204,15 +253,24 @@ public record ActionCall(
 
   /** The same in a run that has heard when its alert was resolved. */
   public ActionCall alertResolvedAt(Optional<Instant> at) {
-    return with(at, execution);
+    return with(at, execution, sent);
   }
 
   /** The same call, about one execution at the step's place. */
   public ActionCall about(Execution one) {
-    return with(alertResolved, Optional.of(one));
+    return with(alertResolved, Optional.of(one), sent);
   }
 
-  private ActionCall with(Optional<Instant> at, Optional<Execution> one) {
+  /** The same call, with what the run knows of the step's attempts. */
+  public ActionCall knowing(SentAttempts attempts) {
+    return with(
+        alertResolved,
+        execution,
+        Optional.of(attempts).filter(it -> !it.equals(SentAttempts.NONE)));
+  }
+
+  private ActionCall with(
+      Optional<Instant> at, Optional<Execution> one, Optional<SentAttempts> attempts) {
     return new ActionCall(
         input,
         target,
@@ -233,7 +291,8 @@ public record ActionCall(
         turnedAway,
         next,
         at,
-        one);
+        one,
+        attempts);
   }
 
   /** The call of one of the next reads: its first attempt, under no approval. */
@@ -282,6 +341,7 @@ public record ActionCall(
         refusals,
         reads,
         alertResolved,
-        execution);
+        execution,
+        sent);
   }
 }

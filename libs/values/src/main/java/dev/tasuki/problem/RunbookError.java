@@ -150,7 +150,9 @@ public enum RunbookError {
       "TSK341", REFUSED, "It is already paused, resumed or closed, or the command is too old."),
   UNDO_ASKED("TSK342", REFUSED, "This undo can itself do harm, so a responder has to request it."),
   UNDO_VALUES_UNKNOWN(
-      "TSK344", REFUSED, "An undo needs an output of its change, and that output is not known."),
+      "TSK344",
+      REFUSED,
+      "An undo needs an output that is not known, or cannot follow a replaced input."),
   SYSTEM_MISSING(
       "TSK345",
       REFUSED,

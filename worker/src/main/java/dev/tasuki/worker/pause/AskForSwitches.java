@@ -14,8 +14,10 @@ import io.temporal.client.WorkflowNotFoundException;
 /** The activity that subscribes a run to be signalled when a pause or freeze is lifted. */
 public final class AskForSwitches implements EngineActivity<SwitchWait, SwitchWaits> {
   private final WorkflowClient client;
+  private final SwitchWatch watch;
 
-  public AskForSwitches(WorkflowClient client) {
+  public AskForSwitches(WorkflowClient client, SwitchWatch watch) {
+    this.watch = watch;
     this.client = client;
   }
 
@@ -37,6 +39,6 @@ public final class AskForSwitches implements EngineActivity<SwitchWait, SwitchWa
     } catch (WorkflowNotFoundException e) {
       throw new RunbookException(RunbookError.SWITCHES_UNKNOWN, SwitchesState.AWAY, e);
     }
-    return new SwitchWaits(wait.run().workflowId());
+    return watch.confirm(wait);
   }
 }

@@ -10,9 +10,12 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.protocol.doctor.LostSwitches;
 import dev.tasuki.protocol.pause.Frozen;
+import dev.tasuki.protocol.pause.SwitchWait;
+import dev.tasuki.protocol.pause.SwitchWaits;
 import dev.tasuki.record.Target;
 import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.pause.Switchboard;
+import dev.tasuki.runs.signed.SwitchScope;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.time.Instant;
@@ -128,6 +131,20 @@ public final class SwitchWatch implements Switches, AutoCloseable {
     return lookNow(nanos.getAsLong()).freezes();
   }
 
+  /** The answer to a run that has just subscribed. */
+  public SwitchWaits confirm(SwitchWait wait) {
+    String run = wait.run().workflowId();
+    boolean resumed =
+        wait.equals(SwitchWait.ofPausedChild(wait.run()))
+            && lookNow(nanos.getAsLong()).paused().stream()
+                .noneMatch(it -> it.scope() == SwitchScope.RUN && coversRun(it, run));
+    return new SwitchWaits(run, resumed);
+  }
+
+  private static boolean coversRun(Pause pause, String run) {
+    return run.equals(pause.name()) || run.startsWith(pause.name() + ":");
+  }
+
   @Override
   public void check(Change change) {
     long now = nanos.getAsLong();
@@ -190,10 +207,7 @@ public final class SwitchWatch implements Switches, AutoCloseable {
   private boolean covers(Pause pause, ActionCall call) {
     return switch (pause.scope()) {
       case EVERYTHING -> true;
-      case RUN -> {
-        String run = call.run().workflowId();
-        yield run.equals(pause.name()) || run.startsWith(pause.name() + ":");
-      }
+      case RUN -> coversRun(pause, call.run().workflowId());
       case TARGET -> {
         String target = call.target().name();
         // The target's account comes from this worker's configuration, not from the call.

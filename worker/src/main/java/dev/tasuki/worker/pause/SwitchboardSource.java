@@ -4,7 +4,7 @@ import dev.tasuki.runs.pause.Switchboard;
 
 /** Where a worker reads what is paused. */
 @FunctionalInterface
-interface SwitchboardSource {
+public interface SwitchboardSource {
   /**
    * The board as it is now, or a little later.
    *

@@ -3,6 +3,7 @@ package dev.tasuki.workflows.interpreter;
 import dev.tasuki.attempt.RunReference;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.Lineage;
+import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.signed.AnswerRecord;
 import dev.tasuki.runs.signed.CommandRecord;
@@ -19,6 +20,7 @@ import dev.tasuki.runs.view.parts.OpenItems;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.Kept;
 import dev.tasuki.workflows.interpreter.attempts.Attempts;
+import dev.tasuki.workflows.interpreter.context.ForgottenChanges;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.context.StepBindings;
@@ -88,7 +90,7 @@ public final class Interpreter {
     this.walker = new Walker(run, gates, guards, locks, forms, attempts);
     this.heldSteps = new HeldSteps(run, gates, attempts, walker.unwinder());
     this.views = new RunViews(run, gates, forms, heldSteps);
-    this.pause = new RunPause(run);
+    this.pause = new RunPause(run, attempts::lifted);
     this.cancellation = new Cancellation(run);
     this.end = new RunEnd(run, gates, guards, locks, attempts, walker, walker.unwinder());
     run.receivers.checkComplete();
@@ -208,6 +210,18 @@ public final class Interpreter {
     return run.clicks.told(clickId, person);
   }
 
+  /**
+   * Whether the journal has changes of this run that its history has lost. A replay must not ask.
+   */
+  public boolean hasForgotten(Journal journal) {
+    return new ForgottenChanges(run).areIn(journal);
+  }
+
+  /** Returns the end of the run again, with a warning about {@link #hasForgotten such changes}. */
+  public RunOrder.Finish warnOfForgottenChanges() {
+    return end.withForgottenChanges();
+  }
+
   /** Something that users should know of the run, beside its steps. */
   public void note(Text note) {
     run.note(note);
@@ -252,7 +266,10 @@ public final class Interpreter {
       case Event.TimerFired timer -> run.receivers.answered(timer.id(), timer);
       case Event.Decided decided -> gates.decided(decided.decision());
       case Event.Commanded commanded -> heldSteps.carryOut(commanded.command());
-      case Event.SwitchLifted _ -> attempts.lifted();
+      case Event.SwitchLifted _ -> {
+        pause.watchParent();
+        attempts.lifted();
+      }
       case Event.Switched switched -> {
         pause.turn(switched.order());
         attempts.lifted();

@@ -12,6 +12,7 @@ import dev.tasuki.workflows.interpreter.guards.Guards;
 import dev.tasuki.workflows.interpreter.locks.Locks;
 import dev.tasuki.workflows.interpreter.protocol.RunOrder;
 import dev.tasuki.workflows.interpreter.state.Purpose;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.RunMemory;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import dev.tasuki.workflows.interpreter.undo.Unwinder;
@@ -48,6 +49,13 @@ final class RunEnd {
   }
 
   void leave() {
+    if (run.memory.leaves() && run.memory.follows(RuleChange.LEAVING_IS_FINAL)) {
+      run.holds().keySet().stream()
+          .map(run.tree::node)
+          .filter(it -> it.aside() || run.memory.unwinding)
+          .map(run::step)
+          .forEach(StepMemory::dropHold);
+    }
     if (!run.memory.unwinding) {
       guards.dropPremise(walk);
       if (!walk.cancel(run.tree.root())) {
@@ -87,8 +95,20 @@ final class RunEnd {
       step.lateTimer.ifPresent(run::dropTimer);
       step.dropHold();
     }
+    run.memory.ended = Optional.of(run.now);
+    locks.freeAll();
+    run.orders.add(result(ending, false));
+    run.memory.remark.ifPresent(remark -> keepRemark(ending, remark));
+  }
+
+  RunOrder.Finish withForgottenChanges() {
+    run.memory.leftOpen.put("", Text.of("left-open.forgotten", run.reference.workflowId()));
+    return result(run.memory.ending.orElseThrow(), true);
+  }
+
+  private RunOrder.Finish result(RunMemory.Ending ending, boolean incomplete) {
     Text message = run.ends.result(ending);
-    if (ending.leave()) {
+    if (ending.leave() && !(incomplete && unwinder.changed().isEmpty())) {
       List<String> left = unwinder.changed();
       message =
           left.isEmpty()
@@ -102,16 +122,12 @@ final class RunEnd {
             .line()
             .map(first -> Text.join(" ", first, result))
             .orElse(result));
-    run.memory.remark.ifPresent(remark -> keepRemark(ending, remark));
-    run.memory.ended = Optional.of(run.now);
-    locks.freeAll();
-    run.orders.add(
-        new RunOrder.Finish(
-            ending.outcome(),
-            run.memory.message(),
-            StepBindings.byName(run.memory.outputs.orElse(null)),
-            unwinder.left(),
-            run.step(run.tree.root()).alteredResult));
+    return new RunOrder.Finish(
+        ending.outcome(),
+        run.memory.message(),
+        StepBindings.byName(run.memory.outputs.orElse(null)),
+        unwinder.left(),
+        run.step(run.tree.root()).alteredResult);
   }
 
   /**

@@ -2,13 +2,19 @@ package dev.tasuki.workflows.interpreter;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.pause.SwitchWait;
+import dev.tasuki.protocol.pause.SwitchWaits;
 import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.SwitchRecord;
 import dev.tasuki.runs.signed.SwitchScope;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.context.ServiceCall;
+import dev.tasuki.workflows.interpreter.context.StepTree;
 import dev.tasuki.workflows.interpreter.protocol.RunOrder;
+import dev.tasuki.workflows.interpreter.state.Purpose;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,8 +22,41 @@ import java.util.Optional;
 final class RunPause {
   private final Run run;
 
-  RunPause(Run run) {
+  RunPause(Run run, Runnable resumed) {
     this.run = run;
+    run.receivers.callAbout(
+        Purpose.PARENT_PAUSE,
+        SwitchWaits.class,
+        (call, answer) -> {
+          if (answer.resumed() && inherited().equals(Optional.of(call.subject()))) {
+            run.memory.pause = Optional.empty();
+            resumed.run();
+          }
+        },
+        (_, failure) -> run.note(Text.of("pause.parent-unwatched", failure.message())));
+  }
+
+  /** A parent passes its resume on, unless it was reset and has forgotten this child. */
+  void watchParent() {
+    if (run.memory.follows(RuleChange.PAUSED_CHILD_WATCHES_THE_SWITCHES)) {
+      inherited()
+          .ifPresent(
+              since ->
+                  run.call(
+                      StepTree.ROOT,
+                      ServiceCall.PARENT_PAUSE,
+                      since,
+                      SwitchWait.ofPausedChild(run.reference),
+                      "waits for a switch"));
+    }
+  }
+
+  /** The time of the pause, if it is that of a run around this one. */
+  private Optional<String> inherited() {
+    return run.memory
+        .pause
+        .filter(it -> !it.name().equals(run.reference.workflowId()))
+        .map(it -> it.since().toString());
   }
 
   /**
@@ -55,5 +94,6 @@ final class RunPause {
                     List.of()))
             : Optional.empty();
     run.children().forEach(child -> run.orders.add(new RunOrder.SwitchChild(child, signed)));
+    watchParent();
   }
 }

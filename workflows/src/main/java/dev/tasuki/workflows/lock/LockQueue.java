@@ -41,7 +41,7 @@ public final class LockQueue {
     this.settled = state.settled();
   }
 
-  LockState state() {
+  public LockState state() {
     return new LockState(key, holder, sharers, queue, settled);
   }
 
@@ -116,7 +116,7 @@ public final class LockQueue {
    * Removes the claims of runs that are gone. A claim renewed since the check belongs to a live
    * run, and stays.
    */
-  void bury(List<LockClaim> gone) {
+  public void bury(List<LockClaim> gone) {
     for (LockClaim one : gone) {
       queue.removeIf(q -> q.is(one.run()) && q.asked().equals(one.asked()));
       boolean had =

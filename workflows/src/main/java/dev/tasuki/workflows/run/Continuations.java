@@ -90,6 +90,9 @@ final class Continuations {
             .setMemo(RunMemo.of(input.runbook().definition(), input.start().body()))
             .build(),
         input.goingOn(
-            new Carried(interpreter.memory(), Lineages.forNext(interpreter.lineage()), messages)));
+            new Carried(
+                interpreter.memory(),
+                Lineages.forNext(interpreter.lineage(), Lineages.RunIds.of(Workflow.getInfo())),
+                messages)));
   }
 }

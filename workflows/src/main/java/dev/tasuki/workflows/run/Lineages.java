@@ -2,7 +2,6 @@ package dev.tasuki.workflows.run;
 
 import dev.tasuki.attempt.RunReference;
 import dev.tasuki.protocol.activity.Lineage;
-import io.temporal.workflow.Workflow;
 import io.temporal.workflow.WorkflowInfo;
 import java.util.List;
 import java.util.Optional;
@@ -12,14 +11,26 @@ import java.util.stream.Stream;
 public final class Lineages {
   private Lineages() {}
 
-  /** Of this run. */
-  static Lineage of(RunInput input) {
-    WorkflowInfo info = Workflow.getInfo();
-    boolean reset = !info.getOriginalExecutionRunId().equals(info.getRunId());
-    if (input.carried().isPresent() && !reset) {
-      return continued(input.carried().get().lineage(), info);
+  /**
+   * The run ids of an execution.
+   *
+   * @param first of its chain
+   * @param original that it began with, which a reset replaces
+   */
+  public record RunIds(String first, String original, String current) {
+    static RunIds of(WorkflowInfo info) {
+      return new RunIds(
+          info.getFirstExecutionRunId(), info.getOriginalExecutionRunId(), info.getRunId());
     }
-    return ofNewRun(input, original(info));
+  }
+
+  /** The lineage of an execution that begins with this input. */
+  public static Lineage of(RunInput input, RunIds ids) {
+    boolean reset = !ids.original().equals(ids.current());
+    if (input.carried().isPresent() && !reset) {
+      return continued(input.carried().get().lineage(), ids);
+    }
+    return ofNewRun(input, original(ids));
   }
 
   /**
@@ -37,27 +48,25 @@ public final class Lineages {
   }
 
   /** The original execution's run id; empty if it is the first in the chain. */
-  private static Optional<String> original(WorkflowInfo info) {
-    return Optional.of(info.getOriginalExecutionRunId())
-        .filter(id -> !id.equals(info.getFirstExecutionRunId()));
+  private static Optional<String> original(RunIds ids) {
+    return Optional.of(ids.original()).filter(id -> !id.equals(ids.first()));
   }
 
   /** The lineage after continue-as-new. An earlier reset keeps its id. */
-  private static Lineage continued(Lineage before, WorkflowInfo info) {
+  private static Lineage continued(Lineage before, RunIds ids) {
     return before.setBackAs().isPresent()
         ? before
-        : new Lineage(original(info), before.since(), before.under(), Optional.empty());
+        : new Lineage(original(ids), before.since(), before.under(), Optional.empty());
   }
 
   /** What the execution that continues this one is told. */
-  static Lineage forNext(Lineage own) {
-    WorkflowInfo info = Workflow.getInfo();
-    return own.setBack(info.getFirstExecutionRunId(), info.getRunId())
+  public static Lineage forNext(Lineage own, RunIds ids) {
+    return own.setBack(ids.first(), ids.current())
         ? new Lineage(
             own.originalRunId(),
             own.since(),
             own.under(),
-            Optional.of(own.comparedTo(info.getRunId())))
+            Optional.of(own.comparedTo(ids.current())))
         : own;
   }
 

@@ -49,7 +49,7 @@ public record RunInput(
   }
 
   /** The same run, in its next execution. */
-  RunInput goingOn(Carried with) {
+  public RunInput goingOn(Carried with) {
     return new RunInput(start, runbook, announce, parent, Optional.of(with), tags, altered);
   }
 

@@ -10,6 +10,7 @@ import dev.tasuki.runs.signed.DecisionRecord;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.workflows.interpreter.Interpreter;
 import dev.tasuki.workflows.interpreter.protocol.CallFailure;
 import dev.tasuki.workflows.interpreter.protocol.CallKind;
 import dev.tasuki.workflows.interpreter.protocol.RunOrder;
@@ -108,6 +109,22 @@ final class RunJournal {
         && call.input() instanceof ActionCall attempt) {
       due.add(entries -> entries.lost(call.activity(), attempt, failure.message().english()));
     }
+  }
+
+  /** Only a yes leaves a marker in the history, from which a replay takes the answer. */
+  boolean knowsMoreThan(Interpreter ended) {
+    return (WorkflowUnsafe.isReplaying() || confirmsLoss(ended))
+        && Workflow.getVersion("tasuki-forgotten-changes", Workflow.DEFAULT_VERSION, 1)
+            != Workflow.DEFAULT_VERSION;
+  }
+
+  /** This process may have read another worker's intent, and not yet that it came to nothing. */
+  private boolean confirmsLoss(Interpreter ended) {
+    if (!ended.hasForgotten(journal)) {
+      return false;
+    }
+    WorkflowUnsafe.deadlockDetectorOff(journal::catchUp);
+    return ended.hasForgotten(journal);
   }
 
   void shown(RunView view) {

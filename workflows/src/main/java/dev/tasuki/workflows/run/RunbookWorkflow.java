@@ -300,7 +300,13 @@ public final class RunbookWorkflow implements DynamicWorkflow {
       case RunOrder.TellAlertOver child ->
           tell(child.workflowId(), RunOperations.ALERT_RESOLVED, child.at());
       case RunOrder.ReleaseLock lock -> release(lock);
-      case RunOrder.Finish finish -> outcome = Optional.of(RunOutcome.of(finish));
+      case RunOrder.Finish finish ->
+          outcome =
+              Optional.of(
+                  RunOutcome.of(
+                      journal.knowsMoreThan(interpreter())
+                          ? interpreter().warnOfForgottenChanges()
+                          : finish));
     }
   }
 

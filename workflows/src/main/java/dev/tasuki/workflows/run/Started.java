@@ -69,7 +69,7 @@ sealed interface Started {
               input.runbook(),
               input.start(),
               reference,
-              Lineages.of(input),
+              Lineages.of(input, Lineages.RunIds.of(info)),
               input.memory(),
               Instant.ofEpochMilli(Workflow.currentTimeMillis()));
       SortedMap<String, String> messages =

@@ -20,17 +20,37 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 final class RunJournalTest extends OnTestServer {
   private static final String ID = "node-replace:prod-a:7f3ak29q5d";
   private final List<JournalEntry> written = new CopyOnWriteArrayList<>();
 
+  /** The ends of the ids of attempts that the run does not know. */
+  private final List<String> strangers = new CopyOnWriteArrayList<>();
+
+  private final List<String> unread = new CopyOnWriteArrayList<>();
+
   @Override
   Journal journal() {
     return new Journal() {
+      @Override
+      public Set<String> recentIds(String prefix) {
+        boolean ofTheRun = prefix.matches("\\w+-\\w+-");
+        return ofTheRun
+            ? strangers.stream().map(rest -> prefix + rest).collect(Collectors.toSet())
+            : Set.of();
+      }
+
+      @Override
+      public void catchUp() {
+        strangers.addAll(unread);
+      }
+
       @Override
       public void append(List<JournalEntry> entries) {
         written.addAll(entries);
@@ -50,6 +70,30 @@ final class RunJournalTest extends OnTestServer {
     written.forEach(
         it -> byId.putIfAbsent(it.id(), String.join("/", it.kind(), it.step(), it.person())));
     return List.copyOf(byId.values());
+  }
+
+  @Test
+  void aRunWarnsOfAnAttemptThatOnlyTheJournalKnowsAndReplaysWithoutIt() throws Exception {
+    strangers.add("step-request-1");
+
+    assertThat(resultOfARun())
+        .startsWith("Needs attention: The journal has attempts")
+        .contains("tasuki audit --run " + ID);
+    replay(temporal.getWorkflowClient().fetchHistory(ID));
+  }
+
+  @Test
+  void anAttemptThatAnotherWorkerHasJustRefusedIsNoLoss() {
+    strangers.add("step-request-1");
+    unread.add("step-request-1-not-done");
+
+    assertThat(resultOfARun()).isEqualTo("Every step is done.");
+  }
+
+  private String resultOfARun() {
+    return start(SampleRunbooks.of(action("cordon", "cordon")), ID, false)
+        .getResult(RunOutcome.class)
+        .message();
   }
 
   @Test

@@ -13,7 +13,12 @@ public record ScriptServices(
     RunnerAccess access, ScriptPlaces places, ScriptSecrets secrets, ScriptRecorder recorder) {
   /** The handlers of {@code script.read} and {@code script.run}. */
   public List<ActionHandler<?, ?>> handlers() {
-    ScriptSlots slots = new ScriptSlots();
+    return handlers(ScriptSlots.WATCHERS);
+  }
+
+  /** Handlers that stay attached to this many scripts, and poll the others. */
+  public List<ActionHandler<?, ?>> handlers(int watchers) {
+    ScriptSlots slots = new ScriptSlots(watchers);
     return List.of(
         new ScriptHandler<>(ReadScript.CONTRACT, this, slots),
         new ScriptHandler<>(RunScript.CONTRACT, this, slots));

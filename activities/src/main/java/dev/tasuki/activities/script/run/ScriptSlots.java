@@ -18,8 +18,12 @@ final class ScriptSlots {
   private static final Duration TURN = Duration.ofMillis(100);
   private static final int MOST_TURNS = 50;
 
-  private final Semaphore watchers = new Semaphore(WATCHERS);
+  private final Semaphore watchers;
   private final Semaphore preparers = new Semaphore(PREPARERS);
+
+  ScriptSlots(int watchers) {
+    this.watchers = new Semaphore(watchers);
+  }
 
   /** Stays attached to a script if a slot is free, and otherwise only polls it. */
   <T> T watchOrPoll(Supplier<T> watch, Supplier<T> poll) {

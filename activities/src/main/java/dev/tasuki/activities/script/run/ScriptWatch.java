@@ -19,6 +19,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -99,7 +101,8 @@ final class ScriptWatch implements AutoCloseable {
             ? result(ended.exitCode(), output)
             : new ExecutionReport.Failed(
                 withLastLines(
-                    Text.of("execution.exit-code", handle.place(), ended.exitCode()), output));
+                    Text.of("execution.exit-code", handle.place(), ended.exitCode()), output),
+                reported(ended.exitCode(), output));
       }
       case ScriptState.Stopped _ -> {
         recording.abandon();
@@ -115,6 +118,20 @@ final class ScriptWatch implements AutoCloseable {
         yield new ExecutionReport.Lost(lost.why());
       }
     };
+  }
+
+  /**
+   * An undo may need what a change wrote before it failed. An output that is missing may not have
+   * been reached.
+   */
+  private Optional<ActionAnswer> reported(long exitCode, RecordedOutput output) {
+    return session.input instanceof RunScript.Input
+            && result(exitCode, output) instanceof ExecutionReport.Succeeded(ActionAnswer answer)
+            && answer.output().get("outputs") instanceof Map<?, ?> outputs
+            && !outputs.isEmpty()
+            && outputs.keySet().containsAll(session.input.declaredOutputs().keySet())
+        ? Optional.of(answer)
+        : Optional.empty();
   }
 
   RecordedOutput finish(ScriptState.Ended ended) {

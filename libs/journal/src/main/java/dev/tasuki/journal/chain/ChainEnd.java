@@ -12,9 +12,12 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SequencedMap;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
 
 /**
  * Follows the end of the chain and adds to it. Writers need no lock: the store gives the next
@@ -33,6 +36,8 @@ final class ChainEnd {
 
   /** By the id of an entry. */
   private final SequencedMap<String, Seen> recent = new LinkedHashMap<>();
+
+  private final NavigableSet<String> sortedIds = new ConcurrentSkipListSet<>();
 
   private volatile Optional<SignedHead> last = Optional.empty();
   private long endAtStart;
@@ -53,6 +58,11 @@ final class ChainEnd {
   /** Of the last segment seen, if any. Any thread may ask. */
   OptionalLong seen() {
     return last.isEmpty() ? OptionalLong.empty() : OptionalLong.of(number());
+  }
+
+  /** Any thread may ask. */
+  Set<String> recentIds(String prefix) {
+    return Set.copyOf(sortedIds.subSet(prefix, prefix + Character.MAX_VALUE));
   }
 
   long number() {
@@ -102,7 +112,9 @@ final class ChainEnd {
     last = Optional.of(signed);
     Seen seen = new Seen(signed.head().writer(), signed.head().segment());
     signed.head().entries().forEach(item -> recent.put(item.id(), seen));
+    signed.head().entries().forEach(item -> sortedIds.add(item.id()));
     while (recent.size() > IDS_REMEMBERED) {
+      sortedIds.remove(recent.firstEntry().getKey());
       forgottenThrough = Math.max(forgottenThrough, recent.pollFirstEntry().getValue().segment());
     }
   }

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -122,6 +123,38 @@ public final class ChainedJournal implements Journal {
   @Override
   public boolean appendFirst(JournalEntry entry) {
     return appended(List.of(entry));
+  }
+
+  @Override
+  public Set<String> recentIds(String prefix) {
+    return end.recentIds(prefix);
+  }
+
+  /** The writer reads on before each batch, and does not store an id that it knows. */
+  @Override
+  public void catchUp() {
+    end.last()
+        .ifPresent(
+            head -> {
+              String known = head.head().entries().getLast().id();
+              WaitingEntry again =
+                  queue(
+                      new JournalEntry(
+                          known,
+                          "",
+                          writer.clock().instant(),
+                          "",
+                          "",
+                          "",
+                          "",
+                          "",
+                          "",
+                          new TreeMap<>()),
+                      false);
+              if (!await(again.stored, System.nanoTime() + writer.patience().toNanos())) {
+                again.stored.cancel(false);
+              }
+            });
   }
 
   private boolean appended(List<JournalEntry> entries) {

@@ -59,6 +59,22 @@ final class ChainedJournalTest {
   }
 
   @Test
+  void aWriterLearnsTheIdsOfAnotherWithoutWritingAnything() throws IOException {
+    JournalEntry later = entry("later");
+    try (Journal one = sample.writer();
+        Journal other = sample.writer()) {
+      one.append(entry("earlier"));
+      other.append(later);
+
+      one.catchUp();
+
+      assertThat(one.recentIds(later.id().substring(0, later.id().length() - 1)))
+          .containsExactly(later.id());
+    }
+    assertThat(sample.texts()).hasSize(2);
+  }
+
+  @Test
   void manyRunsShareSegmentsAndNoneGoesOnBeforeItsEntryIsStored() throws IOException {
     try (Journal journal = sample.writer()) {
       List<Boolean> stored =

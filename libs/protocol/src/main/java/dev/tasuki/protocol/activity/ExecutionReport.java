@@ -33,8 +33,16 @@ public sealed interface ExecutionReport {
 
   record Succeeded(ActionAnswer answer) implements ExecutionReport {}
 
-  /** It ran and failed, so it may have changed things. */
-  record Failed(Text why) implements ExecutionReport {}
+  /**
+   * It ran and failed, so it may have changed things.
+   *
+   * @param reported its result, if it had written its outputs by then
+   */
+  record Failed(Text why, Optional<ActionAnswer> reported) implements ExecutionReport {
+    public Failed(Text why) {
+      this(why, Optional.empty());
+    }
+  }
 
   /** It was stopped midway, and nothing of it runs any more. */
   record Stopped(Text why) implements ExecutionReport {}

@@ -71,9 +71,13 @@ public record AttemptEntries(String action, ActionCall call, Optional<String> im
       case ExecutionReport.Succeeded it -> Optional.of(outcome(it.answer()));
       case ExecutionReport.Failed it -> Optional.of(outcome("failed", it.why()));
       case ExecutionReport.Stopped it -> Optional.of(outcome("failed", it.why()));
-      case ExecutionReport.NeverBegan _ -> Optional.of(outcome("not-done", Text.EMPTY));
+      case ExecutionReport.NeverBegan _ -> Optional.of(notDone(Text.EMPTY));
       case ExecutionReport.Lost it -> Optional.of(outcome("unknown", it.why()));
     };
+  }
+
+  public JournalEntry notDone(Text why) {
+    return outcome("not-done", why);
   }
 
   private JournalEntry outcome(String result, Text why) {
@@ -84,7 +88,10 @@ public record AttemptEntries(String action, ActionCall call, Optional<String> im
       String result, String why, List<String> auditIds, Map<String, Object> details) {
     details.putAll(Map.of("intent", intentId(), "result", result, "auditIds", auditIds));
     return entry(
-        UUID.randomUUID().toString(),
+        IntentId.of(call)
+            .filter(_ -> result.equals("not-done"))
+            .map(IntentId::notDone)
+            .orElseGet(() -> UUID.randomUUID().toString()),
         "outcome",
         SignedEntries.withReason(action + ": " + result, why),
         details);
@@ -109,6 +116,11 @@ public record AttemptEntries(String action, ActionCall call, Optional<String> im
    * copied call.
    */
   private String intentId() {
+    return IntentId.of(call).map(IntentId::text).orElseGet(this::intentIdOfEarlierRelease);
+  }
+
+  /** The id that releases up to 0.5.0 gave the intent of this call. */
+  public String intentIdOfEarlierRelease() {
     return JournalEntry.shortDigest(
         Json.write(
             List.of(

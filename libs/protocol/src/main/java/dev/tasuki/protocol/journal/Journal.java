@@ -3,6 +3,7 @@ package dev.tasuki.protocol.journal;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -41,6 +42,16 @@ public interface Journal extends AutoCloseable {
     append(entry);
     return true;
   }
+
+  /**
+   * The ids with this prefix among the entries that any process has stored recently. Never blocks.
+   */
+  default Set<String> recentIds(String prefix) {
+    return Set.of();
+  }
+
+  /** Waits a few seconds at most until {@link #recentIds} has what other processes have stored. */
+  default void catchUp() {}
 
   /**
    * For what has happened already. Never blocks: the entry waits in the spool while the store is

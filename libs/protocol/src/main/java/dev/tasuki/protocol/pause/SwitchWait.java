@@ -8,4 +8,9 @@ import dev.tasuki.attempt.RunReference;
  * @param revision the switchboard revision that blocked it; if something was lifted since, the run
  *     is signalled at once
  */
-public record SwitchWait(RunReference run, int revision) {}
+public record SwitchWait(RunReference run, int revision) {
+  /** The request of a child that was paused with its parent. It knows no revision. */
+  public static SwitchWait ofPausedChild(RunReference run) {
+    return new SwitchWait(run, Integer.MAX_VALUE);
+  }
+}

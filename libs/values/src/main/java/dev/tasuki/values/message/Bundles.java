@@ -187,6 +187,7 @@ final class Bundles {
   /** Files are read when they are first needed, so checking a file waits for no texts of runs. */
   private static final class Language {
     private final Map<String, Properties> loaded = new ConcurrentHashMap<>();
+    private final Map<String, String> found = new ConcurrentHashMap<>();
     private final String ending;
 
     Language(String ending) {
@@ -194,6 +195,10 @@ final class Bundles {
     }
 
     Optional<String> sentence(String key) {
+      return Optional.ofNullable(found.computeIfAbsent(key, it -> find(it).orElse(null)));
+    }
+
+    private Optional<String> find(String key) {
       String first = key.substring(0, Math.max(0, key.indexOf('.')));
       String sentence =
           LABELS.contains(first) ? files(LABEL_FOLDER, List.of(first)).getProperty(key) : null;

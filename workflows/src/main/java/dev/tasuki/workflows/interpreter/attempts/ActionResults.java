@@ -43,6 +43,7 @@ final class ActionResults {
     }
     StepMemory step = run.step(node);
     step.output = Optional.of(answer.kept() ? new TreeMap<>() : answer.output());
+    step.resultLacking = false;
     run.undoValues.answered(node, answer);
     new CleanUpCalls(run).succeeded(node);
     step.sealed = answer.evidence();

@@ -148,6 +148,9 @@ final class Actions {
       standstills.stopped(node, run.memory.pause.get());
       return;
     }
+    if (run.turns.defer(node)) {
+      return;
+    }
     ActionFacts facts = run.facts(node);
     boolean changes = run.tree.changes(node);
     boolean gated = run.tree.approvable(node) && node.gatekeeper().isPresent();
@@ -191,10 +194,20 @@ final class Actions {
     if (changes && !node.aside() && locks.missing(node)) {
       return;
     }
+    if (changes
+        && node.unwinding()
+        && run.memory.follows(RuleChange.CLEANUP_KEEPS_TO_ITS_LOCKS)
+        && !locks.readyToUndo(node.origin.orElseThrow())) {
+      step.deadline = Optional.empty();
+      step.enter();
+      return;
+    }
     if (changes && !node.aside() && run.start.body().mode() != Mode.DIAGNOSE) {
       run.registerUndo(node);
     }
-    if (run.tree.declared(node) && !step.unknown) {
+    if ((run.tree.declared(node)
+            || (changes && run.memory.follows(RuleChange.UNDO_FITS_ITS_CHANGE)))
+        && !step.unknown) {
       step.untouchedBefore = !step.began;
     }
     step.attempts++;
@@ -217,6 +230,7 @@ final class Actions {
       executions.reserve(node, whole.orElse(left));
       return;
     }
+    run.calls.sending(node);
     Duration longest = facts.attempt().compareTo(left) < 0 ? facts.attempt() : left;
     step.act(
         run.call(
@@ -237,6 +251,10 @@ final class Actions {
     if (run.memory.pause.isPresent()) {
       step.turnAway();
       standstills.stopped(node, run.memory.pause.get());
+      return;
+    }
+    if (run.turns.defer(node)) {
+      step.turnAway();
       return;
     }
     Duration left = Duration.between(run.now, step.deadline.orElseThrow());

@@ -74,7 +74,14 @@ public final class Attempts {
         Look.class,
         (node, _) -> actions.assign(node),
         failedAttempts::notAssigned);
-    on.call(Purpose.ATTEMPT, ActionAnswer.class, results::answered, failedAttempts::failed);
+    on.call(
+        Purpose.ATTEMPT,
+        ActionAnswer.class,
+        results::answered,
+        (node, failure) -> {
+          run.calls.failed(node, failure);
+          failedAttempts.failed(node, failure);
+        });
     on.call(Purpose.EVIDENCE, EvidenceReference.class, results::sealed, results::notSealed);
     on.timer(
         Purpose.BACKOFF,

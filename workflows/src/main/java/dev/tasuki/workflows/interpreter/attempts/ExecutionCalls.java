@@ -51,6 +51,7 @@ final class ExecutionCalls {
   }
 
   void start(Node node) {
+    run.calls.sending(node);
     act(
         node,
         Purpose.START,

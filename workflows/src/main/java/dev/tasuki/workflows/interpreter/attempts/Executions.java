@@ -34,7 +34,7 @@ final class Executions {
    * How long a place may be unreachable, or work may outlive its timeout, before responders are
    * asked.
    */
-  private static final Duration PATIENCE = Duration.ofMinutes(5);
+  static final Duration PATIENCE = Duration.ofMinutes(5);
 
   private static final Duration AFTER_FAILURE = Duration.ofSeconds(5);
   private static final int MOST_FAILURES = 3;
@@ -68,6 +68,9 @@ final class Executions {
       calls.release(node, Execution.Stage.OPEN);
       step.turnAway();
       standstills.stopped(node, run.memory.pause.get());
+    } else if (run.turns.defer(node)) {
+      calls.release(node, Execution.Stage.OPEN);
+      step.turnAway();
     } else {
       calls.start(node);
     }
@@ -92,10 +95,12 @@ final class Executions {
 
   void started(Node node) {
     calls.execution(node).startConfirmed = true;
+    run.step(node).unreachableSince = Optional.empty();
     follow(node);
   }
 
   void startFailed(Node node, CallFailure failure) {
+    run.calls.failed(node, failure);
     if (failure.neverStarted() || (failure.untouched() && !failure.unknown())) {
       calls.release(node, Execution.Stage.OPEN);
       neverBegan(node, failure);
@@ -169,6 +174,7 @@ final class Executions {
       case ExecutionReport.Succeeded succeeded -> results.answered(node, succeeded.answer());
       case ExecutionReport.Failed it -> {
         step.failure = Optional.of(RunbookError.SCRIPT_FAILED);
+        it.reported().ifPresent(answer -> run.undoValues.failedAfter(node, answer));
         if (run.ends.stopping(node)) {
           run.ends.stopped(node, it.why());
         } else {

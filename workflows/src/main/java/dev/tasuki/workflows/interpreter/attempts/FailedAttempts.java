@@ -99,6 +99,7 @@ final class FailedAttempts {
     failure.reset().ifPresent(reset -> resets.seen(node, reset));
     if (failure.unknown()) {
       step.loseAttempt();
+      run.turns.watch(node);
       step.say(whileSettling(failure));
       run.ends.rest(
           node, Purpose.SETTLE, run.facts(node).settle(), run.templates.label(node) + " · settle");
@@ -117,6 +118,12 @@ final class FailedAttempts {
             || failure.code().category() == ErrorCategory.CONFLICT
             || failure.code() == RunbookError.FENCED
             || (failure.code() == RunbookError.CANCELLED && !cancelled);
+    if (repeatable && staysUnreachable(node, failure)) {
+      Text why =
+          Text.of("execution.cannot-start", Executions.PATIENCE.toMinutes(), failure.message());
+      run.ends.fail(node, failure.code(), why, StepState.FAILED);
+      return;
+    }
     if (repeatable) {
       backOff(node, failure);
       return;
@@ -141,6 +148,24 @@ final class FailedAttempts {
     } else {
       run.ends.fail(node, failure);
     }
+  }
+
+  /**
+   * A read with {@code until} may be waiting for its host to come back, and a busy worker is no
+   * dead host.
+   */
+  private boolean staysUnreachable(Node node, CallFailure failure) {
+    StepMemory step = run.step(node);
+    boolean counts =
+        run.memory.follows(RuleChange.UNREACHABLE_PLACE_FAILS_EARLY)
+            && run.tree.script(node)
+            && node.action().until().isEmpty()
+            && failure.code().category() != ErrorCategory.THROTTLED;
+    step.unreachableSince =
+        counts ? Optional.of(step.unreachableSince.orElse(run.now)) : Optional.empty();
+    return step.unreachableSince
+        .filter(since -> !run.now.isBefore(since.plus(Executions.PATIENCE)))
+        .isPresent();
   }
 
   /** Only a reset leaves it open whether a manual task that was not given out has been done. */

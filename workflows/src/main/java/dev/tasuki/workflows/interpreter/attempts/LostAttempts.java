@@ -12,6 +12,7 @@ import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.Values;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Outbox;
+import dev.tasuki.workflows.interpreter.context.ReplacedInputs;
 import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.context.StepEnds;
 import dev.tasuki.workflows.interpreter.protocol.CallFailure;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Once a lost attempt has settled: repeats it, probes, or asks responders, as its action declares.
@@ -118,8 +120,8 @@ final class LostAttempts {
 
   /** Runs the runbook's own probe, a read, to find the outcome of a lost attempt. */
   private void probe(Node node, StepMemory step, Probe probe) {
-    SortedMap<String, Object> input = run.scope.render(node, probe.action(), probe.with());
-
+    SortedMap<String, Object> input =
+        run.scope.render(node, probe.action(), ReplacedInputs.followedIn(run, node, probe.with()));
     step.probe(
         run.call(
             node.path,
@@ -143,6 +145,7 @@ final class LostAttempts {
         results.answered(node, new ActionAnswer(new TreeMap<>(), true));
         // The runbook's probe does not recover the output.
         run.step(node).forUndo = Optional.empty();
+        run.undoValues.confirmedWith(node, new TreeSet<>());
       } else {
         didNotHappen(node, Text.of("part.does-not-hold", probe.happened().text()));
       }
@@ -165,6 +168,10 @@ final class LostAttempts {
     if (step.reset.isPresent()) {
       resets.cleared(node);
       return;
+    }
+    if (run.tree.script(node)) {
+      // The lost script may have run in part, and the output of the next one will not show that.
+      run.undoValues.beforeAnotherChange(node);
     }
     switch (run.facts(node).repeat()) {
       case SAFE, TOKEN -> {}

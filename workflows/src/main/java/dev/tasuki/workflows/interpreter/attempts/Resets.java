@@ -35,12 +35,19 @@ final class Resets {
     StepMemory step = run.step(node);
     boolean news = run.memory.resets.add(reset);
     step.reset = Optional.of(reset);
+    step.sent = step.sent.examinedAt(run.now);
     if (news) {
+      run.memory.lossFound = step.sent.latest();
       run.note(Text.of("reset.note", reset));
       locks.lost();
       for (var gate : List.copyOf(run.memory.gates.entrySet())) {
         voids(run.tree.node(gate.getKey()), gate.getValue());
       }
+    }
+    if (step.sentAcrossReset) {
+      // It counts among the forgotten attempts, of which a probe or a responder explains only one.
+      step.sent = step.sent.withoutLatest();
+      step.sentAcrossReset = false;
     }
   }
 

@@ -149,6 +149,7 @@ final class Standstills {
     Duration stood = step.stoppedAt.map(at -> Duration.between(at, run.now)).orElse(Duration.ZERO);
     step.deadline = step.deadline.map(deadline -> deadline.plus(stood));
     step.stoppedAt = Optional.empty();
+    step.unreachableSince = Optional.empty();
     step.hold = Optional.empty();
     step.say(Text.EMPTY);
     boolean midway = step.standstill.map(Standstill::midway).orElse(false);

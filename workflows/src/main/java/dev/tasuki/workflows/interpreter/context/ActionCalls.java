@@ -4,10 +4,12 @@ import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.ActivityNames;
+import dev.tasuki.protocol.activity.SentAttempts;
 import dev.tasuki.protocol.activity.TargetRequest;
 import dev.tasuki.protocol.approval.GateProof;
 import dev.tasuki.runs.signed.CommandRecord;
 import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.workflows.interpreter.protocol.CallFailure;
 import dev.tasuki.workflows.interpreter.protocol.CallKind;
 import dev.tasuki.workflows.interpreter.state.Purpose;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
@@ -31,6 +33,27 @@ public final class ActionCalls {
 
   ActionCalls(Run run) {
     this.run = run;
+  }
+
+  /** Call it before each call that may make a change. No two get the same time. */
+  public void sending(Node node) {
+    if (run.tree.changes(node)) {
+      run.memory.lastSent = Math.max(run.memory.lastSent + 1, run.now.toEpochMilli());
+      run.step(node).sent = run.step(node).sent.and(run.memory.lastSent);
+      run.step(node).sentAcrossReset = false;
+    }
+  }
+
+  /**
+   * After a loss of history, an earlier delivery of a call that now fails without effect may have
+   * had one.
+   */
+  public void failed(Node node, CallFailure failure) {
+    if (failure.neverStarted() || failure.untouched()) {
+      run.step(node).sent = run.step(node).sent.withoutLatest();
+    } else {
+      run.step(node).sentAcrossReset = failure.reset().isPresent();
+    }
   }
 
   /** One attempt of a step as the handler gets it. */
@@ -70,6 +93,10 @@ public final class ActionCalls {
             cleared(node, step))
         .alertResolvedAt(run.memory.alertResolved)
         .after(step.turnedAway)
+        .knowing(
+            run.tree.changes(node)
+                ? step.sent.afterLossFoundAt(run.memory.lossFound)
+                : SentAttempts.NONE)
         .passing(step.pass)
         .changedBy(changes(node, step));
   }
@@ -129,7 +156,7 @@ public final class ActionCalls {
     return node.gatekeeper()
         .map(run::gate)
         .filter(gate -> !gate.passages.isEmpty())
-        .flatMap(gate -> gate.proof(gate.passages.lastKey(), node.path, node.aside()));
+        .flatMap(gate -> gate.proof(gate.lastPassageOfCleanup(node.path), node.path, node.aside()));
   }
 
   public String look(Purpose purpose, String owner, Node node, SortedMap<String, Object> input) {

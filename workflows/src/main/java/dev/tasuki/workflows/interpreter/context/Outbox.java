@@ -141,6 +141,7 @@ public class Outbox {
       boolean await,
       String summary,
       Alterations alteredParameters) {
+    memory.children.add(start.workflowId());
     String id = enter(path, Purpose.CHILD, start.workflowId(), Optional.empty(), "");
     orders.add(
         new RunOrder.StartChild(

@@ -55,6 +55,7 @@ public final class Run extends Outbox {
   public final StepEnds ends;
   public final ResultReaders readers;
   public final Clicks clicks;
+  public final ChangeTurns turns;
   public final Receivers receivers;
 
   /** Paths of steps that were held, some of which may have gone on. */
@@ -85,6 +86,7 @@ public final class Run extends Outbox {
     this.altered = new AlteredValues(this, false);
     this.readers = new ResultReaders(this);
     this.clicks = new Clicks(this);
+    this.turns = new ChangeTurns(this);
     this.receivers = new Receivers(this);
     mayBeHeld.addAll(memory.steps.keySet());
   }
@@ -96,6 +98,7 @@ public final class Run extends Outbox {
   void hold(Node node, Hold hold) {
     step(node).holdFor(hold);
     mayBeHeld.add(node.path);
+    turns.watch(node);
   }
 
   /** What waits for a person's order, by path. */
@@ -288,6 +291,9 @@ public final class Run extends Outbox {
 
   /** A person wants it to end: what runs is asked to stop. */
   public void stop(RunState outcome, Text message, boolean undo) {
+    if (undo && memory.leaves() && memory.follows(RuleChange.LEAVING_IS_FINAL)) {
+      return;
+    }
     Optional<RunMemory.Ending> before = memory.ending;
     memory.ending =
         Optional.of(
@@ -326,11 +332,11 @@ public final class Run extends Outbox {
     if (!step.over()) {
       boolean entered = step.phase() instanceof StepPhase.Inside;
       leaveInside(node);
-      settle(node, left(step, entered), step.detail().isEmpty() ? plan(node) : step.detail());
+      settle(node, left(node, step, entered), step.detail().isEmpty() ? plan(node) : step.detail());
     }
   }
 
-  private StepState left(StepMemory step, boolean entered) {
+  private StepState left(Node node, StepMemory step, boolean entered) {
     if (step.unknown) {
       return StepState.UNKNOWN;
     }
@@ -339,7 +345,9 @@ public final class Run extends Outbox {
     }
     if (entered) {
       boolean good = memory.ending.map(e -> e.outcome().good()).orElse(false);
-      return good ? StepState.DONE : StepState.FAILED;
+      boolean cutShort =
+          node.unwinding() && memory.follows(RuleChange.CLEANUP_STOPS_AT_ITS_TIMEOUT);
+      return good && !cutShort ? StepState.DONE : StepState.FAILED;
     }
     return step.began || step.state() == StepState.HELD ? StepState.FAILED : StepState.NOT_RUN;
   }

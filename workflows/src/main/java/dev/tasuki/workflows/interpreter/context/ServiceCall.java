@@ -12,6 +12,7 @@ public enum ServiceCall {
   GATE_PLACE(Purpose.GATE_PLACE, ActivityNames.TARGET, CallKind.PLACE, 10, 5),
   LOCK(Purpose.LOCK, ActivityNames.LOCK, CallKind.LOCK, 10, 5),
   SWITCHES(Purpose.SWITCHES, ActivityNames.SWITCHES, CallKind.SWITCHES, 10, 5),
+  PARENT_PAUSE(Purpose.PARENT_PAUSE, ActivityNames.SWITCHES, CallKind.SWITCHES, 10, 60),
   EVIDENCE(Purpose.EVIDENCE, ActivityNames.EVIDENCE, CallKind.EVIDENCE, 20, 5),
   PAGE(Purpose.PAGE, ActivityNames.PAGE, CallKind.PAGE, 20, 5),
   CANCELLER(Purpose.CANCELLER, ActivityNames.CANCELLER, CallKind.CANCELLER, 15, 2),

@@ -91,7 +91,7 @@ public final class StepBindings {
       frames.add(at.get());
       item(at.get()).ifPresent(i -> variables.putIfAbsent(i.name(), i.value()));
     }
-    VisibleSteps seen = new VisibleSteps(run, results, frames, visibility);
+    VisibleSteps seen = new VisibleSteps(run, results, frames, reader.unwinding(), visibility);
     variables.put("params", parameters(frame, wanted));
     variables.put("steps", seen.steps());
     variables.put("state", seen.states());

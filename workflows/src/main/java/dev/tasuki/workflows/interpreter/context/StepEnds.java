@@ -238,7 +238,9 @@ public final class StepEnds {
   /** Whether the step must stop, because the run is ending or an enclosing group has timed out. */
   public boolean stopping(Node node) {
     if (node.unwinding()) {
-      return run.memory.leaves();
+      return run.memory.leaves()
+          || (run.memory.follows(RuleChange.CLEANUP_STOPS_AT_ITS_TIMEOUT)
+              && node.outwards().stream().anyMatch(it -> it.unwinding() && run.step(it).late));
     }
     return run.memory.ending.isPresent() || timeIsUp(node);
   }
@@ -256,7 +258,7 @@ public final class StepEnds {
     }
   }
 
-  private boolean isOptionalNotification(Node node) {
+  boolean isOptionalNotification(Node node) {
     return run.memory.follows(RuleChange.UNKNOWN_NOTIFICATION_HOLDS_NOTHING)
         && node.step instanceof Step.Action
         && node.step.head().onFailure() == OnFailure.CONTINUE

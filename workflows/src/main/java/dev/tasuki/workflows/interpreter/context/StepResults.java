@@ -41,6 +41,13 @@ public final class StepResults {
     };
   }
 
+  /** What {@code steps.ID} is in an undo or a {@code finally}. */
+  Optional<Object> forCleanup(Node node) {
+    return of(node)
+        .filter(_ -> !run.step(node).resultLacking)
+        .or(() -> run.step(node).forCleanup.map(Kept::read));
+  }
+
   /** The values that a {@code set} has named. */
   SortedMap<String, Object> named(Node set) {
     return StepBindings.byName(run.step(set).value.map(Kept::read).orElse(null));

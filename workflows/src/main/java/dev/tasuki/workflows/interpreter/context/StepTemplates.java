@@ -26,7 +26,7 @@ public final class StepTemplates {
       return run.undoValues.inputs(node);
     }
     SortedMap<String, Object> changed = run.step(node).changed();
-    SortedMap<String, Object> written = new TreeMap<>(with);
+    SortedMap<String, Object> written = new TreeMap<>(ReplacedInputs.followedIn(run, node, with));
     written.keySet().removeAll(changed.keySet());
     SortedMap<String, Object> input =
         node.step instanceof Step.Action step

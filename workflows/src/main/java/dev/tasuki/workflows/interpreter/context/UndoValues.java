@@ -2,15 +2,25 @@ package dev.tasuki.workflows.interpreter.context;
 
 import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.protocol.activity.Keeping;
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.expression.Reference;
 import dev.tasuki.runbook.input.FilledAnswer;
+import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.runbook.outline.Slot;
+import dev.tasuki.runbook.outline.StepReads;
 import dev.tasuki.values.altered.Alterations;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.type.Kept;
 import dev.tasuki.values.type.ValueType;
+import dev.tasuki.values.type.Values;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * Remembers the outputs of a change that its undo takes as inputs. They are unknown if the change
@@ -96,9 +106,72 @@ public final class UndoValues {
 
   /** A step is about to act anew. Its next output will not describe what it has changed so far. */
   public void beforeAnotherChange(Node change) {
-    if (!outputs(change).isEmpty()) {
+    setResultAside(change);
+    if (!outputs(change).isEmpty() || isResultRead(change)) {
       run.step(change).keepForSeparateUndo();
     }
+  }
+
+  /** Keeps the result of a try for its own undo, and from passing as that of the next try. */
+  public void setResultAside(Node change) {
+    if (isResultRead(change)
+        || (!outputs(change).isEmpty() && run.memory.follows(RuleChange.UNDO_FITS_ITS_CHANGE))) {
+      StepMemory step = run.step(change);
+      step.forCleanup = run.scope.results().forCleanup(change).map(Kept::write);
+      step.output = Optional.empty();
+      step.value = Optional.empty();
+    }
+  }
+
+  /** Takes the result that a script had reported before it failed. */
+  public void failedAfter(Node change, ActionAnswer answer) {
+    if (!answer.alterations().none()
+        && !run.memory.follows(RuleChange.ALTERED_VALUES_ARE_REFUSED)) {
+      return;
+    }
+    // Unless the tries are undone separately, only the first has seen the state before the step.
+    if (run.step(change).forCleanup.isEmpty()
+        && (answer.kept() || change.action().keep().isEmpty())) {
+      run.step(change).forCleanup =
+          Optional.of(
+              answer.kept()
+                  ? answer.output()
+                  : Kept.write(Values.fromJson(answer.output(), run.facts(change).output())));
+      run.altered.answered(change, answer.alterations());
+    }
+  }
+
+  /** Whether the steps under {@code undo} read a result that the change has not given. */
+  public boolean isResultMissing(Node change) {
+    return undoReadsResult(change) && run.scope.results().forCleanup(change).isEmpty();
+  }
+
+  /** Notes a result that the target did not give, and that has only these fields. */
+  public void confirmedWith(Node change, Set<String> fields) {
+    Pattern use =
+        Pattern.compile(
+            "\\bsteps\\." + Pattern.quote(change.step.name()) + "\\b(?:\\.\\??(\\w+))?");
+    run.step(change).resultLacking =
+        isResultRead(change)
+            && use.matcher(Json.write(change.action().undo()))
+                .results()
+                .anyMatch(it -> it.group(1) == null || !fields.contains(it.group(1)));
+  }
+
+  private boolean isResultRead(Node change) {
+    return run.memory.follows(RuleChange.UNDO_FITS_ITS_CHANGE) && undoReadsResult(change);
+  }
+
+  private static boolean undoReadsResult(Node change) {
+    return !change.undo.isEmpty()
+        && change.placed.inside(Slot.Kind.UNDO).stream()
+            .anyMatch(it -> reads(it, new Reference("steps", change.step.name())));
+  }
+
+  private static boolean reads(PlacedStep placed, Reference result) {
+    return StepReads.of(placed.step()).contains(result)
+        || (!(placed.step() instanceof Step.Block)
+            && placed.inside().stream().anyMatch(it -> reads(it, result)));
   }
 
   private StepMemory changeOf(Node undo) {

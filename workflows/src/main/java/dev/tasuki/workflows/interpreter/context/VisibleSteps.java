@@ -27,6 +27,7 @@ final class VisibleSteps {
   private final Run run;
   private final StepResults results;
   private final List<Frame> frames;
+  private final boolean cleanup;
   private final Function<PlacedStep, StepVisibility> visibility;
 
   /**
@@ -38,9 +39,11 @@ final class VisibleSteps {
       Run run,
       StepResults results,
       List<Frame> frames,
+      boolean cleanup,
       Function<PlacedStep, StepVisibility> visibility) {
     this.run = run;
     this.results = results;
+    this.cleanup = cleanup;
     this.frames = List.copyOf(frames);
     this.visibility = visibility;
   }
@@ -105,7 +108,10 @@ final class VisibleSteps {
   private Optional<Object> result(String id) {
     return last(
         frame -> frame.named(id),
-        node -> StepResults.has(node.step) ? seen(node, results::of) : Optional.empty());
+        node ->
+            StepResults.has(node.step)
+                ? seen(node, cleanup ? results::forCleanup : results::of)
+                : Optional.empty());
   }
 
   private Optional<Object> variable(String name) {

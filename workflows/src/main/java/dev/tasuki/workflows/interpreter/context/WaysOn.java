@@ -54,7 +54,7 @@ final class WaysOn {
    * change happened.
    */
   private boolean mayBeDone(Node node, Hold.Kind kind, boolean unknown, boolean leaving) {
-    if (kind == Hold.Kind.DEBT || kind == Hold.Kind.UNDO_VALUES) {
+    if (kind == Hold.Kind.DEBT || kind == Hold.Kind.UNDO_VALUES || kind == Hold.Kind.UNDO_MISFIT) {
       return true;
     }
     if (unknown) {

@@ -14,6 +14,7 @@ import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.context.ValueText;
 import dev.tasuki.workflows.interpreter.state.FormMemory;
 import dev.tasuki.workflows.interpreter.state.Purpose;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -129,7 +130,8 @@ final class Tasks {
     run.form(node).timer = Optional.empty();
     Text why = Text.of("task.expired", ValueText.anyOf(AskSteps.who(run, node)));
     forms.close(node);
-    if (!node.aside() && node.step.head().onFailure() == OnFailure.HOLD) {
+    if (run.memory.follows(RuleChange.NO_CHANGE_BESIDE_AN_UNKNOWN_OUTCOME)
+        || (!node.aside() && node.step.head().onFailure() == OnFailure.HOLD)) {
       run.ends.askWhatHappened(node, why);
     } else {
       run.ends.fail(node, RunbookError.OUTCOME_UNKNOWN, why, StepState.UNKNOWN);

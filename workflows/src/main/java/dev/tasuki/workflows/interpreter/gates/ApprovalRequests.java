@@ -144,6 +144,9 @@ final class ApprovalRequests {
       if (holdsForAlteredInput(node)) {
         return;
       }
+      if (run.memory.follows(RuleChange.GATE_REFUSES_A_LIST_THAT_IS_TOO_LONG)) {
+        new LoopLengths(run).check(approvals.inside(node));
+      }
       gate.ask = Run.cut(run.templates.text(node, node.gate().orElseThrow().ask()), 1000);
       for (Node covered : approvals.covered(node)) {
         Step.Action action = covered.action();

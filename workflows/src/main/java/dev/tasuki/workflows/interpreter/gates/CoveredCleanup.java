@@ -9,6 +9,7 @@ import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.expression.Bindings;
 import dev.tasuki.runbook.expression.Expressions;
 import dev.tasuki.runbook.expression.Reference;
+import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.runbook.outline.Slot;
 import dev.tasuki.runbook.pinned.ActionFacts;
@@ -17,6 +18,7 @@ import dev.tasuki.runs.view.parts.CleanupStep;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.workflows.interpreter.context.Frame;
 import dev.tasuki.workflows.interpreter.context.Node;
+import dev.tasuki.workflows.interpreter.context.ReplacedInputs;
 import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.context.StepBindings;
 import dev.tasuki.workflows.interpreter.state.GateMemory;
@@ -111,7 +113,10 @@ final class CoveredCleanup {
     if (placed.step() instanceof Step.Action action
         && approvable(run.runbook.facts(action.action(), action.with()))) {
       SortedMap<String, String> deferred = new TreeMap<>();
-      action.with().forEach((name, tree) -> deferred.put(name, Json.write(tree)));
+      (Outline.block(placed).equals(Outline.block(loop.placed))
+              ? ReplacedInputs.followedIn(run, loop, action.with())
+              : action.with())
+          .forEach((name, tree) -> deferred.put(name, Json.write(tree)));
       asides.add(
           new GateMemory.Aside(
               path(loop, placed), role, action.action(), loop.path, new TreeMap<>(), deferred));
@@ -177,8 +182,7 @@ final class CoveredCleanup {
     Step.Action action = node.action();
     SortedMap<String, Object> known = new TreeMap<>();
     SortedMap<String, String> deferred = new TreeMap<>();
-    action
-        .with()
+    ReplacedInputs.followedIn(run, node, action.with())
         .forEach(
             (name, tree) ->
                 settled(node, tree, of)

@@ -19,6 +19,7 @@ import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.context.ValueText;
 import dev.tasuki.workflows.interpreter.state.GateMemory;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
+import dev.tasuki.workflows.interpreter.state.StepPhase;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,6 +64,11 @@ final class GateDecisions {
     if (gate.state != GateMemory.State.OPEN
         || gate.expires.map(e -> !now.isBefore(e)).orElse(false)) {
       throw new RunbookException(RunbookError.QUESTION_CLOSED, closed(path, gate));
+    }
+    if (!late
+        && decision.verdict() == Verdict.APPROVE
+        && !run.memory.follows(RuleChange.GATE_REFUSES_A_LIST_THAT_IS_TOO_LONG)) {
+      new LoopLengths(run).checkLeftOutOf(run.tree.node(path));
     }
     boolean actedFor =
         run.start.body().agent().isPresent()
@@ -207,12 +213,25 @@ final class GateDecisions {
     }
   }
 
+  private boolean isAtWork(Node node, List<Node> waiters) {
+    return switch (run.step(node).phase()) {
+      case StepPhase.Idle _, StepPhase.Over _ -> false;
+      case StepPhase.Inside _ -> node.children.stream().anyMatch(child -> isAtWork(child, waiters));
+      case StepPhase _ -> !waiters.contains(node) || run.step(node).unknown;
+    };
+  }
+
   private void denied(Node node, DecisionRecord decision) {
     List<Node> waiters = run.gate(node).waiters.stream().map(run.tree::node).toList();
     Text said = Text.of("run.denied", decision.person().name(), decision.reason());
     // A denied repeat does not say whether the lost attempt happened.
     boolean doubt = waiters.stream().anyMatch(run::inDoubt);
-    switch (doubt ? OnDenied.HOLD : node.gate().orElseThrow().onDenied()) {
+    OnDenied written = node.gate().orElseThrow().onDenied();
+    boolean leavesWork =
+        written == OnDenied.CONTINUE
+            && run.memory.follows(RuleChange.DENIAL_LEAVES_NO_BRANCH_BEHIND)
+            && isAtWork(node, waiters);
+    switch (doubt || leavesWork ? OnDenied.HOLD : written) {
       case UNDO -> {
         waiters.forEach(waiter -> run.over(waiter, StepState.DENIED, said));
         run.step(node).deny();

@@ -17,6 +17,7 @@ import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.guards.Guards;
 import dev.tasuki.workflows.interpreter.protocol.RunOrder;
 import dev.tasuki.workflows.interpreter.state.GateMemory;
+import dev.tasuki.workflows.interpreter.state.Hold;
 import dev.tasuki.workflows.interpreter.state.Purpose;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
@@ -69,6 +70,24 @@ public final class Gatekeeper {
    */
   public void ask(Node gate, Node waiter, List<Text> differences) {
     requests.ask(gate, waiter, differences);
+  }
+
+  /**
+   * Asks again for a step that waits at a closed gate, unless a held step keeps that gate from
+   * asking.
+   */
+  public void reopenIfClosed(Node waiter) {
+    Optional<Node> gate =
+        waiter.gatekeeper().filter(it -> run.gate(it).state == GateMemory.State.CLOSED);
+    if (gate.isPresent()
+        && run.memory.follows(RuleChange.CLOSED_GATE_ASKS_AGAIN)
+        && run.holds().entrySet().stream()
+            .noneMatch(
+                it ->
+                    it.getValue().kind() == Hold.Kind.GATE
+                        && run.tree.node(it.getKey()).gatekeeper().equals(gate))) {
+      ask(gate.get(), waiter, run.gate(gate.get()).whyAskedAnew());
+    }
   }
 
   public void askAgain(Node held) {

@@ -11,10 +11,12 @@ import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.AbsentFields;
 import dev.tasuki.values.type.Kept;
 import dev.tasuki.values.type.Values;
+import dev.tasuki.workflows.interpreter.context.AlteredInputs;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.context.StepBindings;
 import dev.tasuki.workflows.interpreter.state.Hold;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import dev.tasuki.workflows.interpreter.undo.Unwinder;
 import java.util.List;
@@ -81,12 +83,25 @@ final class DoneByHand {
     StepMemory step = run.step(node);
     Hold hold = step.hold.orElseThrow();
     boolean rollbackFailed = hold.kind() == Hold.Kind.DEBT;
+    if (step.attempts == 0
+        && !node.undo.isEmpty()
+        && run.memory.follows(RuleChange.UNDO_FITS_ITS_CHANGE)) {
+      computeInputs(node, step);
+    }
     step.unknown = false;
     step.began = true;
     step.changed = true;
     step.code = Optional.empty();
     String proof = command.proof().isBlank() ? "" : " (" + command.proof() + ")";
     String said = command.person().name() + ": " + command.reason() + proof;
+    if (hold.kind() == Hold.Kind.UNDO_MISFIT) {
+      step.ordered = true;
+      node.origin
+          .orElseThrow()
+          .undo
+          .forEach(undo -> run.over(undo, StepState.DONE, Text.of("by-hand.done", said)));
+      return Text.of("answer.hand");
+    }
     if (rollbackFailed) {
       run.over(node, StepState.DONE, Text.of("by-hand.done", said));
       unwinder.doneByHand(node);
@@ -103,12 +118,25 @@ final class DoneByHand {
     return Text.of(happened ? "answer.happened" : "answer.hand");
   }
 
+  /** A step that was held before it began, as at a lock, has no inputs for its undo yet. */
+  private void computeInputs(Node node, StepMemory step) {
+    try {
+      new AlteredInputs(run).checkAction(node);
+      step.input = run.templates.inputs(node, node.action().with());
+    } catch (RunbookException e) {
+      run.note(Text.of("by-hand.no-inputs", node.path, e.text()));
+    }
+  }
+
   private void fill(Node node, StepMemory step, CommandRecord command) {
     if (command.fields().isEmpty() && !run.readers.any(node)) {
       return;
     }
     FilledAnswer answer = heldInputs.answer(node);
     SortedMap<String, Object> filled = before(node);
+    if (filled.isEmpty()) {
+      run.undoValues.confirmedWith(node, command.fields().keySet());
+    }
     Alterations altered = step.alteredResult;
     step.alteredResult =
         filled.keySet().stream()

@@ -51,7 +51,7 @@ final class HeldInputs {
           run.memory.follows(RuleChange.INPUTS_CHANGE_AT_A_HELD_GATE)
               ? Optional.empty()
               : Optional.of(Text.of("retry.awaits-approval"));
-      case GROUP, MAX_DURATION, RESET, FREEZE, UNDO_ASKED, UNDO_VALUES, DEBT ->
+      case GROUP, MAX_DURATION, RESET, FREEZE, UNDO_ASKED, UNDO_VALUES, UNDO_MISFIT, DEBT ->
           Optional.of(Text.of("retry.not-failed"));
     };
   }

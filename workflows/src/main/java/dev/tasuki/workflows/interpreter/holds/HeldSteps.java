@@ -65,6 +65,9 @@ public final class HeldSteps {
           RunbookError.NOT_HELD, Text.of("refused.over", run.memory.outcome.get().word()));
     }
     boolean abort = command.wayOn() == WayOn.ABORT;
+    if (run.memory.leaves() && (!abort || command.undo())) {
+      throw new RunbookException(RunbookError.NOT_HELD, Text.of("order.already-leaving"));
+    }
     if (!(abort && command.step().isEmpty()) && !asksAgain(command)) {
       checkHeld(command);
     }
@@ -297,8 +300,16 @@ public final class HeldSteps {
 
   private HeldStep held(Node node, Hold hold) {
     boolean action = node.step instanceof Step.Action;
+    Optional<Text> warned =
+        retries
+            .secondEffect(node)
+            .map(change -> Text.of("retry.repeats", hold.whyText(), change.path))
+            .or(() -> new OlderRules(run).warning(node, hold));
     Optional<Text> why =
-        closing.advice().map(advice -> Text.of("close.held", advice, hold.whyText()));
+        closing
+            .advice()
+            .map(advice -> Text.of("close.held", advice, warned.orElse(hold.whyText())))
+            .or(() -> warned);
     List<WayOn> ways = new ArrayList<>(hold.ways());
     if (closing.advised()) {
       ways.addFirst(WayOn.CLOSE);

@@ -1,6 +1,7 @@
 package dev.tasuki.workflows.interpreter.holds;
 
 import dev.tasuki.catalogue.ContractSchema;
+import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.definition.Step;
@@ -10,6 +11,7 @@ import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.attempts.Attempts;
 import dev.tasuki.workflows.interpreter.context.Node;
+import dev.tasuki.workflows.interpreter.context.ReplacedInputs;
 import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.context.StepBindings;
 import dev.tasuki.workflows.interpreter.context.ValueText;
@@ -27,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Tries held steps again, as they were or with other inputs. */
@@ -51,6 +54,7 @@ final class Retries {
       checkUndoValues(node, command.fields().keySet());
       return;
     }
+    new OlderRules(run).checkRetry(node, hold, command);
     if (command.fields().isEmpty()) {
       return;
     }
@@ -114,6 +118,12 @@ final class Retries {
       step.unknown = false;
       step.began = step.began && step.attempts > 1 && !step.untouchedBefore;
     }
+    if (run.memory.follows(RuleChange.UNDO_FITS_ITS_CHANGE)) {
+      // The responder has answered for the reset too.
+      step.reset.ifPresent(reset -> step.cleared.add(reset));
+      step.reset = Optional.empty();
+    }
+    run.undoValues.setResultAside(node);
     step.change(order, step.began && run.tree.changes(node));
     run.memory.changers.add(command.person().name());
     noteInputs(node, command);
@@ -143,7 +153,7 @@ final class Retries {
     for (String input : command.fields().keySet()) {
       Object written = with.get(input);
       List<String> keep =
-          run.tree.body().stream()
+          Stream.concat(run.tree.body().stream(), finallyAround(node))
               .filter(other -> other != node && !run.step(other).over())
               .filter(other -> other.step instanceof Step.Action action && gives(action, written))
               .map(other -> other.path)
@@ -153,6 +163,11 @@ final class Retries {
             Text.of(
                 "retry.only-this-step", input, node.path, Run.cut(String.join(", ", keep), 150)));
       }
+    }
+    if (run.memory.follows(RuleChange.UNDO_FITS_ITS_CHANGE)) {
+      new ReplacedInputs(run, node)
+          .notFollowed(command.fields().keySet())
+          .forEach(input -> notes.add(Text.of("retry.undo-keeps-input", input, node.path)));
     }
     return notes;
   }
@@ -165,6 +180,16 @@ final class Retries {
     return written instanceof String text
         && text.contains("${")
         && action.with().containsValue(text);
+  }
+
+  private Stream<Node> finallyAround(Node node) {
+    return run.memory.follows(RuleChange.UNDO_FITS_ITS_CHANGE)
+        ? node.outwards().stream().flatMap(it -> it.lastly.stream()).flatMap(Retries::withInner)
+        : Stream.empty();
+  }
+
+  private static Stream<Node> withInner(Node node) {
+    return Stream.concat(Stream.of(node), node.children.stream().flatMap(Retries::withInner));
   }
 
   private void again(Node node, StepMemory step, Hold hold) {
@@ -183,7 +208,7 @@ final class Retries {
         step.enter();
       }
       case FREEZE -> attempts.goOn(node);
-      case UNDO_ASKED, UNDO_VALUES -> unwinder.ordered(node);
+      case UNDO_ASKED, UNDO_VALUES, UNDO_MISFIT -> unwinder.ordered(node);
       case DEBT -> unwinder.retry(node);
       case STEP -> {
         if (hold.code() == RunbookError.EVIDENCE_LOST && run.tree.changes(node)) {
@@ -238,6 +263,20 @@ final class Retries {
     begun.hint = Optional.empty();
     fresh(change, begun);
     step.reread = Optional.of(change.path);
+  }
+
+  /**
+   * The change that the retry of a held {@code assert} makes a second time. A plug-in's settings
+   * may point elsewhere by then.
+   */
+  Optional<Node> secondEffect(Node node) {
+    return node.step instanceof Step.Assert check && !node.aside()
+        ? latestOf(node, StepBindings.read(check.condition()))
+            .filter(
+                it ->
+                    run.tree.changes(it)
+                        && (run.facts(it).repeat() != Repeat.SAFE || run.tree.declared(it)))
+        : Optional.empty();
   }
 
   private Optional<Node> latestOf(Node node, SortedSet<Reference> used) {

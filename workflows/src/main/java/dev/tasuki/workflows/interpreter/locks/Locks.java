@@ -224,6 +224,13 @@ public final class Locks {
   /** Gives up on a lock, and holds the steps that wait for it. A retry requests it again. */
   private void late(String key, Text why) {
     forget(key);
+    for (String path : run.memory.cleanupsAtLocks) {
+      Node next = run.tree.node(path);
+      if (run.step(next).phase() instanceof StepPhase.Idle
+          && wants(next.origin.orElseThrow(), key)) {
+        run.ends.hold(next, Hold.Kind.STEP, RunbookError.LOCK_BUSY, why, false);
+      }
+    }
     for (Node node : run.tree.body()) {
       if (run.step(node).phase() instanceof StepPhase.Locking && wants(node, key)) {
         boolean unknown = run.step(node).unknown;
@@ -283,6 +290,17 @@ public final class Locks {
       run.note(Text.of("lock.name-lost", node.path, e.text()));
       return true;
     }
+  }
+
+  /** Whether this next step of an undo or a {@code finally} has to wait for a lock. */
+  public boolean delayCleanup(Node next) {
+    boolean waits = !readyToUndo(next.origin.orElseThrow());
+    if (waits && run.memory.follows(RuleChange.CLEANUP_KEEPS_TO_ITS_LOCKS)) {
+      run.memory.cleanupsAtLocks.add(next.path);
+    } else {
+      run.memory.cleanupsAtLocks.remove(next.path);
+    }
+    return waits;
   }
 
   /** The step no longer wants those that it waits for, unless another one does. */

@@ -22,6 +22,7 @@ import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -166,6 +167,22 @@ public final class GateMemory {
 
   public static DigestTree tree(List<Covered> covered) {
     return new DigestTree(covered.stream().map(Covered::leaf).toList());
+  }
+
+  /**
+   * A later request leaves out the {@code finally} of a step that is over, which can still be
+   * retried.
+   */
+  public int lastPassageOfCleanup(String step) {
+    List<String> paths = GateStep.askedAs(step);
+    return passages.reversed().entrySet().stream()
+        .filter(
+            it ->
+                it.getValue().covered().stream()
+                    .anyMatch(one -> one.aside() && paths.contains(one.path())))
+        .map(Map.Entry::getKey)
+        .findFirst()
+        .orElse(passages.lastKey());
   }
 
   /** The proof of approval that a step under this gate passes to its handler. */

@@ -51,6 +51,9 @@ public record Hold(
     /** An undo needs an output of its change, which is not known. */
     @JsonProperty("undo-values")
     UNDO_VALUES,
+    /** The steps of an undo would miss the place or the values of their change. */
+    @JsonProperty("undo-misfit")
+    UNDO_MISFIT,
     /** An undo failed. */
     @JsonProperty("debt")
     DEBT

@@ -54,6 +54,8 @@ public enum Purpose {
   FREEZE_ENDS(Meanwhile.WAITS),
   @JsonProperty("switches")
   SWITCHES(Meanwhile.WAITS),
+  @JsonProperty("parent-pause")
+  PARENT_PAUSE(Meanwhile.WAITS),
   @JsonProperty("wait")
   WAIT(Meanwhile.WAITS),
   @JsonProperty("gate-expires")

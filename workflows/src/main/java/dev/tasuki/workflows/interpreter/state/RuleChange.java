@@ -69,7 +69,38 @@ public enum RuleChange {
   /** No change or loop takes a value that Tasuki has masked, shortened or re-encoded. */
   ALTERED_VALUES_ARE_REFUSED(10),
   /** The run cleans up what an attempt has left open, and reports first what it could not. */
-  NOTHING_IS_LEFT_OPEN(10);
+  NOTHING_IS_LEFT_OPEN(10),
+  /** Before, the retry of a failed group or loop in a cleanup repeated what had succeeded in it. */
+  ROLLBACK_RESUMES_WHERE_IT_FAILED(10),
+  /** The steps under {@code undo} get the inputs and the result of each try, or the run asks. */
+  UNDO_FITS_ITS_CHANGE(10),
+  /** Before, such a loop was left out of the approval request, and failed when its turn came. */
+  GATE_REFUSES_A_LIST_THAT_IS_TOO_LONG(10),
+  /** Before, a script waited for an unreachable place until its whole timeout was over. */
+  UNREACHABLE_PLACE_FAILS_EARLY(10),
+  /** Before, other branches, other loop items and {@code finally} went on making changes. */
+  NO_CHANGE_BESIDE_AN_UNKNOWN_OUTCOME(10),
+  /** Before, a change in an undo or {@code finally} ignored the timeout of its group. */
+  CLEANUP_STOPS_AT_ITS_TIMEOUT(10),
+
+  /**
+   * Before, a rollback lost what a failed or retried child had left, or waited for it without
+   * asking.
+   */
+  ROLLBACK_ASKS_ABOUT_EVERY_CHILD(10),
+  /** Before, a step waited for ever at a gate that a reset or another step had closed. */
+  CLOSED_GATE_ASKS_AGAIN(10),
+  /** Before, a later cancellation began a rollback, although the run had dropped its questions. */
+  LEAVING_IS_FINAL(10),
+  /** Before, {@code on-denied: continue} left a group while its other branches were at work. */
+  DENIAL_LEAVES_NO_BRANCH_BEHIND(10),
+  /**
+   * Before, a cleanup was repeated after its lock had been taken, and waited for one without
+   * asking.
+   */
+  CLEANUP_KEEPS_TO_ITS_LOCKS(10),
+  /** Before, a child stayed paused for ever if a reset had made its parent forget it. */
+  PAUSED_CHILD_WATCHES_THE_SWITCHES(10);
 
   /** The rules of the first release, which have none of these changes. */
   public static final int FIRST = 1;

@@ -63,6 +63,21 @@ public final class RunMemory {
   public SortedMap<String, Pending> pending = new TreeMap<>();
 
   public int sequence;
+
+  /** The time that names the latest attempt at a change; see {@link SentAttempts}. */
+  public long lastSent;
+
+  /** The time of the attempt at which it last learned of a reset or a loss of history. */
+  public long lossFound;
+
+  /** The next steps of the cleanups that wait for a lock. */
+  @JsonInclude(JsonInclude.Include.NON_EMPTY)
+  public SortedSet<String> cleanupsAtLocks = new TreeSet<>();
+
+  /** The workflow ids of the children that it has started. */
+  @JsonInclude(JsonInclude.Include.NON_EMPTY)
+  public SortedSet<String> children = new TreeSet<>();
+
   public Optional<Ending> ending = Optional.empty();
   public boolean unwinding;
 
@@ -230,6 +245,10 @@ public final class RunMemory {
 
     /** Unwinding has passed this entry. */
     public boolean settled;
+
+    /** Its retry has been ordered, and has not begun. */
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+    public boolean queued;
   }
 
   /**

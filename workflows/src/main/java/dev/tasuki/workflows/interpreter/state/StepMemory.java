@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.activity.Execution;
+import dev.tasuki.protocol.activity.SentAttempts;
 import dev.tasuki.protocol.pause.Standstill;
 import dev.tasuki.record.Target;
 import dev.tasuki.runs.signed.CommandRecord;
@@ -92,7 +93,7 @@ public final class StepMemory {
   /** Some attempt was taken by a worker: the step may have changed something. */
   public boolean began;
 
-  /** For a declared action: it had changed nothing before the attempts that are now in question. */
+  /** It had changed nothing before the attempts that are now in question. */
   public boolean untouchedBefore;
 
   /** Nobody knows yet whether the last attempt happened. */
@@ -106,6 +107,25 @@ public final class StepMemory {
 
   /** Calls that a handler refused, and whose number the next attempt takes again. */
   public int turnedAway;
+
+  public SentAttempts sent = SentAttempts.NONE;
+
+  /** The latest of them was under way when the run was set back, and may have acted before that. */
+  public boolean sentAcrossReset;
+
+  /** Its change waits for an unknown outcome elsewhere, or for the turn of its loop item. */
+  public boolean deferred;
+
+  /** Since when its script could not be started. */
+  public Optional<Instant> unreachableSince = Optional.empty();
+
+  /** The result that only cleanups see: that of a failed script, or of an earlier try. */
+  public Optional<Object> forCleanup = Optional.empty();
+
+  /**
+   * A responder or the runbook's probe has confirmed it, without the fields that its undo reads.
+   */
+  public boolean resultLacking;
 
   public int group = 1;
   public int attempt;
@@ -128,7 +148,22 @@ public final class StepMemory {
   public record Ran(
       SortedMap<String, Object> input,
       Optional<Approval> approval,
-      Optional<SortedMap<String, Object>> forUndo) {}
+      Optional<SortedMap<String, Object>> forUndo,
+      Optional<Object> forCleanup,
+      Optional<Alterations> altered) {}
+
+  /** The inputs of the present try that come from a responder. */
+  public SortedMap<String, Object> replacedInThisTry() {
+    SortedMap<String, Object> replaced = new TreeMap<>(input);
+    replaced
+        .entrySet()
+        .removeIf(
+            it ->
+                changes.stream()
+                    .noneMatch(
+                        order -> it.getValue().equals(order.body().fields().get(it.getKey()))));
+    return replaced;
+  }
 
   /** Input → its changed value. */
   public SortedMap<String, Object> changed() {
@@ -235,9 +270,11 @@ public final class StepMemory {
   /** From now on it runs with other inputs, by order of a person. */
   public void change(Signed<CommandRecord> order, boolean mayHaveChanged) {
     if (mayHaveChanged) {
-      earlier.add(new Ran(input, approval, forUndo));
+      earlier.add(
+          new Ran(input, approval, forUndo, forCleanup, forCleanup.map(_ -> alteredResult)));
     }
     changes.add(order);
+    forCleanup = Optional.empty();
     forUndo = Optional.empty();
     began = false;
     approval = Optional.empty();
@@ -249,10 +286,12 @@ public final class StepMemory {
   /** Sets aside what the step has changed so far, to be undone after what it changes next. */
   public void keepForSeparateUndo() {
     if (happened()) {
-      earlier.add(new Ran(input, approval, forUndo));
+      earlier.add(
+          new Ran(input, approval, forUndo, forCleanup, forCleanup.map(_ -> alteredResult)));
     }
     began = false;
     forUndo = Optional.empty();
+    forCleanup = Optional.empty();
   }
 
   /** The attempts before a change of inputs are the next to be taken back. */
@@ -261,6 +300,8 @@ public final class StepMemory {
     input = ran.input();
     approval = ran.approval();
     forUndo = ran.forUndo();
+    forCleanup = ran.forCleanup();
+    alteredResult = ran.altered().orElse(alteredResult);
     output = Optional.empty();
     value = Optional.empty();
     began = true;
@@ -302,6 +343,7 @@ public final class StepMemory {
   /** The attempts from now on have a new token and new time. */
   public void newGroup() {
     group++;
+    unreachableSince = Optional.empty();
     attempt = 0;
     deadline = Optional.empty();
   }

@@ -1,7 +1,5 @@
 package dev.tasuki.workflows.interpreter.undo;
 
-import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Risk;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.record.Mode;
 import dev.tasuki.runbook.definition.OnFailure;
@@ -13,6 +11,7 @@ import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.context.Walk;
 import dev.tasuki.workflows.interpreter.locks.Locks;
 import dev.tasuki.workflows.interpreter.state.Hold;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.RunMemory;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import dev.tasuki.workflows.interpreter.state.StepPhase;
@@ -27,11 +26,15 @@ public final class Unwinder {
   private final Run run;
   private final Locks locks;
   private final Walk walk;
+  private final UndoQuestions questions;
+  private final Restarts restarts;
 
   public Unwinder(Run run, Locks locks, Walk walk) {
     this.run = run;
     this.locks = locks;
     this.walk = walk;
+    this.questions = new UndoQuestions(run);
+    this.restarts = new Restarts(run);
   }
 
   /**
@@ -41,6 +44,13 @@ public final class Unwinder {
    */
   public boolean advance(boolean undo) {
     List<RunMemory.Undoable> stack = run.memory.stack;
+    // Responders can retry several failed rollbacks at once, but they run one at a time.
+    if (run.memory.follows(RuleChange.ROLLBACK_RESUMES_WHERE_IT_FAILED)
+        && !stack.stream()
+            .filter(it -> it.state == UndoState.RUNNING && !it.queued)
+            .allMatch(this::unwind)) {
+      return false;
+    }
     for (int i = stack.size() - 1; i >= 0; i--) {
       RunMemory.Undoable entry = stack.get(i);
       boolean wanted = undo || entry.kind == RunMemory.Undoable.Kind.FINALLY;
@@ -75,15 +85,18 @@ public final class Unwinder {
       }
       return true;
     }
-    if (run.paused() || (change && asks(steps.getFirst())) || !locks.readyToUndo(node)) {
+    if (run.paused()
+        || (change && questions.asksForOrder(steps.getFirst()))
+        || locks.delayCleanup(steps.get(Math.min(undo.cursor, steps.size() - 1)))) {
       return false;
     }
     if (change && !run.step(node).happened()) {
       run.step(node).goBack();
     }
-    if (asksForValues(steps.getFirst())) {
+    if (questions.asksForValues(steps.getFirst()) || questions.asksAboutMisfit(steps.getFirst())) {
       return false;
     }
+    undo.queued = false;
     undo.state = UndoState.RUNNING;
     while (undo.cursor < steps.size()) {
       Node step = steps.get(undo.cursor);
@@ -100,60 +113,13 @@ public final class Unwinder {
     if (change && !run.step(node).earlier.isEmpty()) {
       // Each set of inputs that the step ran with is undone separately.
       run.step(node).goBack();
-      steps.forEach(this::reset);
+      steps.forEach(restarts::fromTheBeginning);
+      run.step(steps.getFirst()).ordered &= steps.getFirst().role == Node.Role.INVERSE;
       undo.cursor = 0;
       return unwind(undo);
     }
     undo.state = UndoState.UNDONE;
     undo.settled = true;
-    return true;
-  }
-
-  /**
-   * Holds an undo that may itself do harm until a responder orders it. Returns whether it is held.
-   */
-  private boolean asks(Node undo) {
-    StepMemory step = run.step(undo);
-    boolean asked =
-        undo.role == Node.Role.INVERSE
-            && !run.dryRun.on()
-            && !step.ordered
-            && (run.facts(undo.origin.orElseThrow()).inverse() instanceof Inverse.ByAction by
-                && (by.asked() || run.facts(undo).risk().atLeast(Risk.DANGEROUS)));
-    if (asked && step.hold.isEmpty()) {
-      run.ends.hold(
-          undo,
-          Hold.Kind.UNDO_ASKED,
-          RunbookError.UNDO_ASKED,
-          Text.of(
-              "undo.may-harm",
-              run.templates.label(undo.origin.orElseThrow()),
-              run.templates.label(undo)),
-          false);
-    }
-    return asked;
-  }
-
-  /** Holds an undo that needs an output which its change never gave. Returns whether it is held. */
-  private boolean asksForValues(Node undo) {
-    StepMemory step = run.step(undo);
-    List<String> unknown = run.undoValues.unknown(undo);
-    if (unknown.isEmpty() || step.over() || run.dryRun.on()) {
-      return false;
-    }
-    if (step.hold.isEmpty()) {
-      step.input = run.undoValues.inputs(undo);
-      run.ends.hold(
-          undo,
-          Hold.Kind.UNDO_VALUES,
-          RunbookError.UNDO_VALUES_UNKNOWN,
-          Text.of(
-              "undo.values-unknown",
-              run.templates.label(undo.origin.orElseThrow()),
-              undo.action().action(),
-              String.join(", ", unknown)),
-          false);
-    }
     return true;
   }
 
@@ -195,7 +161,11 @@ public final class Unwinder {
   private void holdFailedRollback(RunMemory.Undoable undo) {
     Node node = failing(undo);
     StepMemory step = run.step(node);
-    if (step.over()) {
+    boolean stoppedChild =
+        undo.kind == RunMemory.Undoable.Kind.CHILD
+            && step.hold.isEmpty()
+            && run.memory.follows(RuleChange.ROLLBACK_ASKS_ABOUT_EVERY_CHILD);
+    if (step.over() || stoppedChild) {
       if (undo.kind == RunMemory.Undoable.Kind.CHILD) {
         String left = String.join(", ", step.left);
         run.ends.hold(
@@ -230,7 +200,8 @@ public final class Unwinder {
       if (undo.state == UndoState.DEBT && failing(undo) == node) {
         undo.state = UndoState.RUNNING;
         undo.settled = false;
-        reset(node);
+        undo.queued = true;
+        undo.cursor = restarts.resume(steps(undo), undo.cursor);
       }
     }
   }
@@ -242,20 +213,9 @@ public final class Unwinder {
         boolean child = undo.kind == RunMemory.Undoable.Kind.CHILD;
         undo.state = child ? UndoState.UNDONE : UndoState.RUNNING;
         undo.settled = child;
+        undo.queued = !child;
       }
     }
-  }
-
-  private void reset(Node node) {
-    StepMemory step = run.step(node);
-    step.backToStart();
-    step.code = Optional.empty();
-    step.hold = Optional.empty();
-    step.cursor = 0;
-    step.badItems = 0;
-    step.newGroup();
-    step.late = false;
-    node.children.forEach(this::reset);
   }
 
   /** Cancels an undo in progress, because a person chose to leave things as they are. */

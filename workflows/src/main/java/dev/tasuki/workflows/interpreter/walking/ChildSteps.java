@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Runs other runbooks as child runs, which have their own gates.
@@ -136,9 +137,12 @@ final class ChildSteps {
     }
     memory.simulated = run.dryRun.on() && !gave(step, end);
     new LeftOpenWarnings(run).inherit(end.runId(), end.message());
-    memory.left = end.left();
+    memory.left =
+        run.memory.follows(RuleChange.ROLLBACK_ASKS_ABOUT_EVERY_CHILD)
+            ? Stream.concat(memory.left.stream(), end.left().stream()).distinct().toList()
+            : end.left();
     run.altered.answered(node, end.alteredOutputs());
-    memory.began = !end.left().isEmpty();
+    memory.began = !memory.left.isEmpty();
     memory.changed = memory.began;
     memory.value = Optional.of(Kept.write(value(step, end.outcome().word(), end.outputs())));
     Text said = ending(end);

@@ -115,7 +115,7 @@ final class Loops {
       step.parked = false;
     }
     walk.advance(item);
-    step.parked = !step.over() && run.held(item) && !run.busy(item);
+    step.parked = !step.over() && run.held(item) && !run.busy(item) && !run.turns.keepsTurn(item);
   }
 
   /** Those of the items that have begun and may not be over. */

@@ -11,6 +11,7 @@ import dev.tasuki.workflows.interpreter.gates.Gatekeeper;
 import dev.tasuki.workflows.interpreter.locks.Locks;
 import dev.tasuki.workflows.interpreter.protocol.RunOrder;
 import dev.tasuki.workflows.interpreter.state.Purpose;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.RunMemory;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import dev.tasuki.workflows.interpreter.state.StepPhase;
@@ -143,8 +144,11 @@ final class Stopping {
     if (step.over()) {
       return true;
     }
-    boolean undoing = run.memory.ending.map(RunMemory.Ending::undo).orElse(true);
-    if (!step.unknown || !undoing) {
+    boolean changesFollow =
+        run.memory.follows(RuleChange.NO_CHANGE_BESIDE_AN_UNKNOWN_OUTCOME)
+            ? !run.memory.leaves()
+            : run.memory.ending.map(RunMemory.Ending::undo).orElse(true);
+    if (!step.unknown || !changesFollow) {
       step.hold = Optional.empty();
       if (run.memory.ending.isEmpty()) {
         step.backToStart();

@@ -209,6 +209,7 @@ public final class Walker implements Walk {
    * entered.
    */
   private void atGate(Node node) {
+    gates.reopenIfClosed(node);
     if (node.gatekeeper().filter(g -> run.gate(g).state == GateMemory.State.PASSED).isEmpty()) {
       return;
     }
@@ -231,7 +232,7 @@ public final class Walker implements Walk {
   }
 
   private void enter(Node node) {
-    if (wantsLocks(node) && locks.missing(node)) {
+    if (run.turns.defer(node) || (wantsLocks(node) && locks.missing(node))) {
       return;
     }
     run.begin(node);

@@ -1,0 +1,124 @@
+package dev.tasuki.workflows.interpreter.context;
+
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.expression.Reference;
+import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.runbook.outline.Slot;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Relates the steps under an {@code undo} to the inputs that responders have replaced in its
+ * change. An undo that repeats the template of such an input follows the replacement.
+ */
+public record ReplacedInputs(Run run, Node change) {
+  /**
+   * The inputs of a step as they are written, or with {@code input.NAME} where they follow a
+   * replacement.
+   */
+  public static SortedMap<String, Object> followedIn(
+      Run run, Node node, SortedMap<String, Object> with) {
+    if (node.role != Node.Role.UNDO || !run.memory.follows(RuleChange.UNDO_FITS_ITS_CHANGE)) {
+      return with;
+    }
+    Node change = node.origin.orElseThrow();
+    Set<String> replaced = run.step(change).changed().keySet();
+    // In a block, the same template reads other parameters.
+    if (replaced.isEmpty() || node.frame.withParameters() != change.frame.withParameters()) {
+      return with;
+    }
+    return StepBindings.byName(
+        substitute(with, new ReplacedInputs(run, change).substitutes(replaced)));
+  }
+
+  /** A template that the change uses twice has no single replacement. */
+  private SortedMap<String, String> substitutes(Set<String> replaced) {
+    List<Object> all = values(change.action().with()).toList();
+    SortedMap<String, String> substitutes = new TreeMap<>();
+    replaced.forEach(name -> addTemplates(written(name), "input." + name, substitutes));
+    substitutes.keySet().removeIf(template -> Collections.frequency(all, template) > 1);
+    return substitutes;
+  }
+
+  private static void addTemplates(
+      Object written, String expression, Map<String, String> substitutes) {
+    if (written instanceof Map<?, ?> entries) {
+      entries.forEach(
+          (key, value) ->
+              addTemplates(value, expression + "[" + Json.write(key) + "]", substitutes));
+    } else if (written instanceof String text && !StepBindings.read(text).isEmpty()) {
+      substitutes.put(text, "${" + expression + "}");
+    }
+  }
+
+  private static Object substitute(Object written, Map<String, String> substitutes) {
+    return switch (written) {
+      case Map<?, ?> entries -> {
+        SortedMap<String, Object> copy = StepBindings.byName(entries);
+        copy.replaceAll((_, value) -> substitute(value, substitutes));
+        yield copy;
+      }
+      case List<?> items -> items.stream().map(item -> substitute(item, substitutes)).toList();
+      case String text -> substitutes.getOrDefault(text, text);
+      default -> written;
+    };
+  }
+
+  /** Those of the replaced inputs for which the undo may still use what the runbook gives. */
+  public List<String> notFollowed(Set<String> replaced) {
+    Map<String, String> substitutes =
+        run.memory.follows(RuleChange.UNDO_FITS_ITS_CHANGE)
+            ? substitutes(replaced)
+            : new TreeMap<>();
+    List<Object> used = new ArrayList<>();
+    change.placed.inside(Slot.Kind.UNDO).forEach(step -> addUsed(step, substitutes, used));
+    return used.isEmpty()
+        ? List.of()
+        : replaced.stream().filter(name -> !isFollowed(name, used)).toList();
+  }
+
+  private static void addUsed(
+      PlacedStep placed, Map<String, String> substitutes, List<Object> used) {
+    switch (placed.step()) {
+      case Step.Action action -> used.add(substitute(action.with(), substitutes));
+      case Step.Block block -> used.add(block.with());
+      case Step.Run child -> used.add(child.with());
+      case Step.Set set -> used.add(set.values());
+      case Step.Loop loop -> used.add(loop.in());
+      case Step.Leaf _, Step.Composite _ -> {}
+    }
+    if (!(placed.step() instanceof Step.Block)) {
+      placed.inside().forEach(inner -> addUsed(inner, substitutes, used));
+    }
+  }
+
+  private boolean isFollowed(String name, List<Object> used) {
+    SortedSet<Reference> read = StepBindings.read(used);
+    boolean usesWritten =
+        !Collections.disjoint(read, StepBindings.read(written(name)))
+            || !Collections.disjoint(values(used).toList(), values(written(name)).toList());
+    boolean namesThePlace = run.facts(change).targetFields().contains(name);
+    return !usesWritten && (!namesThePlace || read.contains(new Reference("input", name)));
+  }
+
+  private Object written(String name) {
+    return change.action().with().getOrDefault(name, List.of());
+  }
+
+  private static Stream<Object> values(Object tree) {
+    return switch (tree) {
+      case Map<?, ?> entries -> entries.values().stream().flatMap(ReplacedInputs::values);
+      case List<?> items -> items.stream().flatMap(ReplacedInputs::values);
+      default -> Stream.of(tree);
+    };
+  }
+}

@@ -1,0 +1,89 @@
+package dev.tasuki.workflows.interpreter.gates;
+
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.runbook.definition.OnFailure;
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.context.LoopItems;
+import dev.tasuki.workflows.interpreter.context.Node;
+import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.context.StepBindings;
+import java.util.List;
+
+/**
+ * Finds a loop under a gate that is certain to fail, because its list is longer than its {@code
+ * max}.
+ */
+record LoopLengths(Run run) {
+  /**
+   * Checks the steps that are still to come, and their cleanups.
+   *
+   * @throws RunbookException {@code VALUE_OUT_OF_BOUNDS}
+   */
+  void check(List<Node> ahead) {
+    for (Node node : ahead) {
+      if (node.step instanceof Step.Loop loop
+          && !run.step(node).entered
+          && (run.step(node).items.isPresent() || isKnown(node, loop))) {
+        checkList(node, loop);
+      }
+      node.undo.forEach(this::checkCleanup);
+      node.lastly.forEach(this::checkCleanup);
+    }
+  }
+
+  /** Checks the loops that a request under older rules has left out. This changes nothing. */
+  void checkLeftOutOf(Node gate) {
+    for (Node node :
+        run.tree.inOrder(
+            run.memory.steps,
+            step -> !step.over() && step.items.filter(List::isEmpty).isPresent())) {
+      if (node.inside(gate) && node.step instanceof Step.Loop loop) {
+        checkList(node, loop);
+      }
+    }
+  }
+
+  private void checkCleanup(Node node) {
+    check(List.of(node));
+    node.children.forEach(this::checkCleanup);
+    if (node.step instanceof Step.Loop) {
+      node.placed.inside().forEach(inner -> checkWithoutItems(node, inner));
+    }
+  }
+
+  /**
+   * A loop in a cleanup has no items yet, so the loops inside it are judged only by lists that read
+   * nothing.
+   */
+  private void checkWithoutItems(Node outer, PlacedStep placed) {
+    if (placed.step() instanceof Step.Loop loop && StepBindings.read(loop.in()).isEmpty()) {
+      checkList(outer, loop);
+    }
+    placed.inside().forEach(inner -> checkWithoutItems(outer, inner));
+  }
+
+  private boolean isKnown(Node node, Step.Loop loop) {
+    return StepBindings.read(loop.in()).isEmpty() || run.scope.isSettled(node, loop.in());
+  }
+
+  private void checkList(Node reader, Step.Loop loop) {
+    int length = length(reader, loop);
+    if (length > loop.max() && loop.head().onFailure() != OnFailure.CONTINUE) {
+      throw new RunbookException(
+          RunbookError.VALUE_OUT_OF_BOUNDS,
+          Text.of("loop.too-long-for-gate", loop.name(), length, loop.max()));
+    }
+  }
+
+  private int length(Node reader, Step.Loop loop) {
+    try {
+      return LoopItems.evaluate(run, reader, loop).size();
+    } catch (RunbookException e) {
+      // The list of an undo may have no value before its change has run.
+      return 0;
+    }
+  }
+}

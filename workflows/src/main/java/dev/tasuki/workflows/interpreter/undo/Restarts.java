@@ -1,0 +1,101 @@
+package dev.tasuki.workflows.interpreter.undo;
+
+import dev.tasuki.runbook.definition.OnFailure;
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runs.view.StepState;
+import dev.tasuki.workflows.interpreter.context.Node;
+import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
+import dev.tasuki.workflows.interpreter.state.StepMemory;
+import java.util.List;
+import java.util.Optional;
+
+/** Prepares the steps of an undo or a {@code finally} to run again. */
+record Restarts(Run run) {
+  /** All of it runs again, to undo an earlier try of the change. */
+  void fromTheBeginning(Node node) {
+    StepMemory step = rewind(node);
+    if (run.memory.follows(RuleChange.ROLLBACK_RESUMES_WHERE_IT_FAILED)) {
+      step.entered = false;
+      step.parked = false;
+      step.began = false;
+      step.hint = Optional.empty();
+    }
+    node.children.forEach(this::fromTheBeginning);
+  }
+
+  /**
+   * Resumes a list whose step at this index has failed, and returns where it goes on. No change
+   * that has succeeded runs again. The reads since the last one do, because a failed check rests on
+   * them.
+   */
+  int resume(List<Node> steps, int failed) {
+    if (!run.memory.follows(RuleChange.ROLLBACK_RESUMES_WHERE_IT_FAILED)) {
+      fromTheBeginning(steps.get(failed));
+      return failed;
+    }
+    int from = failed;
+    while (from > 0 && !hasActed(steps.get(failed)) && !hasActed(steps.get(from - 1))) {
+      from--;
+    }
+    steps.subList(from, steps.size()).forEach(this::resume);
+    return from;
+  }
+
+  private void resume(Node node) {
+    if (!hasActed(node)) {
+      fromTheBeginning(node);
+      return;
+    }
+    StepMemory step = rewind(node);
+
+    List<Node> inside =
+        node.children.stream()
+            .filter(it -> !(node.step instanceof Step.Choose) || it.part == step.chosen)
+            .toList();
+    List<Node> open = inside.stream().filter(it -> !isSettled(it)).toList();
+    if (node.step instanceof Step.Loop || node.step instanceof Step.Parallel) {
+      open.forEach(this::resumeBranch);
+    } else if (!open.isEmpty()) {
+      step.cursor = resume(inside, inside.indexOf(open.getFirst()));
+    }
+  }
+
+  /** A loop item that had begun waits for its turn again. */
+  private void resumeBranch(Node branch) {
+    StepMemory step = run.step(branch);
+    boolean begunItem = branch.item() && step.entered;
+    resume(branch);
+    step.entered |= begunItem;
+    step.parked = begunItem;
+  }
+
+  private boolean isSettled(Node node) {
+    StepMemory step = run.step(node);
+    boolean mayFail =
+        node.step.head().onFailure() == OnFailure.CONTINUE && step.state() != StepState.NOT_RUN;
+    return step.over()
+        && (step.state() == StepState.DONE || step.state() == StepState.SKIPPED || mayFail);
+  }
+
+  /** Whether the step, or one inside it, has made a change, run a child or asked a user. */
+  private boolean hasActed(Node node) {
+    StepMemory step = run.step(node);
+    return (run.tree.changes(node) && step.began)
+        || (node.step instanceof Step.Run && step.attempts > 0)
+        || (node.step instanceof Step.Ask && step.state() == StepState.DONE)
+        || node.children.stream().anyMatch(this::hasActed);
+  }
+
+  private StepMemory rewind(Node node) {
+    StepMemory step = run.step(node);
+    step.backToStart();
+    step.code = Optional.empty();
+    step.hold = Optional.empty();
+    step.cursor = 0;
+    step.badItems = 0;
+    step.newGroup();
+    step.late = false;
+    return step;
+  }
+}

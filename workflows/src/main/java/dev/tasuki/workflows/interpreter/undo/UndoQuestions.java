@@ -1,0 +1,97 @@
+package dev.tasuki.workflows.interpreter.undo;
+
+import dev.tasuki.catalogue.Inverse;
+import dev.tasuki.catalogue.Risk;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.context.Node;
+import dev.tasuki.workflows.interpreter.context.ReplacedInputs;
+import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.context.ValueText;
+import dev.tasuki.workflows.interpreter.state.Hold;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
+import dev.tasuki.workflows.interpreter.state.StepMemory;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/**
+ * Holds an undo that must not begin without a responder. Each method returns whether it is held.
+ */
+record UndoQuestions(Run run) {
+  /** An action's own undo that may itself do harm has to be ordered. */
+  boolean asksForOrder(Node undo) {
+    StepMemory step = run.step(undo);
+    boolean asked =
+        undo.role == Node.Role.INVERSE
+            && !run.dryRun.on()
+            && !step.ordered
+            && (run.facts(undo.origin.orElseThrow()).inverse() instanceof Inverse.ByAction by
+                && (by.asked() || run.facts(undo).risk().atLeast(Risk.DANGEROUS)));
+    if (asked && step.hold.isEmpty()) {
+      run.ends.hold(
+          undo,
+          Hold.Kind.UNDO_ASKED,
+          RunbookError.UNDO_ASKED,
+          Text.of("undo.may-harm", change(undo), run.templates.label(undo)),
+          false);
+    }
+    return asked;
+  }
+
+  /** An action's own undo needs an output that its change never gave. */
+  boolean asksForValues(Node undo) {
+    StepMemory step = run.step(undo);
+    List<String> unknown = run.undoValues.unknown(undo);
+    if (unknown.isEmpty() || step.over() || run.dryRun.on()) {
+      return false;
+    }
+    if (step.hold.isEmpty()) {
+      step.input = run.undoValues.inputs(undo);
+      Text why =
+          Text.of(
+              "undo.values-unknown",
+              change(undo),
+              undo.action().action(),
+              String.join(", ", unknown));
+      run.ends.hold(undo, Hold.Kind.UNDO_VALUES, RunbookError.UNDO_VALUES_UNKNOWN, why, false);
+    }
+    return true;
+  }
+
+  /**
+   * The steps that a runbook gives as the undo would miss the place or the values of the change.
+   */
+  boolean asksAboutMisfit(Node first) {
+    StepMemory step = run.step(first);
+    if (first.role != Node.Role.UNDO
+        || step.ordered
+        || run.dryRun.on()
+        || !run.memory.follows(RuleChange.UNDO_FITS_ITS_CHANGE)) {
+      return false;
+    }
+    Optional<Text> why = misfit(first);
+    if (why.isPresent() && step.hold.isEmpty()) {
+      run.ends.hold(
+          first, Hold.Kind.UNDO_MISFIT, RunbookError.UNDO_VALUES_UNKNOWN, why.get(), false);
+    }
+    return why.isPresent();
+  }
+
+  private Optional<Text> misfit(Node first) {
+    Node change = first.origin.orElseThrow();
+    SortedMap<String, Object> replaced = run.step(change).replacedInThisTry();
+    replaced.keySet().retainAll(new ReplacedInputs(run, change).notFollowed(replaced.keySet()));
+    if (!replaced.isEmpty()) {
+      return Optional.of(
+          Text.of("undo.other-inputs", change(first), Run.cut(ValueText.of(replaced), 200)));
+    }
+    return run.undoValues.isResultMissing(change)
+        ? Optional.of(Text.of("undo.result-unknown", change(first)))
+        : Optional.empty();
+  }
+
+  private String change(Node undo) {
+    return run.templates.label(undo.origin.orElseThrow());
+  }
+}
