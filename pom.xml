@@ -39,6 +39,7 @@
     <module>starter</module>
     <module>test-runner</module>
     <module>sandbox</module>
+    <module>tests/simulator</module>
     <module>tests/harness</module>
     <module>tests/activities-tests</module>
     <module>cli</module>

@@ -32,7 +32,7 @@ public final class BothEngines implements AutoCloseable {
   /** Durations are cut to seconds, and each {@code until} may end up to a second early. */
   private static final Duration ROUNDING = Duration.ofSeconds(5);
 
-  private final TemporalRunner temporal = new TemporalRunner(1);
+  private final TemporalRunner temporal = new TemporalRunner();
 
   /** Returns the result of the simulation. */
   public CaseResult play(PinnedRunbook runbook, RunbookTestCase test) {

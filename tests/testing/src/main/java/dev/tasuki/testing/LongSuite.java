@@ -31,6 +31,7 @@ public final class LongSuite {
   public static final String ARCHIVES = "archives";
   public static final String TEMPORAL = "temporal";
   public static final String RANDOM = "random";
+  public static final String SIMULATOR = "simulator";
 
   private LongSuite() {}
 

@@ -1,0 +1,96 @@
+package dev.tasuki.simulator;
+
+import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.catalogue.declared.DeclaredAction;
+import dev.tasuki.catalogue.script.RunScript;
+import dev.tasuki.protocol.approval.GateStep;
+import dev.tasuki.runs.view.parts.HeldStep;
+import dev.tasuki.runs.view.parts.OpenApproval;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Compares what reaches a target with what approvers were shown. */
+record ApprovalChecks(Scene scene) {
+  void sent(Effect.Request request, ActionCall call) {
+    if (scene.plan.written(request.step()).gated().isEmpty()) {
+      return;
+    }
+    boolean cleanup = scene.plan.isCleanup(request.step());
+    List<Statements.Approval> fitting =
+        scene.statements.approvals.stream()
+            .filter(it -> it.run().equals(request.step().run()))
+            .filter(
+                it -> cleanup ? showsCleanup(it.request(), request) : shows(it.request(), request))
+            .filter(it -> cleanup || !scene.worker.departed.contains(it.by()))
+            .toList();
+    Invariant.APPROVED.require(
+        fitting.stream().map(Statements.Approval::by).distinct().count()
+            >= SimulatedWorker.quorum(call.run().runbook()),
+        "too few approvers were shown this change",
+        request);
+  }
+
+  private boolean shows(OpenApproval approval, Effect.Request request) {
+    return approval.steps().stream()
+        .anyMatch(
+            it ->
+                it.path().equals(request.step().path())
+                    && it.action().equals(request.action())
+                    && hasInputs(it.input(), request)
+                    && hasFacts(it.facts(), request));
+  }
+
+  private static boolean showsCleanup(OpenApproval approval, Effect.Request request) {
+    return approval.asides().stream()
+        .anyMatch(
+            it ->
+                GateStep.askedAs(request.step().path()).contains(it.path())
+                    && it.action().equals(request.action())
+                    && hasInputs(it.input(), request));
+  }
+
+  private static boolean hasInputs(Map<String, Object> shown, Effect.Request request) {
+    Object value =
+        shown.get("env") instanceof Map<?, ?> env
+            ? env.get("VALUE")
+            : shown.getOrDefault("value", shown.get("receipt"));
+    boolean typed =
+        request.value().equals(HoldAnswers.OTHER_VALUE) && request.step().undoes().isEmpty();
+    return fits(String.valueOf(shown.get("host")), request.host())
+        && (typed ? request.value().equals(value) : fits(String.valueOf(value), request.value()));
+  }
+
+  /** A value that is not known at the gate is approved as its expression. */
+  private static boolean fits(String shown, String sent) {
+    return shown.equals(sent) || shown.startsWith("known ") || shown.contains("${");
+  }
+
+  private boolean hasFacts(Map<String, Object> shown, Effect.Request request) {
+    if (request.action().equals(RunScript.NAME)) {
+      return (request.host() + ":" + request.site()).equals(shown.get(RunScript.PLACE))
+          && Hosts.identity(request.site()).equals(shown.get(RunScript.IDENTITY));
+    }
+    String version = String.valueOf(scene.targets.version);
+    return shown.getOrDefault("version", version).toString().equals(version)
+        && (request.site() == 0
+            || String.valueOf(shown.get(DeclaredAction.IMPLEMENTATION))
+                .endsWith(SimulatedHandlers.settings(request.site()).digest().orElseThrow()));
+  }
+
+  /**
+   * The lists of the generated loops are constant, so the gate around one could have seen that it
+   * is too long.
+   */
+  void held(StepId step, HeldStep held) {
+    if (held.whyText().argumentOf("loop.too-many-items", 0).isPresent()) {
+      Optional<String> gate = scene.plan.written(step).gated().map(it -> it.step().name());
+      Invariant.APPROVED.require(
+          scene.statements.approvals.stream()
+              .noneMatch(
+                  it -> gate.equals(Optional.of(new StepId(it.run(), it.request().gate()).name()))),
+          "approvers were not told that a loop cannot run",
+          step);
+    }
+  }
+}

@@ -1,0 +1,32 @@
+package dev.tasuki.simulator;
+
+import java.util.EnumSet;
+import java.util.List;
+
+/**
+ * What people do. The first kinds answer a question, and those from {@link #ABORT_AND_UNDO} on come
+ * at any moment.
+ */
+enum Command implements Deviation {
+  APPROVE,
+  /** The requester, an outsider, and a click on an outdated request. None of them may count. */
+  APPROVE_WITHOUT_RIGHT,
+  DENY,
+  WAIT_TOO_LONG,
+  RETRY,
+  RETRY_WITH_OTHER_INPUT,
+  SKIP,
+  CONFIRM,
+  UNDO,
+  CLOSE,
+  PASS_FREEZE,
+  ABORT_AND_UNDO,
+  ABORT_AND_LEAVE,
+  CANCEL_IN_TEMPORAL,
+  PAUSE_RUN,
+  PAUSE_TARGET,
+  FREEZE,
+  TAKE_LOCK;
+
+  static final List<Command> AT_ANY_MOMENT = List.copyOf(EnumSet.range(ABORT_AND_UNDO, TAKE_LOCK));
+}

@@ -1,0 +1,114 @@
+package dev.tasuki.simulator;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tasuki.runbook.check.FilesChecker;
+import dev.tasuki.runbook.definition.RunbookDefinition;
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.outline.Outline;
+import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.runbook.outline.Slot;
+import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.testrunner.simulation.Simulation;
+import dev.tasuki.values.problem.Problem;
+import dev.tasuki.values.problem.Severity;
+import dev.tasuki.values.yaml.SourceText;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** The checked runbooks of a story. Each of {@code first} and {@code second} is started once. */
+final class Plan {
+  private static final SourceText GUARD =
+      new SourceText(
+          "calm.yaml",
+          """
+          guard: calm
+          title: All is calm
+          steps:
+            - { id: all, action: store.get, with: { host: monitor } }
+            - { assert: steps.all.ready, message: It is not calm. }
+          """);
+
+  final ObjectNode files;
+  final List<Started> started = new ArrayList<>();
+  final List<String> errors;
+  private final Map<String, PlacedStep> byName = new HashMap<>();
+
+  record Started(PinnedRunbook runbook, String digest) {}
+
+  Plan(ObjectNode files) {
+    this.files = files;
+    List<SourceText> sources = new ArrayList<>(List.of(GUARD));
+    files
+        .properties()
+        .forEach(file -> sources.add(source(file.getKey(), (ObjectNode) file.getValue())));
+    FilesChecker.Checked checked = FilesChecker.check(List.of(sources), SimulatedActions.CATALOGUE);
+    errors =
+        checked.problems().stream()
+            .filter(problem -> problem.severity() == Severity.ERROR)
+            .map(Problem::message)
+            .toList();
+    for (String id : List.of("first", "second")) {
+      if (errors.isEmpty() && files.has(id)) {
+        PinnedRunbook runbook =
+            Simulation.stored(Objects.requireNonNull(checked.runbooks().get(id)).pin());
+        started.add(new Started(runbook, runbook.digest()));
+        index(runbook.definition());
+        runbook.runbooks().values().forEach(this::index);
+      }
+    }
+  }
+
+  private static SourceText source(String id, ObjectNode body) {
+    ObjectNode file = body.objectNode();
+    if (id.equals("block")) {
+      file.put("block", id);
+    } else {
+      file.put("runbook", id).put("category", "node").put("owner", "@sre").put("target", "cluster");
+    }
+    file.put("title", id);
+    file.putObject("parameters").putObject("host").put("type", "string").put("default", "a");
+    return new SourceText(id + ".yaml", file.setAll(body).toString());
+  }
+
+  private void index(RunbookDefinition runbook) {
+    Outline.of(runbook).placedSteps().forEach(step -> byName.put(step.step().name(), step));
+  }
+
+  /** The step as it is written. For an action's own undo, that is its change. */
+  PlacedStep written(StepId step) {
+    StepId named = step.name().equals("undo") ? step.undoes().orElseThrow() : step;
+    return Objects.requireNonNull(byName.get(named.name()), step::toString);
+  }
+
+  /** Whether it belongs to an undo or a {@code finally}. */
+  boolean isCleanup(StepId step) {
+    return step.undoes().isPresent() || written(step).unwinding();
+  }
+
+  /** Whether the step is the other one, or stands in its body. */
+  boolean isWithin(StepId step, StepId outer) {
+    return step.run().equals(outer.run())
+        && step.path().startsWith(outer.scope())
+        && step.undoes().equals(outer.undoes())
+        && written(step).within(written(outer));
+  }
+
+  /** The changes among these steps that must succeed whatever happens. */
+  static List<Step.Action> requiredChanges(List<PlacedStep> steps) {
+    List<Step.Action> changes = new ArrayList<>();
+    for (PlacedStep placed : steps) {
+      if (placed.mayNotRun() || placed.step() instanceof Step.Choose) {
+        continue;
+      }
+      if (placed.step() instanceof Step.Action action
+          && SimulatedActions.changes(action.action())) {
+        changes.add(action);
+      }
+      changes.addAll(requiredChanges(placed.inside(Slot.Kind.BODY)));
+    }
+    return changes;
+  }
+}

@@ -1,0 +1,151 @@
+package dev.tasuki.simulator;
+
+import com.google.common.collect.Comparators;
+import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.protocol.journal.Journal;
+import dev.tasuki.record.Mode;
+import dev.tasuki.record.Target;
+import dev.tasuki.runs.signature.Signer;
+import dev.tasuki.runs.signature.SigningKeys;
+import dev.tasuki.runs.signature.Verifier;
+import dev.tasuki.runs.signed.StartRecord;
+import dev.tasuki.testrunner.simulation.SimulatedClock;
+import dev.tasuki.workflows.run.RunInput;
+import dev.tasuki.workflows.run.RunTags;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** The world of one story around Temporal: targets, worker, people, and what interrupts them. */
+final class Scene {
+  private static final SigningKeys KEYS = SigningKeys.make("simulator");
+  static final Signer SIGNER = KEYS.signer();
+  static final Verifier VERIFIER = KEYS.verifier();
+
+  final Plan plan;
+  final Choices choices;
+  final SimulatedClock clock;
+  final Engine engine;
+  final Targets targets = new Targets(this);
+  final Hosts hosts = new Hosts(this);
+  final SimulatedWorker worker = new SimulatedWorker(this);
+  final Responders responders = new Responders(this);
+  final Statements statements = new Statements(this);
+  final SimulatedSwitches switches;
+
+  /** The faults and the commands so far, in order. */
+  final List<Deviation> occurred = new ArrayList<>();
+
+  Observer observer = new Observer() {};
+
+  /** Until when a fault or a person keeps the runs from going on. */
+  Instant disturbedUntil;
+
+  private final Instant begins;
+  private final List<Supplier<String>> account = new ArrayList<>();
+  private int clicks;
+
+  /** Is told what reaches the targets. */
+  interface Observer {
+    default void sent(Effect.Request request, Delivery delivery) {}
+
+    default void happened(Effect effect) {}
+
+    default void scriptEnded(Effect effect) {}
+  }
+
+  Scene(Plan plan, Choices choices, Instant begins, Function<Scene, Engine> engine) {
+    this.plan = plan;
+    this.choices = choices;
+    this.clock = new SimulatedClock(begins);
+    this.begins = now();
+    this.disturbedUntil = now();
+    this.switches = new SimulatedSwitches(this);
+    this.engine = engine.apply(this);
+  }
+
+  static Target target(String name) {
+    return new Target(name, "cluster", "main", "eu-west-1", "production", "@sre");
+  }
+
+  void startRuns() {
+    if (choices.at("the installation", 0.5, List.of(Fault.NO_JOURNAL)).isPresent()) {
+      occurred(Fault.NO_JOURNAL, "the installation");
+      worker.journal = Journal.NONE;
+    }
+    for (Plan.Started one : plan.started) {
+      StartRecord start =
+          new StartRecord(
+              one.runbook().definition().id(),
+              one.digest(),
+              new TreeMap<>(Map.of("host", "a")),
+              target("prod"),
+              Responders.REQUESTER,
+              Mode.EXECUTE,
+              "a story",
+              Optional.empty(),
+              now());
+      RunTags tags = RunTags.of(false, false, one.runbook().definition(), start, "");
+      engine.start(new RunInput(SIGNER.sign(start), one.runbook(), false, Optional.of(tags)));
+    }
+  }
+
+  /** Chooses what interrupts a run at this point, if anything does. The caller lets it happen. */
+  Optional<Runnable> interruption(String run, String point, double chance) {
+    return choices
+        .at(point, chance, Interruptions.ALL)
+        .map(it -> () -> new Interruptions(this, run, it.degree()).cause(it.what(), point));
+  }
+
+  /** The request that the running attempt would send now. */
+  Effect.Request request(String action, String host, int site, String value) {
+    ActionCall call = worker.delivery().call();
+    return new Effect.Request(StepId.of(call), action, host, site, value, call.token(), now());
+  }
+
+  void occurred(Deviation what, Object where) {
+    occurred.add(what);
+    disturbFor(Duration.ZERO);
+    say("%s: %s", what, where);
+  }
+
+  boolean wasSetBack() {
+    return occurred.contains(Fault.RESET) || occurred.contains(Fault.HISTORY_LOST);
+  }
+
+  void disturbFor(Duration time) {
+    disturbedUntil = Comparators.max(disturbedUntil, now().plus(time));
+  }
+
+  Instant now() {
+    return clock.instant();
+  }
+
+  long nanos() {
+    return Duration.between(begins, now()).toNanos();
+  }
+
+  String click() {
+    clicks++;
+    return "click-" + clicks;
+  }
+
+  /** Adds a line to the account, which is only written out if somebody reads it. */
+  @com.google.errorprone.annotations.FormatMethod
+  void say(String format, Object... arguments) {
+    long at = nanos();
+    account.add(
+        () -> String.format(Locale.ROOT, "%9.3f  %s", at / 1e9, String.format(format, arguments)));
+  }
+
+  List<String> account() {
+    return account.stream().map(Supplier::get).toList();
+  }
+}

@@ -1,0 +1,284 @@
+package dev.tasuki.simulator;
+
+import dev.tasuki.activities.aws.sdk.SdkCalls;
+import dev.tasuki.activities.dispatch.ActionActivity;
+import dev.tasuki.activities.dispatch.ActivityTask;
+import dev.tasuki.activities.dispatch.EngineActivity;
+import dev.tasuki.activities.dispatch.HandlerList;
+import dev.tasuki.activities.dispatch.Heartbeats;
+import dev.tasuki.activities.dispatch.StoreEvidence;
+import dev.tasuki.activities.dispatch.UnansweredHeartbeat;
+import dev.tasuki.activities.kubernetes.access.ConfiguredClusters;
+import dev.tasuki.activities.recipient.TaskHandler;
+import dev.tasuki.activities.script.output.ScriptRecorder;
+import dev.tasuki.activities.script.run.ScriptPlaces;
+import dev.tasuki.activities.script.run.ScriptServices;
+import dev.tasuki.activities.script.secret.HandedSecrets;
+import dev.tasuki.activities.script.secret.ScriptSecrets;
+import dev.tasuki.activities.trust.RunnerAccess;
+import dev.tasuki.activities.trust.Trust;
+import dev.tasuki.activity.ActionHandler;
+import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.attempt.RunReference;
+import dev.tasuki.catalogue.script.ScriptCode;
+import dev.tasuki.configuration.ConfigurationReader;
+import dev.tasuki.configuration.secret.Secrets;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.protocol.activity.ActivityNames;
+import dev.tasuki.protocol.activity.Canceller;
+import dev.tasuki.protocol.activity.TargetRequest;
+import dev.tasuki.protocol.approval.GatePolicy;
+import dev.tasuki.protocol.approval.GateRequest;
+import dev.tasuki.protocol.journal.Journal;
+import dev.tasuki.protocol.journal.JournalEntry;
+import dev.tasuki.protocol.lock.LockRequest;
+import dev.tasuki.protocol.notice.PageRequest;
+import dev.tasuki.protocol.notice.Paged;
+import dev.tasuki.protocol.pause.SwitchWait;
+import dev.tasuki.runs.payload.PayloadMemory;
+import dev.tasuki.runs.payload.PayloadStore;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.workflows.run.TaskQueues;
+import io.temporal.common.converter.EncodedValues;
+import io.temporal.failure.ApplicationFailure;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The worker's real dispatch, trust, fence and script handlers, connected to the simulated world.
+ */
+final class SimulatedWorker {
+  static final Duration APPROVAL_LASTS = Duration.ofMinutes(20);
+
+  private static final List<RunnerAccess> RUNNERS = List.of(runners(1), runners(2));
+  private static final ScriptSecrets NO_SECRETS =
+      new ScriptSecrets(
+          Secrets.of(Map.of()),
+          SdkCalls.NONE,
+          new ConfiguredClusters(new TreeMap<>()),
+          HandedSecrets.NONE);
+
+  /** The approvers who have left their group. */
+  final Set<String> departed = new HashSet<>();
+
+  /** {@link Journal#NONE} in a story that has no journal. */
+  Journal journal = new SurvivingJournal();
+
+  private final Scene scene;
+  private final NavigableSet<String> journalled = new TreeSet<>();
+  private Optional<ActionActivity> dispatch = Optional.empty();
+  private Optional<Delivery> delivery = Optional.empty();
+  private int site = 1;
+
+  SimulatedWorker(Scene scene) {
+    this.scene = scene;
+  }
+
+  /** The attempt that is running. */
+  Delivery delivery() {
+    return delivery.orElseThrow();
+  }
+
+  void changeSettings() {
+    site = 3 - site;
+    dispatch = Optional.empty();
+  }
+
+  /** Returns the answer or the {@link ApplicationFailure}, or nothing if the worker has died. */
+  Optional<Object> execute(ActivityTask task, Delivery attempt) {
+    if (attempt.has(Fault.CALL_FORGED)
+        && attempt.call().approval().filter(it -> !it.deferred().containsKey("host")).isPresent()) {
+      SortedMap<String, Object> copy = Json.tree(attempt.input);
+      SortedMap<String, Object> input = new TreeMap<>(attempt.call().input());
+      input.put("host", "e");
+      copy.put("input", input);
+      var _ =
+          run(task, new Delivery(Json.convert(copy, ActionCall.class), Optional.empty(), Set.of()));
+    }
+    attempt.dead = attempt.has(Fault.WORKER_DIES_AT_ONCE);
+    return Optional.of(attempt)
+        .filter(it -> !it.dead)
+        .map(it -> run(task, it))
+        .filter(_ -> !attempt.dead && !attempt.has(Fault.WORKER_DIES_BEFORE_IT_REPORTS));
+  }
+
+  private Object run(ActivityTask task, Delivery attempt) {
+    delivery = Optional.of(attempt);
+    dispatch = dispatch.or(() -> Optional.of(start()));
+    ActivityTask faulty =
+        new ActivityTask(
+            task.name(),
+            task.caller(),
+            task.attempt(),
+            task.startToClose(),
+            task.heartbeat(),
+            new Fences(task.heartbeats(), attempt),
+            task.lines(),
+            task.encoder(),
+            () -> scene.nanos() + attempt.delay.toNanos());
+    // Reads that share an activity run on threads, against the real clock.
+    Object input =
+        attempt.input instanceof ActionCall call && !call.next().isEmpty()
+            ? call.followedBy(List.of())
+            : attempt.input;
+    try {
+      return dispatch.orElseThrow().execute(faulty, new EncodedValues(input));
+    } catch (ApplicationFailure failure) {
+      return failure;
+    }
+  }
+
+  private record Fences(Heartbeats temporal, Delivery delivery) implements Heartbeats {
+    @Override
+    public Heartbeats.Standing beat(SortedMap<String, Object> details) {
+      delivery.diesIf(Fault.WORKER_DIES_BEFORE_THE_FENCE);
+      if (delivery.delay.isPositive()) {
+        return Heartbeats.Standing.GONE;
+      }
+      if (delivery.has(Fault.FENCE_SLOW)) {
+        delivery.delay = Duration.ofSeconds(30);
+      }
+      return delivery.has(Fault.FENCE_UNANSWERED)
+          ? UnansweredHeartbeat.standing()
+          : temporal.beat(details);
+    }
+
+    /** A simulated attempt takes no time, so only its fences send heartbeats. */
+    @Override
+    public void keepSending(String step, Runnable loop) {}
+  }
+
+  private final class SurvivingJournal implements Journal {
+    @Override
+    public void append(List<JournalEntry> entries) {
+      entries.forEach(entry -> journalled.add(entry.id()));
+    }
+
+    @Override
+    public boolean appendFirst(JournalEntry entry) {
+      if (delivery().has(Fault.JOURNAL_DOWN)) {
+        throw Targets.error(RunbookError.JOURNAL_UNREACHABLE);
+      }
+      return journalled.add(entry.id());
+    }
+
+    @Override
+    public Set<String> recentIds(String prefix) {
+      return journalled.subSet(prefix, prefix + Character.MAX_VALUE);
+    }
+
+    @Override
+    public CompletableFuture<Void> report(JournalEntry entry) {
+      if (!delivery().dead) {
+        journalled.add(entry.id());
+      }
+      return CompletableFuture.allOf();
+    }
+  }
+
+  private ActionActivity start() {
+    List<ActionHandler<?, ?>> handlers = new ArrayList<>(List.of(new TaskHandler()));
+    SimulatedActions.ALL
+        .values()
+        .forEach(action -> handlers.add(SimulatedHandlers.of(action, scene, site)));
+    ScriptPlaces places = (_, input, _) -> scene.hosts.open(input.host().orElseThrow(), site);
+    handlers.addAll(
+        new ScriptServices(RUNNERS.get(site - 1), places, NO_SECRETS, ScriptRecorder.NONE)
+            .handlers(0));
+    Trust trust =
+        new Trust(
+            Scene.VERIFIER,
+            scene.engine,
+            SimulatedWorker::policy,
+            (signed, _, _, _) -> Optional.of(signed).filter(it -> !departed.contains(it.name())),
+            Optional.empty(),
+            name -> Optional.of(Scene.target(name)),
+            _ -> Optional.empty(),
+            (_, _, _, _, _) -> {},
+            TaskQueues.DEFAULT,
+            scene.clock);
+    Optional<PayloadStore> store = Optional.of(new PayloadMemory());
+    return new ActionActivity(
+        new HandlerList(handlers, Set.of()),
+        List.of(
+            EngineActivity.of(
+                ActivityNames.GATE_POLICY, GateRequest.class, SimulatedWorker::policy),
+            EngineActivity.of(
+                ActivityNames.TARGET, TargetRequest.class, it -> Scene.target(it.name())),
+            EngineActivity.of(ActivityNames.LOCK, LockRequest.class, scene.engine::requestLock),
+            EngineActivity.of(ActivityNames.SWITCHES, SwitchWait.class, scene.switches::await),
+            EngineActivity.of(
+                ActivityNames.PAGE, PageRequest.class, it -> new Paged(it.groups(), List.of())),
+            EngineActivity.of(
+                ActivityNames.CANCELLER, RunReference.class, _ -> new Canceller("operator")),
+            new StoreEvidence(store)),
+        trust,
+        scene.switches.watch,
+        List.of(),
+        store,
+        Optional.empty(),
+        journal);
+  }
+
+  /** A child's gates need two approvers. */
+  static int quorum(String runbook) {
+    return runbook.equals("child") ? 2 : 1;
+  }
+
+  static GatePolicy policy(GateRequest request) {
+    return new GatePolicy(
+        Collections.nCopies(quorum(request.runbook()), List.of("@sre")),
+        Duration.ofMinutes(15),
+        APPROVAL_LASTS);
+  }
+
+  private static RunnerAccess runners(int site) {
+    String yaml =
+        """
+        accounts:
+          main: { id: "123456789012", regions: [eu-west-1] }
+        clusters:
+          prod: { account: main }
+          other: { account: main }
+        runners:
+          hosts:
+            ssh: { hosts: [a, b, c, d, e], port: %d, known-hosts: known_hosts }
+            identities:
+              deploy: { user: deploy, key: env:DEPLOY }
+              look: { user: look, key: env:LOOK, reads: true }
+            runbooks: [first, second, child]
+            targets: [prod, other]
+            ungated: ["%s"]
+        """
+            .formatted(
+                site,
+                new ScriptCode("look", Optional.empty(), Optional.empty(), List.of(), List.of())
+                    .digest());
+    try {
+      Path file = Files.writeString(Files.createTempFile("tasuki", ".yml"), yaml);
+      var loaded = ConfigurationReader.read(file, new TreeMap<>());
+      Files.delete(file);
+      return new RunnerAccess(
+          loaded
+              .configuration()
+              .orElseThrow(() -> new IllegalStateException(loaded.problems().toString())));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

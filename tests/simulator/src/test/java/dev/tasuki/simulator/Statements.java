@@ -1,0 +1,108 @@
+package dev.tasuki.simulator;
+
+import dev.tasuki.catalogue.Repeat;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.runs.view.parts.HeldStep;
+import dev.tasuki.runs.view.parts.OpenApproval;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What people have approved, asked for and taken upon themselves. No loss of history erases it. */
+final class Statements {
+  /** A retry of such a hold only lets the step begin. It asks for no repeat. */
+  private static final Set<String> NOT_ABOUT_THE_CHANGE =
+      Stream.of(
+              RunbookError.FROZEN,
+              RunbookError.LOCK_BUSY,
+              RunbookError.QUESTION_CLOSED,
+              RunbookError.EVIDENCE_LOST)
+          .map(RunbookError::id)
+          .collect(Collectors.toSet());
+
+  final List<Approval> approvals = new ArrayList<>();
+  final Set<StepId> passed = new HashSet<>();
+
+  /** The runs that were aborted without undo and {@code finally}. */
+  final Set<String> left = new HashSet<>();
+
+  final Set<String> closed = new HashSet<>();
+
+  /** The steps whose work a person has done by hand. */
+  final Set<StepId> confirmed = new HashSet<>();
+
+  /** The changes about whose undo the run has asked, because it lacked a place or a value. */
+  final Set<StepId> askedForValues = new HashSet<>();
+
+  private final Set<Effect> dealtWith = new HashSet<>();
+  private final Scene scene;
+
+  record Approval(String run, OpenApproval request, String by, Instant at) {}
+
+  Statements(Scene scene) {
+    this.scene = scene;
+  }
+
+  Effect doByHand(StepId step, String action, String host, String value) {
+    return scene.targets.record(
+        new Effect.Request(step, action, host, 0, value, "", scene.now()), true);
+  }
+
+  boolean isDealtWith(Effect effect) {
+    return dealtWith.contains(effect);
+  }
+
+  /** A run that is set back asks again about what it has forgotten. */
+  void setBack() {
+    dealtWith.clear();
+  }
+
+  void answered(StepId step, HeldStep held, Command command) {
+    if (held.code().equals(RunbookError.UNDO_VALUES_UNKNOWN.id())) {
+      step.undoes().ifPresent(askedForValues::add);
+    }
+    switch (command) {
+      case RETRY, RETRY_WITH_OTHER_INPUT -> retried(step, held);
+      case CONFIRM -> confirmed.add(step);
+      case PASS_FREEZE -> passed.add(step);
+      case CLOSE -> closed.add(step.run());
+      default -> {}
+    }
+  }
+
+  private void retried(StepId step, HeldStep held) {
+    boolean attachesAgain = held.whyText().argumentOf("execution.out-of-reach", 0).isPresent();
+    if (attachesAgain
+        || held.whyText().argumentOf("run.time", 0).isPresent()
+        || (NOT_ABOUT_THE_CHANGE.contains(held.code()) && !held.action().isEmpty())) {
+      return;
+    }
+    // A hold can say that its retry repeats another step.
+    StepId meant =
+        Stream.of("retry.anew", "retry.repeats")
+            .flatMap(key -> held.whyText().argumentOf(key, 1).stream())
+            .map(path -> new StepId(step.run(), path.english()))
+            .findFirst()
+            .orElse(step);
+    boolean forgotten = scene.wasSetBack();
+    for (Effect effect : scene.targets.effects) {
+      if ((isDealtWith(effect) && !forgotten)
+          || !(effect.step().equals(meant)
+              || (!effect.whole && scene.plan.isWithin(effect.step(), step)))) {
+        continue;
+      }
+      Repeat repeat = SimulatedActions.repeat(effect.request.action());
+      boolean keepsToken = held.unknown() && repeat == Repeat.TOKEN && !forgotten;
+      effect.repeatableFrom = keepsToken ? effect.began.plus(Targets.TOKEN_LIFE) : scene.now();
+      effect.disowned |=
+          held.unknown() && repeat != Repeat.SAFE && (repeat != Repeat.ATTACH || forgotten);
+      if (!keepsToken && repeat != Repeat.SAFE) {
+        dealtWith.add(effect);
+      }
+    }
+  }
+}
