@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a call was found to be.
+ * The verified facts about a call.
  *
- * @param aside whether the definition has it as what takes back, or comes after, another step
+ * @param aside whether the runbook defines it as an undo or {@code finally} step
  * @param requester name of whoever asked for the run, or opened it as the fix of an alert
  * @param approvers whose signed approvals were verified for this change, sorted
  * @param root the run whose start was signed, if this one runs inside it
- * @param alert that started the run, or the one around it
- * @param occasion what it belongs to, by its signed start
+ * @param alert the alert that started the run or its parent
+ * @param occasion the run's context, such as an incident or a drill, from its signed start
  */
 public record Proven(
     boolean aside,

@@ -37,9 +37,13 @@ import dev.tasuki.starter.run.Absences;
 import dev.tasuki.starter.run.ConfiguredTargets;
 import dev.tasuki.starter.run.LostRuns;
 import dev.tasuki.starter.run.Memories;
+import dev.tasuki.starter.run.RunLauncher;
 import dev.tasuki.starter.run.RunLinks;
 import dev.tasuki.starter.run.RunOccasions;
+import dev.tasuki.starter.run.RunPages;
+import dev.tasuki.starter.run.RunViewers;
 import dev.tasuki.starter.run.Runs;
+import dev.tasuki.starter.run.StartRequests;
 import dev.tasuki.starter.run.TemporalRuns;
 import dev.tasuki.starter.run.listing.Overviews;
 import dev.tasuki.starter.run.listing.RunIndex;
@@ -108,39 +112,58 @@ final class StarterBeans {
   }
 
   @Singleton
+  RunLauncher launcher(
+      TasukiConfiguration configuration,
+      TemporalRuns temporal,
+      SearchableNamespace namespace,
+      LostRuns lost,
+      Signer signer,
+      Clock clock) {
+    boolean announce = configuration.slack().isPresent() || configuration.systems().hasWebhooks();
+    return new RunLauncher(
+        temporal,
+        namespace,
+        lost,
+        new RunLinks(configuration),
+        signer,
+        clock,
+        announce,
+        configuration.language());
+  }
+
+  @Singleton
+  RunPages pages(
+      RunLauncher launcher,
+      ConfiguredTargets targets,
+      RunIndex index,
+      RestoreWatch restore,
+      RunOccasions occasions,
+      Allowances allowances,
+      Audit audit) {
+    RunViewers viewers = new RunViewers(launcher.temporal(), targets, allowances, audit);
+    return new RunPages(
+        launcher.temporal(), viewers, index, restore, launcher.links(), occasions, allowances);
+  }
+
+  @Singleton
   Runs runs(
       TasukiConfiguration configuration,
       Runbooks runbooks,
       ConfiguredTargets targets,
-      TemporalRuns temporal,
-      SearchableNamespace namespace,
-      RunIndex index,
-      LostRuns lost,
-      RestoreWatch restore,
+      RunLauncher launcher,
+      RunPages pages,
       Journal journal,
-      RunOccasions occasions,
-      Signer signer,
-      Allowances allowances,
-      Audit audit,
-      Clock clock) {
+      Audit audit) {
+    StartRequests requests =
+        new StartRequests(runbooks, targets, pages.occasions(), pages.allowances());
     return new Runs(
-        runbooks,
-        targets,
+        requests,
         new PlannedGates(configuration, targets),
-        temporal,
-        namespace,
-        index,
-        lost,
-        restore,
+        launcher,
+        pages,
+        pages.index(),
         journal,
-        new RunLinks(configuration),
-        occasions,
-        signer,
-        allowances,
-        audit,
-        clock,
-        configuration.slack().isPresent() || configuration.systems().hasWebhooks(),
-        configuration.language());
+        audit);
   }
 
   @Singleton

@@ -3,7 +3,7 @@ package dev.tasuki.testrunner;
 import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.problem.RunbookError;
-import dev.tasuki.protocol.activity.ActivityNames;
+import dev.tasuki.protocol.activity.ActionPhase;
 import dev.tasuki.protocol.activity.Execution;
 import dev.tasuki.protocol.activity.ExecutionReport;
 import dev.tasuki.values.message.Text;
@@ -25,13 +25,14 @@ final class SimulatedExecutions {
    */
   Object answer(
       String activity, String path, Supplier<ActionAnswer> run, Supplier<ProbeAnswer> afterCrash) {
-    if (ActivityNames.isReserve(activity)) {
+    if (ActionPhase.of(activity) == ActionPhase.RESERVE) {
       return new Execution.Reserved(path);
     }
-    if (ActivityNames.isRelease(activity) || ActivityNames.isCleanUp(activity)) {
+    if (ActionPhase.of(activity) == ActionPhase.RELEASE
+        || ActionPhase.of(activity) == ActionPhase.CLEAN_UP) {
       return true;
     }
-    if (ActivityNames.isFollow(activity)) {
+    if (ActionPhase.of(activity) == ActionPhase.FOLLOW) {
       return Optional.ofNullable(ended.get(path)).orElseGet(() -> found(afterCrash));
     }
     ended.remove(path);

@@ -14,6 +14,7 @@ import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.catalogue.value.AnswerCompletion;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.activity.ActionPhase;
 import dev.tasuki.protocol.activity.ActivityNames;
 import dev.tasuki.protocol.activity.EvidenceReference;
 import dev.tasuki.protocol.activity.EvidenceRequest;
@@ -115,10 +116,11 @@ final class SimulatedHandlers {
   }
 
   private Object action(String name, ActionCall call) {
-    if (ActivityNames.isIdentify(name) || ActivityNames.isResetCheck(name)) {
+    if (ActionPhase.of(name) == ActionPhase.IDENTIFY
+        || ActionPhase.of(name) == ActionPhase.RESET_CHECK) {
       return new Look(new TreeMap<>(), List.of(), Fidelity.NONE);
     }
-    ActionFacts facts = runbook.facts(ActivityNames.actionOf(name), call.input());
+    ActionFacts facts = runbook.facts(ActionPhase.of(name).actionOf(name), call.input());
     List<Text> refused = new GivenInputs(catalogue).complaints(facts.name(), call.input());
     if (!refused.isEmpty()) {
       throw failure(
@@ -126,12 +128,12 @@ final class SimulatedHandlers {
           RunbookError.INPUT_INVALID,
           Text.of("test.cannot-be-called", facts.name(), Text.sentences(refused)));
     }
-    if (ActivityNames.isLook(name)) {
+    if (ActionPhase.of(name) == ActionPhase.LOOK) {
       return new Look(new TreeMap<>(), List.of(), Fidelity.NONE);
     }
     requireInputs(facts, call);
     String path = path(call);
-    if (ActivityNames.isProbe(name)) {
+    if (ActionPhase.of(name) == ActionPhase.PROBE) {
       return probe(path, call, facts);
     }
     if (call.execution().isPresent()) {

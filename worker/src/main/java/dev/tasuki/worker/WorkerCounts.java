@@ -2,7 +2,7 @@ package dev.tasuki.worker;
 
 import dev.tasuki.activities.dispatch.EngineActivity;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.protocol.activity.ActivityNames;
+import dev.tasuki.protocol.activity.ActionPhase;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.worker.telemetry.EndedRuns;
@@ -73,7 +73,7 @@ final class WorkerCounts implements RunWatcher {
 
   @Override
   public void outcomeUnknown(String activity) {
-    unknown(system(ActivityNames.actionOf(activity))).increment();
+    unknown(system(ActionPhase.of(activity).actionOf(activity))).increment();
   }
 
   @Override

@@ -1,15 +1,14 @@
 package dev.tasuki.activities.dispatch;
 
 import dev.tasuki.activities.trust.Caller;
+import dev.tasuki.activities.trust.ContractUse;
 import dev.tasuki.activities.trust.Credentials;
 import dev.tasuki.activity.ActionHandler;
 import dev.tasuki.activity.ApprovedFacts;
 import dev.tasuki.activity.DetachedHandler;
 import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.attempt.ActionCall;
-import dev.tasuki.attempt.Look;
 import dev.tasuki.catalogue.ContractFacts;
-import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.declared.DeclaredAction;
@@ -21,14 +20,13 @@ import dev.tasuki.incidents.text.Bookkeeping;
 import dev.tasuki.problem.ErrorCategory;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.protocol.activity.ActivityNames;
+import dev.tasuki.protocol.activity.ActionPhase;
+import dev.tasuki.protocol.activity.Execution;
 import dev.tasuki.protocol.activity.LiveLine;
 import dev.tasuki.protocol.activity.NextAnswer;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.journal.SignedEntries;
 import dev.tasuki.protocol.telemetry.LogFields;
-import dev.tasuki.record.Mode;
-import dev.tasuki.runbook.input.Inputs;
 import dev.tasuki.runs.payload.PayloadStore;
 import dev.tasuki.trust.Proven;
 import dev.tasuki.values.message.Text;
@@ -36,6 +34,7 @@ import io.temporal.activity.Activity;
 import io.temporal.activity.DynamicActivity;
 import io.temporal.common.converter.EncodedValues;
 import io.temporal.common.converter.RawValue;
+import io.temporal.failure.ApplicationFailure;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -49,7 +48,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The one activity of a worker: finds the handler of an action, or the engine's own activity, by
- * the activity's name (see {@link ActivityNames}), and calls it.
+ * the activity's name (see {@link ActionPhase}), and calls it.
  */
 public final class ActionActivity implements DynamicActivity {
   private static final Logger LOG = LoggerFactory.getLogger(ActionActivity.class);
@@ -69,9 +68,9 @@ public final class ActionActivity implements DynamicActivity {
   private final Journal journal;
 
   /**
-   * A worker's handlers.
+   * Creates the activity for a worker's handlers.
    *
-   * @param credentials what a call has to show before a handler is called
+   * @param credentials authorizes each call before its handler runs
    * @param switches what users have paused and frozen
    * @param failures readers of the exceptions of the handlers' clients
    * @param restoredAt when Temporal's database was last restored from a backup
@@ -115,7 +114,8 @@ public final class ActionActivity implements DynamicActivity {
     if (own != null) {
       return run(own, name, new AnswerOffload(task.encoder()), arguments);
     }
-    String action = ActivityNames.actionOf(name);
+    ActionPhase phase = ActionPhase.of(name);
+    String action = phase.actionOf(name);
     Optional<ActionHandler<?, ?>> handler = handlers.find(action);
     if (handler.isEmpty()) {
       throw failures.map(
@@ -123,7 +123,15 @@ public final class ActionActivity implements DynamicActivity {
     }
     long began = System.nanoTime();
     ActionCall call = call(handler.get(), name, arguments);
-    Object answer = run(handler.get(), name, task, call);
+    Object answer;
+    try {
+      answer = run(handler.get(), phase, task, call);
+    } catch (ApplicationFailure failure) {
+      if (phase != ActionPhase.RELEASE && phase != ActionPhase.CLEAN_UP) {
+        LineReports.failed(task, call.step(), failure);
+      }
+      throw failure;
+    }
     return answer instanceof ActionAnswer first
             && !call.next().isEmpty()
             && !changes(handler.get(), call)
@@ -131,7 +139,7 @@ public final class ActionActivity implements DynamicActivity {
         : answer;
   }
 
-  /** The answer of a read, with the results of those that follow it and were quick. */
+  /** Runs the follow-up reads, and adds the results of those that finish in time. */
   private ActionAnswer readOn(
       ActionAnswer first, ActionCall call, Duration spent, ActivityTask task) {
     Duration time = NextReads.window(task.startToClose()).minus(spent);
@@ -150,7 +158,7 @@ public final class ActionActivity implements DynamicActivity {
     return handlers
         .find(action)
         .filter(handler -> !changes(handler, call) && !(handler instanceof DetachedHandler))
-        .map(handler -> (ActionAnswer) run(handler, action, task, call));
+        .map(handler -> (ActionAnswer) run(handler, ActionPhase.ACT, task, call));
   }
 
   private <I extends Record> Object run(
@@ -162,83 +170,46 @@ public final class ActionActivity implements DynamicActivity {
     }
   }
 
-  private Object run(ActionHandler<?, ?> handler, String name, ActivityTask task, ActionCall call) {
+  private Object run(
+      ActionHandler<?, ?> handler, ActionPhase phase, ActivityTask task, ActionCall call) {
     try (LogFields _ =
         LogFields.ofRun(call.run().workflowId(), call.run().runbook(), call.target())
             .atStep(call.step())) {
-      return checkAndRun(handler, name, task, call);
+      return checkAndRun(handler, phase, task, call);
     }
   }
 
-  private <I extends Record, O> Object checkAndRun(
-      ActionHandler<I, O> handler, String name, ActivityTask task, ActionCall call) {
-    AnswerOffload offload = new AnswerOffload(task.encoder());
-    boolean changes = changes(handler, call) && acts(handler, name);
-    Proven proven = check(handler, call, name, changes, task);
+  private Object checkAndRun(
+      ActionHandler<?, ?> handler, ActionPhase phase, ActivityTask task, ActionCall call) {
+    String name = phase.activityOf(handler.contract().name());
+    RequiredProof proof = RequiredProof.of(phase, handler, call, changes(handler, call));
+    Proven proven = check(handler, call, phase, proof, task);
     Switches.Change change =
         new Switches.Change(
             call, proven.aside(), place(handler, call) != TargetKind.NONE, proven.requester());
-    if (ActivityNames.isResetCheck(name)) {
+    TemporalAttempt.Pass pass =
+        sent -> {
+          if (proof == RequiredProof.CHANGE) {
+            pass(change, handler.contract().facts(call.input()), sent);
+          }
+        };
+    boolean changes = proof == RequiredProof.CHANGE && phase != ActionPhase.PROBE;
+    if (changes || phase == ActionPhase.RESET_CHECK) {
       resetCheck.refuseIfOpen(handler.contract().name(), call, task);
-      return offload.ready(Look.of(new TreeMap<>(), List.of(), Fidelity.NONE));
     }
-    if (changes && !ActivityNames.isProbe(name)) {
-      resetCheck.refuseIfOpen(handler.contract().name(), call, task);
+    if (changes) {
       try {
-        pass(change, handler.contract().facts(call.input()), false);
+        switches.check(change);
       } catch (RuntimeException e) {
         throw failures.map(e, new FailureMapper.Progress(name, true, false));
       }
     }
-    TemporalAttempt.Pass pass =
-        sent -> {
-          if (changes) {
-            pass(change, handler.contract().facts(call.input()), sent);
-          }
-        };
-    try (TemporalAttempt attempt = attempt(handler, call, proven, task, pass)) {
+    try (TemporalAttempt attempt = attempt(handler, call, proven, phase, task, pass)) {
       AttemptJournal record = new AttemptJournal(journal, handler.contract(), attempt, task);
       try {
-        if (ActivityNames.isIdentify(name)) {
-          return offload.ready(
-              ApprovedFacts.withImplementation(
-                  handler, Look.of(new TreeMap<>(), List.of(), Fidelity.NONE)));
-        }
-        I input = Inputs.decode(handler.contract(), call.input());
-        if (ActivityNames.isLook(name)) {
-          return offload.ready(
-              ApprovedFacts.withImplementation(handler, handler.look(input, attempt)));
-        }
-        if (ActivityNames.isCleanUp(name)) {
-          new AttemptCleanUp<>(handler, input, attempt).forRun();
-          LOG.info("Cleaned up after {} of {}", call.step(), call.run().workflowId());
-          return offload.ready(true);
-        }
-        if (handler instanceof DetachedHandler<I, O> detached) {
-          return offload.ready(
-              new DetachedCalls(answers).run(detached, name, input, attempt, record));
-        }
-        if (ActivityNames.isProbe(name)) {
-          return offload.ready(
-              answers.reduced(
-                  record.probed(Answers.recordedProbe(() -> handler.probe(input, attempt))),
-                  handler,
-                  call));
-        }
-        if (changes) {
-          record.intend();
-        }
-        ActionAnswer answer = act(handler, input, attempt).audited(attempt.auditIds());
-        record.answered(answer);
-        if (changes) {
-          LOG.info(
-              "{} at {} of {} {}",
-              name,
-              call.step(),
-              call.run().workflowId(),
-              answer.changed() ? "has made its change" : "had nothing to change");
-        }
-        return attempt.sent() ? offload.readyAfterChange(answer, attempt) : offload.ready(answer);
+        return new HandlerCall<>(
+                handler, attempt, record, answers, new AnswerOffload(task.encoder()))
+            .run(phase);
       } catch (AttemptJournal.HistoryLost e) {
         throw e.asFailure();
       } catch (RuntimeException e) {
@@ -247,7 +218,7 @@ public final class ActionActivity implements DynamicActivity {
                 e,
                 new FailureMapper.Progress(
                     name,
-                    changes && !ActivityNames.isProbe(name),
+                    changes,
                     attempt.sent(),
                     attempt.auditIds(),
                     attempt.noted(),
@@ -256,22 +227,7 @@ public final class ActionActivity implements DynamicActivity {
     }
   }
 
-  /** A script's probe runs under the same identity as the script, so it is checked like it. */
-  private static boolean acts(ActionHandler<?, ?> handler, String activity) {
-    return !previews(activity)
-        && !ActivityNames.isCleanUp(activity)
-        && !(handler instanceof DetachedHandler
-            ? DetachedCalls.attends(activity)
-            : ActivityNames.isProbe(activity));
-  }
-
-  private static boolean previews(String activity) {
-    return ActivityNames.isLook(activity)
-        || ActivityNames.isIdentify(activity)
-        || ActivityNames.isResetCheck(activity);
-  }
-
-  private static boolean ofTeam(ActionHandler<?, ?> handler) {
+  static boolean ofTeam(ActionHandler<?, ?> handler) {
     return DeclaredAction.ofTeam(handler.contract()).isPresent();
   }
 
@@ -289,15 +245,15 @@ public final class ActionActivity implements DynamicActivity {
     try {
       return arguments.get(0, ActionCall.class);
     } catch (RunbookException e) {
-      // It is not proven, or the payload store did not give it out.
+      // The payload failed verification, or the payload store did not return it.
       throw failures.map(
           e, new FailureMapper.Progress(name, handler.contract().risk().changes(), false));
     }
   }
 
   /**
-   * A change of several requests stops between two of them only where it can go on from there; any
-   * other one is finished once it has begun, since half of it would be an unknown outcome.
+   * A pause or freeze interrupts a change between two requests only if it is safe to repeat. Any
+   * other change runs to its end, because half of it would be an unknown outcome.
    */
   private void pass(Switches.Change change, ContractFacts facts, boolean sent) {
     if (!sent || facts.repeat() == Repeat.SAFE) {
@@ -309,31 +265,33 @@ public final class ActionActivity implements DynamicActivity {
   private Proven check(
       ActionHandler<?, ?> handler,
       ActionCall call,
-      String name,
-      boolean changes,
+      ActionPhase phase,
+      RequiredProof proof,
       ActivityTask task) {
+    String name = phase.activityOf(handler.contract().name());
+    boolean changes = proof == RequiredProof.CHANGE;
     try {
       ContractFacts facts = handler.contract().facts(call.input());
       Caller caller =
           task.caller()
               .orElseThrow(
                   () -> new RunbookException(RunbookError.RUN_UNPROVEN, Text.of("call.no-run")));
-      credentials.checkContract(call, handler.contract(), DetachedCalls.use(name, call), caller);
+      credentials.checkContract(call, handler.contract(), use(phase, call), caller);
       TargetKind place = placeForRights(handler, call, changes);
       if (place != TargetKind.NONE) {
         credentials.checkTarget(call, place, changes, caller);
       }
-      boolean detached = handler instanceof DetachedHandler && !previews(name);
-      if (changes || (detached && acts(handler, name) && call.approval().isPresent())) {
-        Proven proven = credentials.checkChange(call, facts, caller);
-        if (!ActivityNames.isProbe(name)) {
-          ApprovedFacts.checkImplementation(handler, call);
+      return switch (proof) {
+        case RUN -> credentials.checkRun(call, caller);
+        case STEP -> credentials.checkStep(call, facts, caller);
+        case APPROVED_READ, CHANGE -> {
+          Proven proven = credentials.checkChange(call, facts, caller);
+          if (phase != ActionPhase.PROBE) {
+            ApprovedFacts.checkImplementation(handler, call);
+          }
+          yield proven;
         }
-        return proven;
-      }
-      return detached || ActivityNames.isCleanUp(name)
-          ? credentials.checkStep(call, facts, caller)
-          : credentials.checkRun(call, caller);
+      };
     } catch (RuntimeException e) {
       if (e instanceof RunbookException refused
           && (refused.error().category() == ErrorCategory.DENIED
@@ -392,6 +350,7 @@ public final class ActionActivity implements DynamicActivity {
       ActionHandler<?, ?> handler,
       ActionCall call,
       Proven proven,
+      ActionPhase phase,
       ActivityTask task,
       TemporalAttempt.Pass pass) {
 
@@ -405,7 +364,7 @@ public final class ActionActivity implements DynamicActivity {
             task.startToClose(),
             handler instanceof CleaningHandler
                     && task.heartbeat().isZero()
-                    && !previews(task.name())
+                    && phase != ActionPhase.LOOK
                 ? HEARTBEAT_OF_A_READ
                 : task.heartbeat(),
             task.nanos())
@@ -413,29 +372,13 @@ public final class ActionActivity implements DynamicActivity {
         .numbered(task.attempt());
   }
 
-  private <I extends Record, O> ActionAnswer act(
-      ActionHandler<I, O> handler, I input, TemporalAttempt attempt) {
-    ActionCall call = attempt.call();
-    ContractFacts facts = handler.contract().facts(call.input());
-    if (call.mode() != Mode.EXECUTE && facts.risk().lasts()) {
-      throw new RunbookException(
-          RunbookError.NOT_ALLOWED,
-          Text.of("call.read-only", handler.contract().name(), call.mode().word()));
-    }
-    ApprovedFacts.checkBeforeOverriddenAct(handler, input, attempt);
-    ActionAnswer answer;
-    try {
-      answer =
-          Answers.recorded(
-              () ->
-                  ofTeam(handler)
-                      ? attempt.interruptibly(() -> handler.act(input, attempt))
-                      : handler.act(input, attempt));
-    } catch (RuntimeException e) {
-      throw new AttemptCleanUp<>(handler, input, attempt).after(e);
-    }
-    return answers
-        .reduced(answer, facts, call)
-        .advising(answer.changed() ? attempt.advice() : List.of());
+  private static ContractUse use(ActionPhase phase, ActionCall call) {
+    boolean stopping =
+        call.execution().filter(one -> one.stage() == Execution.Stage.STOPPING).isPresent();
+    return switch (phase) {
+      case RELEASE -> ContractUse.STOP;
+      case FOLLOW -> stopping ? ContractUse.STOP : ContractUse.FOLLOW;
+      case ACT, LOOK, IDENTIFY, RESET_CHECK, PROBE, RESERVE, CLEAN_UP -> ContractUse.CALL;
+    };
   }
 }

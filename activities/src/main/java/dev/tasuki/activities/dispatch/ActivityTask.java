@@ -15,12 +15,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * All that a worker knows of Temporal during one attempt of an activity.
+ * Everything that a worker needs from Temporal during one attempt of an activity.
  *
  * @param caller absent if no workflow has scheduled the activity
  * @param attempt as Temporal counts, from 1
- * @param heartbeat the longest silence; zero for no limit
- * @param lines tells the run how far the attempt is
+ * @param heartbeat the heartbeat timeout; zero for none
+ * @param lines sends progress lines to the run
  * @param encoder encodes an answer as the SDK will, which may store it
  */
 public record ActivityTask(
@@ -35,7 +35,6 @@ public record ActivityTask(
     LongSupplier nanos) {
   private static final Logger LOG = LoggerFactory.getLogger(ActivityTask.class);
 
-  /** The task that Temporal's SDK is running. */
   public static ActivityTask of(ActivityExecutionContext context) {
     ActivityInfo info = context.getInfo();
     WorkflowClient client = context.getWorkflowClient();

@@ -17,30 +17,22 @@ final class AnswerOffload {
 
   private final Consumer<Object> converter;
 
-  /**
-   * For answers of an activity.
-   *
-   * @param converter that the SDK will write the answer with; it remembers what it has stored
-   */
+  /** Takes the SDK's own converter, which remembers the payloads that it has stored. */
   AnswerOffload(Consumer<Object> converter) {
     this.converter = converter;
   }
 
-  /**
-   * The answer, which can travel now.
-   *
-   * @throws RunbookException as the converter throws it
-   */
+  /** Encodes the result, which stores it if it is large. The converter's errors propagate. */
   <T> T ready(T answer) {
     converter.accept(answer);
     return answer;
   }
 
   /**
-   * The answer of an attempt that may have changed something. It is not to be repeated, so this
-   * waits for the store, with the attempt's heartbeats, for up to 20 seconds.
+   * Like {@link #ready}, but waits up to 20 seconds for the store, because the change must not be
+   * repeated. Heartbeats continue meanwhile.
    *
-   * @throws RunbookException {@code OUTCOME_UNKNOWN} when it still cannot travel
+   * @throws RunbookException {@code OUTCOME_UNKNOWN} if the result still cannot be stored
    */
   <T> T readyAfterChange(T answer, Attempt attempt) {
     try {

@@ -26,10 +26,10 @@ import java.util.function.Supplier;
  * Reduces action results to the fields that the runbook keeps, before they are sent to Temporal.
  */
 final class Answers {
-  /** What an answer may weigh in a history, as canonical JSON, where there is no payload store. */
+  /** The size limit of a result, as canonical JSON, if there is no payload store. */
   static final int ANSWER_BYTES = 64 * 1024;
 
-  /** What it may weigh where there is one: expressions read it within workflow tasks. */
+  /** Stored results have a limit too, because expressions read them within workflow tasks. */
   static final int STORED_ANSWER_BYTES = 4 * 1024 * 1024;
 
   private final StepEvidence evidence;
@@ -53,7 +53,7 @@ final class Answers {
     return new ActionAnswer(output, outcome.changed()).withAlterations(log.in(output));
   }
 
-  /** The same for a probe, which can recover the answer of a lost attempt. */
+  /** Like {@link #recorded}, for a probe, which can recover the result of a lost attempt. */
   static ProbeAnswer recordedProbe(Supplier<ProbeAnswer> probe) {
     AlterationLog log = new AlterationLog();
     ProbeAnswer probed = log.during(probe);
@@ -62,7 +62,7 @@ final class Answers {
         : probed;
   }
 
-  /** Of a probe that found out that the lost attempt happened. */
+  /** Reduces the result of a lost attempt, if the probe has recovered one. */
   ProbeAnswer reduced(ProbeAnswer probed, ActionHandler<?, ?> handler, ActionCall call) {
     return switch (probed) {
       case ProbeAnswer.Happened happened ->
@@ -94,7 +94,7 @@ final class Answers {
   }
 
   /**
-   * What travels of an answer.
+   * Stores any evidence, and returns the part of the result that is sent to Temporal.
    *
    * @throws RunbookException when it is too large, or evidence of a read cannot be stored
    */
@@ -109,7 +109,7 @@ final class Answers {
         digest = Optional.of(seal(answer, facts, call, keeping.evidence().get()));
       } catch (RunbookException e) {
         if (facts.risk().changes()) {
-          // It happened, and is not to be repeated: the run stores the answer once it can.
+          // The change must not be repeated, so the run stores the evidence later.
           return bounded(answer, facts);
         }
         throw new RunbookException(RunbookError.EVIDENCE_LOST, CauseText.message(e), e);

@@ -18,10 +18,9 @@ record AttemptCleanUp<I extends Record>(
     ActionHandler<I, ?> handler, I input, TemporalAttempt attempt) {
   private static final Logger LOG = LoggerFactory.getLogger(AttemptCleanUp.class);
 
-  /** Cleans up after an earlier attempt. */
   void forRun() {
     Mode mode = attempt.call().mode();
-    // A run knows what a change or a reservation has left, but never what a read has.
+    // A run tracks what changes and reservations leave open, but not what reads do.
     if (changes() ? mode != Mode.EXECUTE : !(handler instanceof DetachedHandler)) {
       throw new RunbookException(
           RunbookError.NOT_ALLOWED,
@@ -30,7 +29,7 @@ record AttemptCleanUp<I extends Record>(
     cleanUp();
   }
 
-  /** Returns the failure to report. What is still noted afterwards is left to the run. */
+  /** Cleans up after a failure, and returns the failure to report. The run cleans up the rest. */
   RuntimeException after(RuntimeException failure) {
     Optional<LeftOpen> open = LeftOpen.in(attempt.lastProgress()).filter(this::isDue);
     if (open.isEmpty()) {
@@ -56,7 +55,7 @@ record AttemptCleanUp<I extends Record>(
     return failure;
   }
 
-  /** A read starts anew each time, but the next attempt of a change takes its work over. */
+  /** A retried read starts from scratch, but a retried change takes over the earlier work. */
   private boolean isDue(LeftOpen open) {
     if (!changes()) {
       return true;

@@ -41,7 +41,7 @@ final class AttemptJournal {
   static final class HistoryLost extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** Names the loss. All steps that report the same one share one new approval. */
+    /** Identifies the history loss. Steps that report the same loss share one new approval. */
     private final long found;
 
     private HistoryLost(long found) {
@@ -67,7 +67,7 @@ final class AttemptJournal {
             DeclaredAction.ofTeam(contract).map(DeclaredAction::implementation));
   }
 
-  /** Throws unless the handler may act. */
+  /** Records the intent to make a change, and throws if the handler must not proceed. */
   void intend() {
     ActionCall call = attempt.call();
     if (!journal.recentIds(entries.intentIdOfEarlierRelease()).isEmpty()
@@ -112,7 +112,7 @@ final class AttemptJournal {
         .anyMatch(it -> !it.request().equals(IntentId.of(call).orElseThrow().request()));
   }
 
-  /** A probe does not look for a forgotten attempt that had other inputs or tokens. */
+  /** A probe cannot rule out a forgotten attempt that used other inputs or tokens. */
   ProbeAnswer probed(ProbeAnswer found) {
     boolean blind =
         found instanceof ProbeAnswer.DidNotHappen

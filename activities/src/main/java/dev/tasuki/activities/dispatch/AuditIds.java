@@ -11,13 +11,11 @@ import java.util.concurrent.ConcurrentMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ids of one attempt's change requests, which the target writes into its own audit log: by them
- * the two can be laid beside each other.
- *
- * <p>A fence announces a request, and whatever sends it from the same thread takes an id for it.
+ * Collects the ids of one attempt's change requests, so that they can be found in the target's
+ * audit log. A fence announces each request, and the client on the same thread takes an id for it.
  */
 public final class AuditIds {
-  /** More are sent, and not noted: an answer stays small. */
+  /** Further requests are sent but not recorded, to keep the result small. */
   public static final int MOST = 500;
 
   private static final ThreadLocal<@Nullable AuditIds> ANNOUNCED = new ThreadLocal<>();
@@ -32,7 +30,7 @@ public final class AuditIds {
   private final Set<String> refused = new HashSet<>();
   private int announced;
 
-  /** The next change request of this thread is this attempt's. */
+  /** Attributes this thread's next change request to this attempt. */
   public void announce() {
     ANNOUNCED.set(this);
     count();
@@ -42,11 +40,7 @@ public final class AuditIds {
     announced++;
   }
 
-  /**
-   * The target has answered a change request.
-   *
-   * @param no whether it says that it did not do it
-   */
+  /** Records the response to a change request; {@code no} means that the target refused it. */
   public static void answered(String id, boolean no) {
     AuditIds owner = OWNERS.get(id);
     if (owner != null) {
@@ -64,10 +58,10 @@ public final class AuditIds {
   }
 
   /**
-   * The target answered the change that this thread sent.
+   * Records the response to the change request that this thread sent.
    *
-   * @param id that the target gave the request; empty if it gave none
-   * @param no whether it says that it did not do it
+   * @param id the target's id for the request; empty if it gave none
+   * @param no whether the target refused the request
    */
   public static void named(String id, boolean no) {
     AuditIds announcer = ANNOUNCED.get();
@@ -99,7 +93,7 @@ public final class AuditIds {
     return refused.size() == announced;
   }
 
-  /** An id for a change request that goes out now; empty where nothing announced it. */
+  /** Returns an id for the change request being sent; empty if no fence announced it. */
   public static Optional<String> take() {
     AuditIds announced = ANNOUNCED.get();
     if (announced == null) {
@@ -118,7 +112,7 @@ public final class AuditIds {
     return id;
   }
 
-  /** What this thread announced and did not send, it does not send any more. */
+  /** Drops this thread's unused announcement, and stops tracking responses. */
   public void close() {
     if (ANNOUNCED.get() == this) {
       ANNOUNCED.remove();
@@ -126,7 +120,7 @@ public final class AuditIds {
     sent().forEach(OWNERS::remove);
   }
 
-  /** In the order in which they were sent. */
+  /** Returns the ids in the order in which their requests were sent. */
   public synchronized List<String> sent() {
     return List.copyOf(sent);
   }

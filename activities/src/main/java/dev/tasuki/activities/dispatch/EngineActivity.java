@@ -2,10 +2,7 @@ package dev.tasuki.activities.dispatch;
 
 import java.util.function.Function;
 
-/**
- * An activity that is no action of the catalogue: one of those named in {@link
- * dev.tasuki.protocol.activity.ActivityNames}.
- */
+/** An internal activity of the engine; see {@link dev.tasuki.protocol.activity.ActivityNames}. */
 public interface EngineActivity<I extends Record, O extends Record> {
   String name();
 
@@ -13,7 +10,6 @@ public interface EngineActivity<I extends Record, O extends Record> {
 
   O run(I input);
 
-  /** The activity of this name that a function carries out. */
   static <I extends Record, O extends Record> EngineActivity<I, O> of(
       String name, Class<I> input, Function<I, O> work) {
     return new EngineActivity<>() {

@@ -26,11 +26,11 @@ public final class EngineAttempts {
   private EngineAttempts() {}
 
   /**
-   * Works within the current activity's attempt. What an earlier attempt had noted when it last
-   * fenced is this one's {@link Attempt#lastProgress}.
+   * Runs work in the current activity attempt. Its {@link Attempt#lastProgress} is the progress
+   * that an earlier attempt recorded at its last fence.
    *
-   * @param key the same for all attempts, and for nothing else
-   * @param since before which no attempt was made
+   * @param key identifies the work, and is the same for all of its attempts
+   * @param since a time no later than the first attempt
    */
   public static <T> T within(Target target, String key, Instant since, Function<Attempt, T> work) {
     ActivityExecutionContext context = Activity.getExecutionContext();
@@ -65,7 +65,7 @@ public final class EngineAttempts {
     }
   }
 
-  /** Read as {@link TemporalHeartbeats} writes it. */
+  /** Decodes the last heartbeat with the context that {@link TemporalHeartbeats} encodes with. */
   private static Optional<SortedMap<String, Object>> noted(
       ActivityExecutionContext context, String workflow) {
     var options = context.getWorkflowClient().getOptions();

@@ -17,11 +17,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The only place that makes failures for Temporal. The type is the error's code, the details are
- * {@link FailureDetails}; there is no stack trace and no cause in them, since a history is shown to
- * users.
+ * Creates all failures that are reported to Temporal. The type is the error code, and the details
+ * are {@link FailureDetails}. Stack traces and causes are omitted, because users see the history.
  *
- * <p>Temporal itself may repeat only what changes nothing, and of that only what passes by itself.
+ * <p>Temporal may retry only transient failures of calls that change nothing.
  */
 public final class FailureMapper {
   private static final Logger LOG = LoggerFactory.getLogger(FailureMapper.class);
@@ -84,7 +83,7 @@ public final class FailureMapper {
   }
 
   /**
-   * The failure of a handler that did not act, since the run was set back.
+   * Creates the failure for a handler that did not act because the run was reset.
    *
    * @param reset as {@link FailureDetails#reset}
    */
@@ -134,7 +133,7 @@ public final class FailureMapper {
     };
   }
 
-  /** A mistake while an answer is read says nothing about whether the change happened. */
+  /** An internal error after a request was sent does not show whether the change happened. */
   private static RunbookError afterSending(RunbookError error, Progress progress) {
     return error == RunbookError.INTERNAL_ERROR && progress.changes() && progress.sent()
         ? RunbookError.OUTCOME_UNKNOWN
@@ -147,7 +146,7 @@ public final class FailureMapper {
         error.id(), plain(message), retryAfter, Optional.empty(), Optional.empty());
   }
 
-  /** One line of bounded length: messages of targets are outside data. */
+  /** Limits a message to one short line, because text from a target is untrusted. */
   private static Text plain(Text message) {
     return message.oneLine().cut(MESSAGE_LENGTH);
   }

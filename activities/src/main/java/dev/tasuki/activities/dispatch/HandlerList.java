@@ -26,11 +26,11 @@ public final class HandlerList {
   private final Function<String, Optional<Text>> whyUnusable;
 
   /**
-   * Checks and keeps them.
+   * Validates the handlers and indexes them by action.
    *
    * @param unconfigured actions whose handler is left out, since its system is not configured
-   * @throws IllegalArgumentException when two do one action, or one could change something without
-   *     being compared with its approval
+   * @throws IllegalArgumentException if two handle the same action, or one could make a change
+   *     without comparing it with its approval
    */
   public HandlerList(List<? extends ActionHandler<?, ?>> handlers, Set<String> unconfigured) {
     this(handlers, unconfigured, _ -> Optional.empty());
@@ -112,7 +112,6 @@ public final class HandlerList {
         && !unconfigured.contains(action);
   }
 
-  /** Why there is no handler for it. */
   RunbookException missing(String action) {
     if (contractOnly(action)) {
       return new RunbookException(

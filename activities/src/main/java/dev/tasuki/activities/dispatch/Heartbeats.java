@@ -18,7 +18,7 @@ public interface Heartbeats {
     CANCELLED,
     /** An operator has paused or reset the activity in Temporal. */
     SUSPENDED,
-    /** Timed out or replaced: its answer counts for nothing any more. */
+    /** The attempt has timed out or was replaced, so Temporal ignores its result. */
     GONE,
     /** Temporal did not answer. */
     UNREACHABLE

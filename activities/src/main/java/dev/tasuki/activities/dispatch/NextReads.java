@@ -13,12 +13,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 
 /**
- * Does the reads that follow a read, in their order, as long as they are quick and succeed. A read
- * that gets no result here is called by the run itself, with its own time and repeats.
+ * Runs follow-up reads in order, for as long as they are quick and succeed. The run schedules any
+ * read that gets no result here separately, with its own timeout and retries.
  */
 final class NextReads {
 
-  /** Characters of answers after which no further read begins. */
+  /** No further read starts once the results exceed this many characters. */
   private static final int ENOUGH = 32_000;
 
   private final Function<NextRead, Optional<ActionAnswer>> read;
@@ -29,18 +29,15 @@ final class NextReads {
     this.read = read;
   }
 
-  /**
-   * How long reads go on, from the beginning of the first: a tenth of its time, which is usually 2
-   * seconds. No answer is kept from its run for longer.
-   */
+  /** The time for all reads, usually 2 seconds. It limits how long the first result is delayed. */
   static Duration window(Duration attempt) {
     return attempt.dividedBy(10);
   }
 
   /**
-   * The results of as many reads as end in time.
+   * Returns the results of the reads that finish in time.
    *
-   * @param read does one, and fails as an activity does; empty if this worker does not do it
+   * @param read runs one read and fails as an activity does; empty if it cannot run here
    */
   static List<NextAnswer> after(
       ActionAnswer first,

@@ -8,16 +8,16 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Sees whether a run was set back to an earlier point: what it did after that is not in its history
- * any more, so that nobody may change anything for it before that has been looked after.
+ * Detects that a run was reset or restored from a backup. Its history then lacks what it did after
+ * that point, so its changes are refused until a probe or a responder clears the reset.
  *
  * @param restoredAt when Temporal's database was last restored from a backup
  */
 record ResetCheck(Optional<Instant> restoredAt) {
   /**
-   * The one word for the set-back that nobody has looked after yet; empty if the call may act.
+   * Returns the identifier of a reset that is not cleared yet; empty if the call may proceed.
    *
-   * @param runId that the run has in Temporal now
+   * @param runId the run's current run id in Temporal
    */
   Optional<String> openFor(ActionCall call, String runId) {
     Lineage lineage = call.lineage();

@@ -7,15 +7,11 @@ import dev.tasuki.protocol.activity.EvidenceRequest;
 import dev.tasuki.runs.payload.PayloadStore;
 import java.util.Optional;
 
-/** Seals evidence that a handler could not seal before it answered. */
+/** Stores evidence that a handler could not store before it returned. */
 public final class StoreEvidence implements EngineActivity<EvidenceRequest, EvidenceReference> {
   private final StepEvidence sealing;
 
-  /**
-   * The activity.
-   *
-   * @param store absent where none is configured: then a step with evidence fails
-   */
+  /** Without a store, every step that asks for evidence fails. */
   public StoreEvidence(Optional<PayloadStore> store) {
     this.sealing = new StepEvidence(store);
   }

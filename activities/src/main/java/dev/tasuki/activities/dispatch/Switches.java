@@ -3,27 +3,23 @@ package dev.tasuki.activities.dispatch;
 import dev.tasuki.activity.SwitchedOff;
 import dev.tasuki.attempt.ActionCall;
 
-/**
- * Whether anything may be changed now, by what users have paused and frozen. Asked directly before
- * each change, of a state that is at most 5 s old.
- */
+/** Checks for pauses and freezes just before each change, using state at most 5 seconds old. */
 @FunctionalInterface
 public interface Switches {
   /**
-   * Lets the call change something.
+   * Returns normally if the change may proceed.
    *
-   * @throws SwitchedOff when it may not now
-   * @throws dev.tasuki.problem.RunbookException {@code SWITCHES_UNKNOWN} when nobody can tell
+   * @throws SwitchedOff if a pause or freeze blocks it
+   * @throws dev.tasuki.problem.RunbookException {@code SWITCHES_UNKNOWN} if the state is unknown
    */
   void check(Change change);
 
   /**
-   * What is about to be changed.
+   * A change that is about to be made.
    *
-   * @param aside whether it takes back, or comes after, another step: no freeze stops that
-   * @param place whether it works on a place at all: a notice to users does not, and no freeze
-   *     stops it
-   * @param requester name of whoever asked for the run, who lets nothing pass
+   * @param aside whether it is an undo or {@code finally} step, which no freeze blocks
+   * @param place whether it acts on a target; a notification does not, so no freeze blocks it
+   * @param requester the user who requested the run, and so may not exempt it from a freeze
    */
   record Change(ActionCall call, boolean aside, boolean place, String requester) {
     public boolean freezes() {

@@ -9,7 +9,7 @@ import java.util.Optional;
 public sealed interface TargetFailure {
   Text text();
 
-  /** In English. */
+  /** Returns the text in English. */
   default String message() {
     return text().english();
   }
@@ -25,6 +25,6 @@ public sealed interface TargetFailure {
   /** The request was never sent, for example because the connection was refused or DNS failed. */
   record Unsent(Text text) implements TargetFailure {}
 
-  /** No answer, or one that does not say whether it was done, such as a 5xx. */
+  /** The target did not respond, or its response, such as a 5xx, leaves the outcome open. */
   record Unanswered(Text text) implements TargetFailure {}
 }

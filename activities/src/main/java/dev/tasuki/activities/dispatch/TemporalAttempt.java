@@ -52,7 +52,7 @@ final class TemporalAttempt implements Attempt, AutoCloseable {
   /** Ends only the waits of a handler that has something to clean up. */
   private final CountDownLatch stopAsked = new CountDownLatch(1);
 
-  /** How the attempt ended other than by the handler's own answer. */
+  /** Stays {@code CURRENT} until Temporal cancels, suspends or abandons the attempt. */
   private final AtomicReference<Standing> standing = new AtomicReference<>(Standing.CURRENT);
 
   /** Heartbeats go one at a time, so that an older one never overtakes what a fence reported. */
@@ -73,19 +73,15 @@ final class TemporalAttempt implements Attempt, AutoCloseable {
   /** An additional check, besides Temporal's, that must pass before a change is sent. */
   @FunctionalInterface
   interface Pass {
-    /**
-     * Throws where it may not go out.
-     *
-     * @param sent whether a change has gone out before
-     */
+    /** Throws to block a change; {@code sent} says whether the attempt has already sent one. */
     void check(boolean sent);
   }
 
   /**
    * Starts the heartbeats.
    *
-   * @param startToClose after which Temporal gives the attempt up; it stops fencing by then
-   * @param heartbeat longest silence; zero for none
+   * @param startToClose the attempt's timeout, after which every fence fails
+   * @param heartbeat the heartbeat timeout; zero for none
    */
   TemporalAttempt(
       ActionCall call,
@@ -99,7 +95,7 @@ final class TemporalAttempt implements Attempt, AutoCloseable {
     this.nanos = nanos;
     this.call = call;
     this.proven = proven;
-    // What lost attempts reported stays reported until this one has something to say.
+    // Heartbeats repeat the progress of earlier attempts until this one reports its own.
     this.progress = call.hint().orElseGet(Collections::emptySortedMap);
     this.heartbeats = heartbeats;
     this.pass = pass;
@@ -247,7 +243,7 @@ final class TemporalAttempt implements Attempt, AutoCloseable {
     return standing.get() == Standing.CANCELLED;
   }
 
-  /** The progress with which it last passed a fence. */
+  /** The progress at the time of the last successful fence. */
   SortedMap<String, Object> fenced() {
     return fenced;
   }
@@ -258,12 +254,12 @@ final class TemporalAttempt implements Attempt, AutoCloseable {
     }
   }
 
-  /** Whether a fence has let it pass, so that a change may be on its way. */
+  /** Whether the attempt has passed a fence, and so may have sent a change. */
   boolean sent() {
     return sent;
   }
 
-  /** What the next attempt has to know of this one; empty if it has sent nothing. */
+  /** The progress to pass to the next attempt; empty if this one has sent nothing. */
   SortedMap<String, Object> noted() {
     return sent ? progress : Collections.emptySortedMap();
   }
@@ -273,7 +269,7 @@ final class TemporalAttempt implements Attempt, AutoCloseable {
     return !sent || auditIds.allRefused();
   }
 
-  /** Of the change requests that were sent so far, as the target's audit log has them. */
+  /** The ids of the change requests sent so far, as they appear in the target's audit log. */
   List<String> auditIds() {
     return auditIds.sent();
   }
@@ -320,7 +316,7 @@ final class TemporalAttempt implements Attempt, AutoCloseable {
         }
       }
     } catch (InterruptedException e) {
-      // Nobody interrupts this thread; if somebody does, the attempt ends by its silence.
+      // This should not happen. If it does, the heartbeat timeout ends the attempt.
       Thread.currentThread().interrupt();
     }
   }

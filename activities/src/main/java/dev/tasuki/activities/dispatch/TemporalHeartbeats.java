@@ -25,7 +25,7 @@ final class TemporalHeartbeats implements Heartbeats {
   private final ActivityCompletionClient client;
   private final byte[] taskToken;
 
-  /** The SDK does not tell its converter whose heartbeat it writes. */
+  /** The SDK gives its converter no workflow context for a heartbeat, so this one has its own. */
   private final DataConverter ofRun;
 
   TemporalHeartbeats(WorkflowClient client, String run, byte[] taskToken) {

@@ -1,11 +1,9 @@
 /**
- * How handlers are called: dispatch, fencing, heartbeats, and the one place where failures are
- * mapped.
+ * Calls action handlers, with fencing, heartbeats and the mapping of failures. Start with {@link
+ * dev.tasuki.activities.dispatch.ActionActivity}. Clients of other systems have their own packages.
  *
  * <p>A handler is a {@link dev.tasuki.activity.ReadingHandler}, or a {@link
- * dev.tasuki.activity.PreparingHandler} if it changes something. Calls enter by {@link
- * dev.tasuki.activities.dispatch.ActionActivity}. No client of any system comes in; those stand in
- * packages of their own.
+ * dev.tasuki.activity.PreparingHandler} if it changes something.
  */
 @NullMarked
 package dev.tasuki.activities.dispatch;

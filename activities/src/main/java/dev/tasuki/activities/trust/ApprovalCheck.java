@@ -40,17 +40,16 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Whether signed decisions of the right approvers cover exactly what a handler is about to do, by
- * the worker's own policy. How long an approval is valid is a matter of the run; here only what is
- * plainly old is refused.
+ * Checks, against the worker's own policy, that signed approvals cover exactly what a handler is
+ * about to do. The run enforces their expiry; this class enforces only {@link #OLDEST}.
  */
 final class ApprovalCheck {
-  /** After this no approval counts for an attempt, whatever the run says. */
+  /** The maximum age of a change's newest approval, whatever the run allows. */
   static final Duration OLDEST = Duration.ofDays(1);
 
   private final Verifier verifier;
 
-  /** Decisions whose signatures fit. Whether one counts for a change is checked for each call. */
+  /** Caches valid signatures. Whether a decision covers a change is checked for each call. */
   private final Set<Signed<DecisionRecord>> verified =
       Collections.newSetFromMap(
           CacheBuilder.newBuilder()
@@ -83,13 +82,13 @@ final class ApprovalCheck {
   }
 
   /**
-   * What is reversible and stands under no gate needs no approval, unless an agent started the run
-   * or it adds a container to a pod; everything else does.
+   * Checks a change's approval. Only a reversible change outside any gate needs none, and only if
+   * no agent started the run and the change adds no container to a pod.
    *
    * @return who approved, sorted
    * @throws RunbookException {@code APPROVAL_UNPROVEN}, {@code SIGNATURE_REFUSED}; {@code
-   *     APPROVAL_STALE} where the approvals are genuine and not enough by today's members, policy
-   *     or severity, so that the run asks again
+   *     APPROVAL_STALE} if genuine approvals no longer satisfy the current members, policy or
+   *     severity, so that the run requests approval again
    */
   List<String> check(
       ActionCall call, String action, Risk risk, StartRecord start, ChangedBy changed) {
@@ -118,7 +117,7 @@ final class ApprovalCheck {
         throw e;
       }
       List<String> names = atAnySeverity(call, action, asked, start, changed).orElseThrow(() -> e);
-      // Nobody can be asked anew about what takes back, and it must not stay undone for that.
+      // A rollback cannot request approval again, so a changed severity must not block it.
       if (proof.aside()) {
         return names;
       }
@@ -129,14 +128,14 @@ final class ApprovalCheck {
     }
   }
 
-  /** Who approved, if that is enough at some severity. */
+  /** Returns the approvers, if their approvals satisfy the policy of any severity. */
   private Optional<List<String>> atAnySeverity(
       ActionCall call, String action, GateRequest asked, StartRecord start, ChangedBy changed) {
     for (IncidentSeverity severity : IncidentSeverity.values()) {
       try {
         return Optional.of(judge(call, action, asked.at(severity.word()), start, changed));
       } catch (RunbookException _) {
-        // Not at this one; the caller has the refusal of the present severity.
+        // Try the next severity. The caller keeps the error for the current one.
       }
     }
     return Optional.empty();
@@ -157,7 +156,7 @@ final class ApprovalCheck {
     List<Approval> signed =
         decisions.stream().map(one -> approval(call, one, start, changed)).toList();
     if (proof.aside()) {
-      return takingBack(call, request, needed, signed, start);
+      return checkCleanupApprovals(call, request, needed, signed, start);
     }
     List<Approval> current =
         signed.stream().flatMap(one -> current(one, call, start).stream()).toList();
@@ -220,8 +219,8 @@ final class ApprovalCheck {
   }
 
   /**
-   * Whether the step is covered as the handler really got it. If some inputs were not known yet,
-   * approvers may have seen no facts, or only the implementation.
+   * Whether the approval covers the call that the handler received. If some inputs were not known
+   * yet, approvers may have seen no facts, or only the implementation.
    */
   private static boolean coversStep(ActionCall call, String action, GateProof proof) {
     Predicate<SortedMap<String, Object>> coveredWith =
@@ -300,7 +299,7 @@ final class ApprovalCheck {
     String name = decision.person().name();
     if (decision.person().confirmsAlone()) {
       Approval own = new Approval(decision.person(), decision.at(), false, true);
-      // Only the worker of that user's own command has such a member.
+      // Only a worker inside that user's own CLI process accepts a self-confirmation.
       return current(own, call, start)
           .orElseThrow(() -> unproven(call, Text.of("execution.confirmed-alone", name)));
     }
@@ -328,7 +327,7 @@ final class ApprovalCheck {
    * that passed its gate can make this call, and a rule that has become stricter does not stop it.
    * Without proofs, anyone who can write to Temporal could make the call with too few approvals.
    */
-  private List<String> takingBack(
+  private List<String> checkCleanupApprovals(
       ActionCall call,
       GateRequest request,
       GatePolicy needed,
@@ -341,7 +340,7 @@ final class ApprovalCheck {
     return names(signed);
   }
 
-  // Whether time was up is the run's to know; who may decide then is configured here all the same.
+  // Only the run knows whether the request was escalated, so escalation groups always count here.
   private static boolean enough(GatePolicy needed, List<Approval> approvals) {
     Map<String, Person> people = new TreeMap<>();
     approvals.stream()
@@ -357,9 +356,12 @@ final class ApprovalCheck {
   }
 
   private static Text notEnough(GateRequest request, List<Approval> approvals) {
+    if (approvals.isEmpty()) {
+      return Text.of("approval.none-counts", request.risk().word(), request.target().environment());
+    }
     return Text.of(
         "approval.not-enough",
-        approvals.isEmpty() ? "nobody" : String.join(", ", names(approvals)),
+        String.join(", ", names(approvals)),
         request.risk().word(),
         request.target().environment());
   }
@@ -388,7 +390,7 @@ final class ApprovalCheck {
         asked.owner());
   }
 
-  /** As this worker's configuration has it, whatever the call says. */
+  /** Looks the target up in this worker's configuration, because the call is not trusted. */
   private Target own(Target named) {
     return named.isPlace()
         ? places

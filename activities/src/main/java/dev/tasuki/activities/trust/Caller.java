@@ -1,4 +1,4 @@
 package dev.tasuki.activities.trust;
 
-/** The execution that an activity says it was scheduled by; by the server's word. */
+/** The workflow execution that scheduled an activity, according to the Temporal server. */
 public record Caller(String workflowId, String runId) {}

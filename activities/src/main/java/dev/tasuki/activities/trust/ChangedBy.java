@@ -14,9 +14,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Signed orders of responders by which a step runs with other inputs than the runbook says.
+ * The signed retry commands with which responders have overridden a step's inputs.
  *
- * @param orders verified, of this run and step, the latest last
+ * @param orders the verified commands for this run and step, oldest first
  */
 record ChangedBy(List<CommandRecord> orders) {
   private static final String UNDO = "/undo";
@@ -26,7 +26,7 @@ record ChangedBy(List<CommandRecord> orders) {
   }
 
   /**
-   * Those of a call.
+   * Verifies the commands that a call carries.
    *
    * @throws dev.tasuki.problem.RunbookException {@code SIGNATURE_REFUSED}, {@code RUN_UNPROVEN}
    */
@@ -48,12 +48,12 @@ record ChangedBy(List<CommandRecord> orders) {
     return new ChangedBy(orders);
   }
 
-  /** Whether an order ever named the input. */
+  /** Whether any command has overridden the input. */
   boolean names(String input) {
     return orders.stream().anyMatch(order -> order.fields().containsKey(input));
   }
 
-  /** Whether the value is the one that the latest order says. */
+  /** Whether the latest override of the input has this value. */
   boolean isLatest(String input, Object value) {
     return orders.reversed().stream()
         .filter(order -> order.fields().containsKey(input))
@@ -62,7 +62,7 @@ record ChangedBy(List<CommandRecord> orders) {
         .isPresent();
   }
 
-  /** Whether some order says the value. */
+  /** Whether any override of the input had this value. */
   boolean everSaid(String input, Object value) {
     return orders.stream().anyMatch(order -> same(order.fields().get(input), value));
   }
@@ -71,7 +71,6 @@ record ChangedBy(List<CommandRecord> orders) {
     return one != null && Json.write(one).equals(Json.write(other));
   }
 
-  /** Names of those who gave the orders. */
   SortedSet<String> people() {
     SortedSet<String> people = new TreeSet<>();
     orders.forEach(order -> people.add(order.person().name()));

@@ -14,8 +14,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Lists what keeps a version of a declared action from standing in for the pinned one. It must
- * accept all that the run may send, and give all that the run may read.
+ * Lists the incompatibilities between a declared action and its pinned version. The current version
+ * must accept every input that the run may send, and return every output that it may read.
  */
 final class ContractChanges {
   private final List<Text> found = new ArrayList<>();

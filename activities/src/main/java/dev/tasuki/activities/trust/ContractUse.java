@@ -2,10 +2,10 @@ package dev.tasuki.activities.trust;
 
 /** How much of its pinned contract an activity relies on. */
 public enum ContractUse {
-  /** It previews, acts or probes, and relies on all of it. */
+  /** The activity previews, acts or probes, and relies on the whole contract. */
   CALL,
-  /** It waits for work that has begun, and relies on the outputs. */
+  /** The activity waits for running work, and relies on the outputs. */
   FOLLOW,
-  /** It stops or releases such work, which a changed contract should not prevent. */
+  /** The activity stops or releases running work, which a changed contract should not prevent. */
   STOP
 }

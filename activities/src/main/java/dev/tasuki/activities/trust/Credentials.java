@@ -6,10 +6,10 @@ import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.trust.Proven;
 
-/** What a call has to show before a handler does anything for it. Thread-safe. */
+/** Authorizes a call before its handler runs. Implementations are thread-safe. */
 public interface Credentials {
   /**
-   * For everything that a handler does.
+   * Checks that the call comes from a run with a signed start. Every call needs this.
    *
    * @throws dev.tasuki.problem.RunbookException {@code RUN_UNPROVEN}, {@code SIGNATURE_REFUSED};
    *     {@code TEMPORAL_UNREACHABLE} when it cannot be found out
@@ -17,9 +17,9 @@ public interface Credentials {
   Proven checkRun(ActionCall call, Caller caller);
 
   /**
-   * For what may change something, as {@link #checkRun}, and more.
+   * Like {@link #checkRun}, but also checks the step and the approval of a change.
    *
-   * @param facts of this call, by the worker's own catalogue
+   * @param facts the call's contract facts, from the worker's own catalogue
    * @throws dev.tasuki.problem.RunbookException besides {@code APPROVAL_UNPROVEN}, {@code
    *     NOT_ALLOWED}
    */
@@ -39,7 +39,7 @@ public interface Credentials {
   }
 
   /**
-   * Besides: whether the run may go to the cluster or the account of the call's target.
+   * Checks that the run may access the cluster or account of the call's target.
    *
    * @throws dev.tasuki.problem.RunbookException as {@link ReachableTargets#check}
    */

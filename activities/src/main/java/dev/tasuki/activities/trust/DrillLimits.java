@@ -24,7 +24,7 @@ final class DrillLimits {
   }
 
   /**
-   * A call of a cluster or an account, also one that only reads.
+   * Checks any call to a cluster or an account, including a read.
    *
    * @throws RunbookException {@code NOT_ALLOWED}
    */
@@ -35,7 +35,7 @@ final class DrillLimits {
   }
 
   /**
-   * A change in a system, such as a silence or a pipeline. Telling users is part of the practice.
+   * Checks a change in a system, such as a silence. Notifications are part of a drill, and pass.
    *
    * @throws RunbookException {@code NOT_ALLOWED}; {@code TARGET_UNCONFIGURED} without a system
    */

@@ -7,14 +7,14 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The first event of one execution.
+ * The first event of a workflow execution.
  *
- * @param type of the workflow
- * @param firstRunId of the chain that it belongs to
+ * @param type the workflow type
+ * @param firstRunId the run id of the first execution in its chain
  * @param at when the execution began, by the server's clock
- * @param input what it was given; absent when that is no start of a run
- * @param inputDigest over the input's bytes
- * @param parent that started it
+ * @param input absent if the workflow's input is not the start of a run
+ * @param inputDigest the digest of the input's bytes
+ * @param parent the execution that started this one
  */
 public record ExecutionStart(
     String workflowId,
@@ -29,8 +29,8 @@ public record ExecutionStart(
   /**
    * A run's input.
    *
-   * @param carried whether it remembers something of an execution before it
-   * @param digest of the definition, reckoned once
+   * @param carried whether it carries state over from an earlier execution
+   * @param digest the definition's digest, computed once
    */
   public record Input(
       Signed<StartRecord> start, PinnedRunbook runbook, boolean carried, String digest) {
@@ -38,12 +38,10 @@ public record ExecutionStart(
       this(start, runbook, carried, runbook.digest());
     }
 
-    /** Of a run that begins. */
     public Input(Signed<StartRecord> start, PinnedRunbook runbook) {
       this(start, runbook, false);
     }
   }
 
-  /** The execution that started another one. */
   public record Parent(String workflowId, String runId) {}
 }

@@ -16,8 +16,7 @@ import java.util.Optional;
 
 /**
  * Compares a run's pinned contracts with this worker's, for the actions that a team declares. The
- * run has them from the starter as they were at the start, and decides about gates and repeats by
- * them.
+ * starter pinned them when the run began, and the run bases its gates and retries on them.
  */
 final class PinnedContracts {
   private PinnedContracts() {}
@@ -52,10 +51,9 @@ final class PinnedContracts {
   }
 
   /**
-   * Refuses an {@code http.request} that the run takes for milder, or easier to repeat, than it is
-   * declared here.
+   * Refuses an {@code http.request} pinned as less risky, or safer to retry, than declared here.
    *
-   * @param aside whether it takes back another step, which must not stay undone for a raised risk
+   * @param aside whether it is an undo or {@code finally} step, which a raised risk must not block
    * @throws RunbookException {@code TARGET_UNCONFIGURED}
    */
   static void checkRequest(ActionFacts pinned, ContractFacts declared, boolean aside) {

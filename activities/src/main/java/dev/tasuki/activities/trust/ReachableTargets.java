@@ -23,9 +23,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The accounts and clusters that a run may call. The starter judged only the run's own target: a
- * step or a child may go to another one only where the requester could have started the runbook,
- * too.
+ * Limits the accounts and clusters that a run may call. The starter checked only the run's own
+ * target, so another one is allowed only if the requester could have started the runbook there.
  */
 public final class ReachableTargets implements Trust.TargetRule {
   private static final String ALERT = "alert:";
@@ -39,9 +38,9 @@ public final class ReachableTargets implements Trust.TargetRule {
   }
 
   /**
-   * Judges by this worker's configuration, whatever environment the call names.
+   * Checks the target against this worker's configuration, whatever environment the call claims.
    *
-   * @param signed and {@code runbook}: of the run at the root
+   * @param signed the start of the root run, to which {@code runbook} also refers
    * @throws RunbookException {@code TARGET_UNCONFIGURED}, {@code TARGET_NOT_ALLOWED}, {@code
    *     NOT_ALLOWED}
    */
@@ -74,7 +73,7 @@ public final class ReachableTargets implements Trust.TargetRule {
   }
 
   /**
-   * Judges a change that may be made in a system, and so at no cluster or account.
+   * Applies the limits of drills to a change in a system that is not a cluster or an account.
    *
    * @throws RunbookException {@code NOT_ALLOWED}, {@code TARGET_UNCONFIGURED}
    */
@@ -85,8 +84,8 @@ public final class ReachableTargets implements Trust.TargetRule {
   }
 
   /**
-   * Judges a change that nobody approved, and that rests on the requester's word alone. A file
-   * without members says nothing about who has left.
+   * Checks that the requester of a change without approvers still exists. A configuration that
+   * lists no members cannot show that one has left.
    *
    * @throws RunbookException {@code NOT_ALLOWED} if that member or client has been removed
    */

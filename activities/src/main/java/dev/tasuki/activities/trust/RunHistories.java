@@ -9,13 +9,9 @@ import java.util.Optional;
  * TEMPORAL_UNREACHABLE} if Temporal does not respond.
  */
 public interface RunHistories {
-  /** How an execution began; empty when Temporal has none, or none any more. */
+  /** Returns the start of an execution; empty if Temporal does not have it, or no longer does. */
   Optional<ExecutionStart> beginning(String workflowId, String runId);
 
-  /**
-   * The order by which a run started a child; empty when its history holds none.
-   *
-   * @param child workflow id of the child
-   */
+  /** Returns the start of the child with this workflow id; empty if the history has none. */
   Optional<ChildOrder> childOrder(String workflowId, String runId, String child);
 }

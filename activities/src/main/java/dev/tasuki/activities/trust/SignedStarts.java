@@ -16,15 +16,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Follows a call to the run that it comes from, and that run to the start that was signed. */
+/** Traces a call to its run, and that run to a signed start. */
 final class SignedStarts {
   /**
-   * How long after the starter signed a start Temporal may have begun it: the time of a lost answer
-   * and its repetitions, and no more, since a signed start that is found later starts nothing.
+   * The longest delay from signing a start to running it. It leaves time to retry after a lost
+   * response, but keeps a signed start from being replayed later.
    */
   static final Duration LONGEST_START = Duration.ofMinutes(15);
 
-  /** How far the clocks of starter and Temporal may be apart. */
+  /** The allowed clock skew between the starter and Temporal. */
   static final Duration CLOCKS = Duration.ofMinutes(1);
 
   /**
@@ -50,15 +50,11 @@ final class SignedStarts {
     this.taskQueue = taskQueue;
   }
 
-  /**
-   * Where a call comes from.
-   *
-   * @param runbook that the run began with, by the digest that its start names
-   */
+  /** A run's start, and the pinned runbook whose digest that start names. */
   record Origin(StartRecord start, PinnedRunbook runbook) {}
 
   /**
-   * The run of a call.
+   * Verifies that a call matches the run that scheduled it.
    *
    * @throws RunbookException {@code RUN_UNPROVEN}, {@code SIGNATURE_REFUSED}
    */
@@ -73,7 +69,7 @@ final class SignedStarts {
     return origin;
   }
 
-  /** The outermost run around one that {@link #of} has proven; empty if it has no parent. */
+  /** Returns the root of a run that {@link #of} has verified; empty if it has no parent. */
   Optional<RunReference> root(Caller caller) {
     Optional<RunReference> root = Optional.empty();
     ExecutionStart run = beginning(caller.workflowId(), caller.runId());
@@ -89,7 +85,7 @@ final class SignedStarts {
     return proven(beginning(caller.workflowId(), caller.runId()));
   }
 
-  /** Proves an execution once; a refusal is not remembered. */
+  /** Verifies an execution. Only successes are cached. */
   private StartRecord proven(ExecutionStart run) {
     StartRecord start = proven.getIfPresent(run);
     if (start == null) {
@@ -121,13 +117,13 @@ final class SignedStarts {
     return run.input().map(ExecutionStart.Input::carried).orElse(false);
   }
 
-  /** The start that somebody signed: its own, or that of the run at its root. */
+  /** Verifies the chain of parents, and returns the signed start of the root run. */
   private StartRecord prove(ExecutionStart execution, int depth) {
     ExecutionStart run = first(execution);
     Origin origin = origin(run);
     if (run.parent().isEmpty()) {
       verifier.verify(run.input().orElseThrow().start());
-      fits(run, origin.start());
+      checkStartTime(run, origin.start());
       return origin.start();
     }
     if (depth == DEEPEST) {
@@ -168,7 +164,7 @@ final class SignedStarts {
     return new Origin(start, input.runbook());
   }
 
-  private void fits(ExecutionStart run, StartRecord start) {
+  private void checkStartTime(ExecutionStart run, StartRecord start) {
     Instant at =
         run.runId().equals(run.firstRunId())
             ? run.at()

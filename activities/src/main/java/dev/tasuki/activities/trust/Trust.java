@@ -41,7 +41,7 @@ public final class Trust implements Credentials {
   public interface TargetRule {
     void check(StartRecord signed, String runbook, TargetKind kind, Target target, boolean changes);
 
-    /** As {@link ReachableTargets#checkSystem}; a rule that knows no drills has nothing to say. */
+    /** See {@link ReachableTargets#checkSystem}. The default puts no limits on drills. */
     default void checkSystem(
         StartRecord signed, String action, Target target, Map<String, Object> input) {}
 
@@ -56,14 +56,14 @@ public final class Trust implements Credentials {
   }
 
   /**
-   * A worker's trust.
+   * Creates the checks. Policy, approvers and targets must come from the worker's configuration.
    *
-   * @param policy the worker's own: who may pass a gate
-   * @param approvers the worker's own: whose approvals still count
+   * @param policy says who may approve a gate
+   * @param approvers says whose approvals are still valid
    * @param provenFrom runs that start after this time make only calls that a history key proves
-   * @param places the worker's own: the configured cluster or account of a name
-   * @param severities the present one of an incident, by its id; empty where it does not matter
-   * @param taskQueue that runs of ours are on
+   * @param places looks up a cluster or account by name
+   * @param severities looks up an incident's current severity by id; empty if it does not matter
+   * @param taskQueue the task queue that runs must be on
    */
   public Trust(
       Verifier verifier,
@@ -123,7 +123,7 @@ public final class Trust implements Credentials {
           origin.runbook().facts(facts.action(), call.input()), facts, written.aside());
     }
     Risk risk = stricter(facts.risk(), stricter(written.risk(), call.risk()));
-    // A gate that covers only reading scripts asks by the rule for reversible changes.
+    // A gate that covers only read-only scripts uses the policy for reversible changes.
     Risk asked = risk.changes() ? risk : Risk.REVERSIBLE;
     List<String> approvers = approvals.check(call, facts.action(), asked, origin.start(), changed);
     if (approvers.isEmpty() && !written.aside()) {

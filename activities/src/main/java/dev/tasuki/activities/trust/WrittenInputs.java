@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 final class WrittenInputs {
   private WrittenInputs() {}
 
-  /** The first input of a step that is neither as it is written nor as it was ordered. */
-  static Optional<String> stranger(
+  /** Returns the first input that differs from the runbook, or from a responder's override. */
+  static Optional<String> firstMismatch(
       SortedMap<String, Object> with, SortedMap<String, Object> input, ChangedBy changed) {
     for (Map.Entry<String, Object> given : input.entrySet()) {
       String name = given.getKey();
@@ -37,8 +37,8 @@ final class WrittenInputs {
     return missing(with, input).filter(name -> !changed.names(name));
   }
 
-  /** The same for a whole step. Not even a responder's order changes what code a script runs. */
-  static Optional<String> stranger(
+  /** Also checks a script's constant inputs: not even a responder may change the code it runs. */
+  static Optional<String> firstMismatch(
       Step.Action step, SortedMap<String, Object> input, ChangedBy changed) {
     if (ScriptRules.applyTo(step.action())) {
       for (ContractSchema.Input declared : ContractSchema.inputsOf(RunScript.Input.class)) {
@@ -55,11 +55,11 @@ final class WrittenInputs {
         }
       }
     }
-    return stranger(step.with(), input, changed);
+    return firstMismatch(step.with(), input, changed);
   }
 
-  /** As above, of what the catalogue takes a step back by; {@code with}: as the step writes it. */
-  static Optional<String> strangerBack(
+  /** Checks the inputs of a catalogue inverse against {@code with} of the step that it undoes. */
+  static Optional<String> firstMismatchOfInverse(
       SortedMap<String, String> taken,
       SortedMap<String, Object> with,
       SortedMap<String, Object> input,

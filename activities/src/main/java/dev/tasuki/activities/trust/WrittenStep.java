@@ -14,20 +14,20 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The step of the definition that a change says it is. Whoever poses as the interpreter may call
- * only what is written, where it is written: an action of the body never passes as one that undoes.
+ * The runbook step that a call claims to be. A forged call can do only what the runbook defines at
+ * that step, so an action of the body can never pose as an undo.
  *
- * @param risk to which the runbook raises it
- * @param aside whether it takes back, or comes after, another step
+ * @param risk the risk that the runbook raises the step to
+ * @param aside whether it is an undo or {@code finally} step
  */
 record WrittenStep(Optional<Risk> risk, boolean aside) {
   private static final String UNDO = "undo";
 
   /**
-   * The step at the call's path; loops and blocks around it are not counted.
+   * Finds the step at the call's path, ignoring enclosing loops and blocks.
    *
-   * @throws dev.tasuki.problem.RunbookException {@code RUN_UNPROVEN} when the definition has no
-   *     such step, has it on the other side, or with other inputs
+   * @throws dev.tasuki.problem.RunbookException {@code RUN_UNPROVEN} if there is no such step, its
+   *     inputs differ, or the call confuses a body step with an undo or {@code finally} step
    */
   static WrittenStep of(PinnedRunbook runbook, ActionCall call, String action, ChangedBy changed) {
     List<String> path = List.of(call.step().split("/"));
@@ -48,17 +48,17 @@ record WrittenStep(Optional<Risk> risk, boolean aside) {
       throw SignedStarts.unproven(
           Text.of("definition.no-such-call", runbook.definition().id(), action, call.step()));
     }
-    // A name may stand in several blocks; one of its places has to fit.
-    List<Optional<String>> strangers =
+    // Several blocks may have a step of this name, and one match is enough.
+    List<Optional<String>> mismatches =
         written.isEmpty()
-            ? origins.stream().map(of -> stranger(runbook, of, call, changed)).toList()
+            ? origins.stream().map(of -> firstMismatch(runbook, of, call, changed)).toList()
             : written.stream()
-                .map(placed -> WrittenInputs.stranger(action(placed), call.input(), changed))
+                .map(placed -> WrittenInputs.firstMismatch(action(placed), call.input(), changed))
                 .toList();
-    int fits = strangers.indexOf(Optional.<String>empty());
+    int fits = mismatches.indexOf(Optional.<String>empty());
     if (fits < 0) {
       throw SignedStarts.unproven(
-          Text.of("call.other-input", strangers.getFirst().orElseThrow(), call.step()));
+          Text.of("call.other-input", mismatches.getFirst().orElseThrow(), call.step()));
     }
     return written.isEmpty()
         ? new WrittenStep(Optional.empty(), true)
@@ -74,7 +74,7 @@ record WrittenStep(Optional<Risk> risk, boolean aside) {
                 placed ->
                     placed.step() instanceof Step.Action own
                         && own.action().equals(action)
-                        && WrittenInputs.stranger(own, call.input(), changed).isEmpty());
+                        && WrittenInputs.firstMismatch(own, call.input(), changed).isEmpty());
     if (!inGuard) {
       var _ = of(runbook, call, action, changed);
     }
@@ -84,10 +84,10 @@ record WrittenStep(Optional<Risk> risk, boolean aside) {
     return (Step.Action) placed.step();
   }
 
-  private static Optional<String> stranger(
+  private static Optional<String> firstMismatch(
       PinnedRunbook runbook, Step.Action origin, ActionCall call, ChangedBy changed) {
     return runbook.facts(origin.action(), origin.with()).inverse() instanceof Inverse.ByAction by
-        ? WrittenInputs.strangerBack(by.with(), origin.with(), call.input(), changed)
+        ? WrittenInputs.firstMismatchOfInverse(by.with(), origin.with(), call.input(), changed)
         : Optional.empty();
   }
 

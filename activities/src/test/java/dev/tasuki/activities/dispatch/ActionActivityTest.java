@@ -16,7 +16,7 @@ import dev.tasuki.catalogue.kubernetes.node.CordonNode.Input;
 import dev.tasuki.catalogue.kubernetes.node.CordonNode.Output;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.protocol.activity.ActivityNames;
+import dev.tasuki.protocol.activity.ActionPhase;
 import dev.tasuki.protocol.activity.Announced;
 import dev.tasuki.protocol.activity.FailureDetails;
 import dev.tasuki.protocol.activity.Lineage;
@@ -180,7 +180,7 @@ class ActionActivityTest {
     refused(Calls.of("node", "n1"), RunbookError.RUN_UNPROVEN);
     assertThat(
             temporal
-                .failureOf(ActivityNames.lookOf("kubernetes.cordon"), Calls.of("node", "n1"))
+                .failureOf(ActionPhase.LOOK.activityOf("kubernetes.cordon"), Calls.of("node", "n1"))
                 .code())
         .isEqualTo(RunbookError.RUN_UNPROVEN.id());
     assertThat(credentials.asked).containsExactly("change by kubernetes.cordon", "run step");
@@ -285,7 +285,7 @@ class ActionActivityTest {
 
   @Test
   void aResetCheckFailsOnlyAfterAReset() {
-    String check = ActivityNames.resetCheckOf("kubernetes.cordon");
+    String check = ActionPhase.RESET_CHECK.activityOf("kubernetes.cordon");
     ActionCall call = Calls.of("node", "n1");
     Lineage earlier = new Lineage(Optional.of("an-earlier-run"), Instant.EPOCH);
 
@@ -302,9 +302,13 @@ class ActionActivityTest {
             List.of());
 
     assertThat(
-            temporal.call(ActivityNames.lookOf("kubernetes.cordon"), before, Look.class).effects())
+            temporal
+                .call(ActionPhase.LOOK.activityOf("kubernetes.cordon"), before, Look.class)
+                .effects())
         .containsExactly("looks at n1");
-    assertThat(temporal.call(ActivityNames.probeOf("kubernetes.cordon"), before, ProbeAnswer.class))
+    assertThat(
+            temporal.call(
+                ActionPhase.PROBE.activityOf("kubernetes.cordon"), before, ProbeAnswer.class))
         .isEqualTo(new ProbeAnswer.DidNotHappen("nothing at n1"));
   }
 

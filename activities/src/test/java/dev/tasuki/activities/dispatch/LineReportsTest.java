@@ -2,11 +2,16 @@ package dev.tasuki.activities.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class LineReportsTest {
@@ -43,6 +48,38 @@ class LineReportsTest {
     after(60);
     reports.see(new TreeMap<>(Map.of("instanceId", "i-1", "line", 7)));
     assertThat(told).isEmpty();
+  }
+
+  @Test
+  void aFailureThatTemporalRetriesIsToldLessAndLessOften() {
+    for (int attempt = 1; attempt <= 9; attempt++) {
+      for (RunbookError code : List.of(RunbookError.TARGET_THROTTLED, RunbookError.TARGET_DENIED)) {
+        ActivityTask task =
+            new ActivityTask(
+                "get",
+                Optional.empty(),
+                attempt,
+                Duration.ZERO,
+                Duration.ZERO,
+                _ -> Heartbeats.Standing.CURRENT,
+                line -> told.add(line.line()),
+                _ -> {},
+                () -> nanos);
+        LineReports.failed(
+            task,
+            "read",
+            new FailureMapper(List.of())
+                .map(
+                    new RunbookException(code, Text.literal("no " + attempt)),
+                    new FailureMapper.Progress("get", false, false)));
+      }
+    }
+
+    assertThat(told)
+        .isEqualTo(
+            Stream.of(2, 4, 8)
+                .map(it -> RunbookError.TARGET_THROTTLED.id() + " no " + it + "; tried again")
+                .toList());
   }
 
   private void after(int seconds) {

@@ -10,7 +10,7 @@ import dev.tasuki.attempt.Look;
 import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.configuration.plugin.OwnActions;
 import dev.tasuki.problem.RunbookError;
-import dev.tasuki.protocol.activity.ActivityNames;
+import dev.tasuki.protocol.activity.ActionPhase;
 import dev.tasuki.protocol.activity.FailureDetails;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.testing.PluginJars;
@@ -69,7 +69,7 @@ final class PluginActivityTest {
   @Test
   void anApprovedChangeRuns() {
     ActionCall call = Calls.of("how", "done");
-    Look look = temporal.call(ActivityNames.lookOf("own.good"), call, Look.class);
+    Look look = temporal.call(ActionPhase.LOOK.activityOf("own.good"), call, Look.class);
 
     assertThat(
             temporal
@@ -94,7 +94,7 @@ final class PluginActivityTest {
     assertThat(failure.code()).isEqualTo(RunbookError.OUTCOME_UNKNOWN.id());
     assertThat(
             temporal.call(
-                ActivityNames.probeOf("own.good"),
+                ActionPhase.PROBE.activityOf("own.good"),
                 Calls.hinted(call, failure.noted()),
                 ProbeAnswer.class))
         .isEqualTo(

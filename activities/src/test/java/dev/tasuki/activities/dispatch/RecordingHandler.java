@@ -11,7 +11,7 @@ import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.catalogue.kubernetes.node.CordonNode;
 import dev.tasuki.catalogue.kubernetes.node.CordonNode.Input;
 import dev.tasuki.catalogue.kubernetes.node.CordonNode.Output;
-import dev.tasuki.protocol.activity.ActivityNames;
+import dev.tasuki.protocol.activity.ActionPhase;
 import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,10 +62,12 @@ final class RecordingHandler implements PreparingHandler<Input, Output> {
   void assertLooksAndProbes(ThroughTemporal temporal) {
     Look look =
         temporal.call(
-            ActivityNames.lookOf("kubernetes.cordon"), Calls.of("node", "n1"), Look.class);
+            ActionPhase.LOOK.activityOf("kubernetes.cordon"), Calls.of("node", "n1"), Look.class);
     ProbeAnswer probe =
         temporal.call(
-            ActivityNames.probeOf("kubernetes.cordon"), Calls.of("node", "n1"), ProbeAnswer.class);
+            ActionPhase.PROBE.activityOf("kubernetes.cordon"),
+            Calls.of("node", "n1"),
+            ProbeAnswer.class);
 
     assertThat(look.effects()).containsExactly("looks at n1");
     assertThat(probe).isEqualTo(new ProbeAnswer.DidNotHappen("nothing at n1"));

@@ -12,7 +12,7 @@ import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.catalogue.script.ReadScript;
 import dev.tasuki.catalogue.script.RunScript;
 import dev.tasuki.problem.RunbookError;
-import dev.tasuki.protocol.activity.ActivityNames;
+import dev.tasuki.protocol.activity.ActionPhase;
 import dev.tasuki.protocol.activity.Execution;
 import dev.tasuki.protocol.activity.ExecutionReport;
 import dev.tasuki.protocol.activity.FailureDetails;
@@ -42,9 +42,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 @EnabledOnOs(OS.LINUX)
 final class ScriptHandlerTest {
   private static final String RUN = RunScript.NAME;
-  private static final String RESERVE = ActivityNames.reserveOf(RUN);
-  private static final String FOLLOW = ActivityNames.followOf(RUN);
-  private static final String PROBE = ActivityNames.probeOf(RUN);
+  private static final String RESERVE = ActionPhase.RESERVE.activityOf(RUN);
+  private static final String FOLLOW = ActionPhase.FOLLOW.activityOf(RUN);
+  private static final String PROBE = ActionPhase.PROBE.activityOf(RUN);
   private static final String APPEND = "echo once >> lines";
   private static final Duration LIMIT = Duration.ofMinutes(2);
 
@@ -168,7 +168,7 @@ final class ScriptHandlerTest {
   @Test
   void anotherPlaceIdentityOrDetailVoidsTheApproval() {
     ActionCall asked = script(APPEND, Map.of("probe", APPEND));
-    Look look = worker.temporal.call(ActivityNames.lookOf(RUN), asked, Look.class);
+    Look look = worker.temporal.call(ActionPhase.LOOK.activityOf(RUN), asked, Look.class);
     assertThat(look.facts()).containsOnlyKeys(RunScript.CONTRACT.approvalFacts());
     ActionCall call = reserve(Calls.with(asked, "approvedFacts", look.facts()));
     Map<String, String> details = worker.description.details();
@@ -198,7 +198,7 @@ final class ScriptHandlerTest {
     worker.credentials.approvers = List.of();
     assertRunsNothing(call, RunbookError.NOT_LISTED);
     assertRefused(
-        ActivityNames.reserveOf(ReadScript.NAME), script(APPEND), RunbookError.NOT_LISTED);
+        ActionPhase.RESERVE.activityOf(ReadScript.NAME), script(APPEND), RunbookError.NOT_LISTED);
   }
 
   @Test
@@ -276,7 +276,7 @@ final class ScriptHandlerTest {
   }
 
   private boolean release(ActionCall call) {
-    return worker.temporal.call(ActivityNames.releaseOf(RUN), call, Boolean.class);
+    return worker.temporal.call(ActionPhase.RELEASE.activityOf(RUN), call, Boolean.class);
   }
 
   private void assertRunsNothing(ActionCall call, RunbookError code) {

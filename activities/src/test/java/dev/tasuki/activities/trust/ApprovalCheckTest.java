@@ -122,7 +122,7 @@ class ApprovalCheckTest {
   @Test
   void aDisruptiveStepWithoutAnApprovalDoesNotRun() {
     refused(Optional.empty(), RunbookError.APPROVAL_UNPROVEN, "no approval comes with it");
-    askedAgain(run.approvedBy(), "nobody is not enough");
+    askedAgain(run.approvedBy(), "no approval counts");
   }
 
   @Test
@@ -131,7 +131,7 @@ class ApprovalCheckTest {
         Optional.of(
             new ContainFirst(
                 List.of("kubernetes.cordon"), List.of(), "@csirt", Duration.ofHours(1)));
-    askedAgain(run.approvedBy(), "nobody is not enough");
+    askedAgain(run.approvedBy(), "no approval counts");
     run.contained =
         Optional.of(
             new ContainFirst(
@@ -149,7 +149,7 @@ class ApprovalCheckTest {
         Optional.of(
             new ContainFirst(
                 List.of("kubernetes.drain-node"), List.of(), "@csirt", Duration.ofHours(1)));
-    askedAgain(run.approvedBy(), "nobody is not enough");
+    askedAgain(run.approvedBy(), "no approval counts");
     allowed(run.approvedBy(Forgery.HANAKO));
     run.action = "kubernetes.cordon";
     run.step = "act/cordon";

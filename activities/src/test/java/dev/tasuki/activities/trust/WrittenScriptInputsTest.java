@@ -45,7 +45,7 @@ class WrittenScriptInputsTest {
             Map.of(
                 "runner", "a", "script", "ls ${DIR}", "env", Map.of("DIR", "/a", "MODE", "safe")));
     input.put(name, value);
-    return WrittenInputs.stranger(STEP, input, new ChangedBy(List.of()));
+    return WrittenInputs.firstMismatch(STEP, input, new ChangedBy(List.of()));
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.tasuki.catalogue;
 
+import dev.tasuki.values.json.Json;
 import dev.tasuki.values.problem.NearestName;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The variants of a contract, selected by constant inputs.
@@ -68,11 +70,33 @@ public record Variants(List<String> by, VariantSource source, Optional<Open> ope
     return of(List.of(), new Shaped(input, answer));
   }
 
-  private record Shaped(String input, Function<Map<?, ?>, VariantAnswer> answer)
-      implements VariantSource {
+  private record Answered(
+      ActionContract<?, ?> contract, Optional<String> shape, ContractFacts facts) {}
+
+  private static final class Shaped implements VariantSource {
+    private final String input;
+    private final Function<Map<?, ?>, VariantAnswer> answer;
+    private volatile @Nullable Answered last;
+
+    Shaped(String input, Function<Map<?, ?>, VariantAnswer> answer) {
+      this.input = input;
+      this.answer = answer;
+    }
+
     @Override
     public List<Variant> listed() {
       return List.of();
+    }
+
+    /** The checks of one call ask for the same facts several times. */
+    ContractFacts facts(ActionContract<?, ?> contract, SortedMap<String, ?> with) {
+      Optional<String> shape = Optional.<Object>ofNullable(with.get(input)).map(Json::write);
+      Answered known = last;
+      if (known == null || !known.contract.equals(contract) || !known.shape.equals(shape)) {
+        known = new Answered(contract, shape, contract.facts(of(with)));
+        last = known;
+      }
+      return known.facts;
     }
 
     Variant of(SortedMap<String, ?> with) {
@@ -88,7 +112,7 @@ public record Variants(List<String> by, VariantSource source, Optional<Open> ope
     List<String> inputs = new ArrayList<>(by);
     open.ifPresent(other -> inputs.add(other.input()));
     if (source instanceof Shaped shaped) {
-      inputs.add(shaped.input());
+      inputs.add(shaped.input);
     }
     return inputs;
   }
@@ -121,7 +145,7 @@ public record Variants(List<String> by, VariantSource source, Optional<Open> ope
 
   Choice choose(ActionContract<?, ?> contract, SortedMap<String, ?> with) {
     if (source instanceof Shaped shaped) {
-      return contract.facts(shaped.of(with));
+      return shaped.facts(contract, with);
     }
     String action = contract.name();
     SortedMap<String, String> chosen = new TreeMap<>();

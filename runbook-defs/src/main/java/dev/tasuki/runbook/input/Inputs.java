@@ -17,9 +17,11 @@ import dev.tasuki.values.yaml.SourceText;
 import dev.tasuki.values.yaml.YamlNode;
 import dev.tasuki.values.yaml.YamlReader;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Decodes action inputs, rejecting unknown, missing and out-of-range values. The checker covers
@@ -28,6 +30,8 @@ import java.util.TreeMap;
 public final class Inputs {
   /** A list can have thousands of wrong items, and the failure stands in the history. */
   private static final int MOST_COMPLAINTS = 10;
+
+  private static final Map<String, Optional<Object>> PRESETS = new ConcurrentHashMap<>();
 
   private Inputs() {}
 
@@ -82,8 +86,13 @@ public final class Inputs {
         || input.type() instanceof ValueType.Structure) {
       return input
           .preset()
-          .flatMap(text -> YamlReader.read(new SourceText(input.name(), text), new Problems()))
-          .map(YamlNode::toJson);
+          .flatMap(
+              preset ->
+                  PRESETS.computeIfAbsent(
+                      preset,
+                      text ->
+                          YamlReader.read(new SourceText(input.name(), text), new Problems())
+                              .map(YamlNode::toJson)));
     }
     return input.preset().map(Object.class::cast);
   }

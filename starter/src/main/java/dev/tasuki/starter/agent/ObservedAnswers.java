@@ -47,6 +47,7 @@ final class ObservedAnswers {
       String run,
       String state,
       Optional<Boolean> verified,
+      Optional<String> caveat,
       boolean joined,
       Optional<String> waitsFor,
       List<String> approvedBy,
@@ -63,6 +64,7 @@ final class ObservedAnswers {
           view.id(),
           view.state().word(),
           view.results().verified(),
+          view.results().caveat(),
           joined,
           awaited(view),
           view.changes().stream().flatMap(it -> it.approvedBy().stream()).distinct().toList(),
@@ -210,7 +212,8 @@ final class ObservedAnswers {
 
   private static String change(RunChange it) {
     return "%s%s (undo: %s)"
-        .formatted(it.certain() ? "" : "outcome unknown: ", it.what(), it.undo().word());
+        .formatted(
+            it.certain() ? "" : "outcome " + it.outcome() + ": ", it.what(), it.undo().word());
   }
 
   private static List<String> lines(Stream<String> texts) {

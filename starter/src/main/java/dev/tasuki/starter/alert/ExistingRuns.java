@@ -7,6 +7,7 @@ import dev.tasuki.starter.run.LostRuns;
 import dev.tasuki.starter.run.Memories;
 import dev.tasuki.starter.run.RunEndings;
 import dev.tasuki.starter.run.RunEndings.Ending;
+import dev.tasuki.starter.run.RunPresence;
 import dev.tasuki.starter.run.Runs;
 import java.time.Clock;
 import java.time.Duration;
@@ -85,7 +86,7 @@ final class ExistingRuns {
     if (!had(id, wanted.alert())) {
       return wanted.ids().stream()
           .skip(1)
-          .filter(other -> runs.presence(other) != Runs.Presence.NONE)
+          .filter(other -> runs.presence(other) != RunPresence.NONE)
           .findFirst()
           .<Choice>map(other -> new Choice.Join(wanted, other))
           .orElseGet(() -> new Choice.Start(wanted));
@@ -130,9 +131,9 @@ final class ExistingRuns {
       return remembered;
     }
     boolean mayBeForgotten = alert.since().plus(SURELY_KEPT).isBefore(clock.instant());
-    Runs.Presence presence = runs.presence(id);
-    boolean had = presence != Runs.Presence.NONE || (mayBeForgotten && memories.hadRun(id));
-    if (had && (mayBeForgotten || presence == Runs.Presence.OVER)) {
+    RunPresence presence = runs.presence(id);
+    boolean had = presence != RunPresence.NONE || (mayBeForgotten && memories.hadRun(id));
+    if (had && (mayBeForgotten || presence == RunPresence.OVER)) {
       memories.answered(id);
     }
     return had;

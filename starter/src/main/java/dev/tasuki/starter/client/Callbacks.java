@@ -99,7 +99,8 @@ public final class Callbacks implements CallbackWorkflow.Steps {
             at.told() + 1,
             state.at(),
             state.ended(),
-            runs.links(at.run()));
+            runs.links(at.run()),
+            state.caveat());
     String id = state.position().execution() + "-" + state.position().event();
     Optional<String> failure = to.flatMap(callback -> post(callback, id, Json.write(change)));
     if (failure.isPresent()) {

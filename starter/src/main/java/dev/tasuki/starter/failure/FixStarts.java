@@ -20,6 +20,7 @@ import dev.tasuki.runs.view.FindingCard;
 import dev.tasuki.runs.view.FixOffer;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.parts.UnavailableFix;
+import dev.tasuki.starter.run.RunPresence;
 import dev.tasuki.starter.run.RunStart;
 import dev.tasuki.starter.run.Runs;
 import dev.tasuki.starter.run.TemporalRuns;
@@ -176,7 +177,7 @@ public final class FixStarts {
   private RunStart unused(RunStart first) {
     RunStart start = first;
     for (int attempt = 1;
-        attempt < MOST_ATTEMPTS && runs.presence(start.id()) == Runs.Presence.OVER;
+        attempt < MOST_ATTEMPTS && runs.presence(start.id()) == RunPresence.OVER;
         attempt++) {
       start = first.further(attempt);
     }

@@ -4,7 +4,7 @@ import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.journal.JournalEntry;
-import dev.tasuki.starter.run.Runs;
+import dev.tasuki.starter.run.RunPresence;
 import dev.tasuki.starter.run.TemporalFailures;
 import dev.tasuki.starter.run.TemporalRuns;
 import io.temporal.api.enums.v1.WorkflowIdConflictPolicy;
@@ -67,8 +67,7 @@ final class EndedSessions {
       return true;
     }
     try {
-      if (temporal.within(Duration.ofSeconds(5), () -> temporal.presence(id))
-          == Runs.Presence.NONE) {
+      if (temporal.within(Duration.ofSeconds(5), () -> temporal.presence(id)) == RunPresence.NONE) {
         return false;
       }
     } catch (RunbookException e) {

@@ -18,7 +18,7 @@ import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.decision.Decisions;
 import dev.tasuki.starter.run.ConfiguredTargets;
 import dev.tasuki.starter.run.RunIds;
-import dev.tasuki.starter.run.Runs;
+import dev.tasuki.starter.run.RunPresence;
 import dev.tasuki.starter.run.TemporalRuns;
 import dev.tasuki.starter.run.listing.RunIndex;
 import dev.tasuki.starter.text.Bounded;
@@ -161,7 +161,7 @@ public final class Switching {
   /** A pause outlives its run: past retention, or after a lost database. */
   private boolean pausedAndGone(String run) {
     return RunIds.isWhole(run)
-        && temporal.presence(run) == Runs.Presence.NONE
+        && temporal.presence(run) == RunPresence.NONE
         && !RestrictedIds.areIn(run)
         && switches.board().pause(SwitchScope.RUN, run).isPresent();
   }

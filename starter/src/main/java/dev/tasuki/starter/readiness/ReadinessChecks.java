@@ -18,6 +18,7 @@ import dev.tasuki.starter.readiness.ReadinessWorkflow.Next;
 import dev.tasuki.starter.readiness.ReadinessWorkflow.Turn;
 import dev.tasuki.starter.run.LostRuns;
 import dev.tasuki.starter.run.Memories;
+import dev.tasuki.starter.run.RunPresence;
 import dev.tasuki.starter.run.RunStart;
 import dev.tasuki.starter.run.Runs;
 import dev.tasuki.starter.run.TemporalRuns;
@@ -135,7 +136,7 @@ public final class ReadinessChecks implements ReadinessWorkflow.Steps {
   private Optional<String> outcome(RunStart start) {
     boolean late = clock.instant().isAfter(StarterTasks.askedAt().plus(LONGEST_RUN));
     try {
-      if (runs.presence(start.id()) == Runs.Presence.NONE) {
+      if (runs.presence(start.id()) == RunPresence.NONE) {
         var _ = runs.start(start);
         throw StarterTasks.notYet();
       }
@@ -160,7 +161,7 @@ public final class ReadinessChecks implements ReadinessWorkflow.Steps {
     Optional<String> open =
         Optional.ofNullable(pairs.all().get(turn.key()))
             .map(pair -> lost.current(pair.runId(turn.night())))
-            .filter(run -> runs.presence(run) == Runs.Presence.OPEN);
+            .filter(run -> runs.presence(run) == RunPresence.OPEN);
     open.ifPresent(run -> client.newUntypedWorkflowStub(run).cancel());
     return open.isPresent();
   }

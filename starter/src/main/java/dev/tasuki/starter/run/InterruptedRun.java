@@ -6,6 +6,7 @@ import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.StepView;
 import dev.tasuki.runs.view.UndoState;
+import dev.tasuki.runs.view.parts.ChangeTry;
 import dev.tasuki.runs.view.parts.OpenItems;
 import dev.tasuki.runs.view.parts.RunChange;
 import dev.tasuki.runs.view.parts.RunProgress;
@@ -62,7 +63,14 @@ record InterruptedRun(RunView last, JournaledAttempts.Found journal) {
         change.at(),
         change.cleanUp(),
         change.effects(),
-        change.effectTexts());
+        change.effectTexts(),
+        change.tries().stream()
+            .map(
+                it ->
+                    it.outcome().equals(ChangeTry.RUNNING)
+                        ? new ChangeTry(it.at(), it.on(), ChangeTry.UNKNOWN, it.undo())
+                        : it)
+            .toList());
   }
 
   private Text wrong(Text how, List<RunChange> changes) {
@@ -83,7 +91,10 @@ record InterruptedRun(RunView last, JournaledAttempts.Found journal) {
   private static Optional<String> paths(List<RunChange> changes, boolean certain) {
     List<String> paths =
         changes.stream()
-            .filter(change -> change.certain() == certain)
+            .filter(
+                change ->
+                    List.of(ChangeTry.SUCCEEDED, ChangeTry.FAILED).contains(change.outcome())
+                        == certain)
             .map(RunChange::path)
             .toList();
     return paths.isEmpty()

@@ -62,6 +62,6 @@ public final class LostRuns {
 
   /** A run is not lost while its alert is remembered, though its retention may be over. */
   private boolean known(String id) {
-    return temporal.presence(id) != Runs.Presence.NONE || memories.hadRun(id);
+    return temporal.presence(id) != RunPresence.NONE || memories.hadRun(id);
   }
 }

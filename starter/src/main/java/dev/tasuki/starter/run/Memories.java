@@ -70,7 +70,7 @@ public final class Memories {
 
   /** Whether an alert had this run, which Temporal has forgotten. */
   public boolean hadRun(String run) {
-    return temporal.presence(MemoryWorkflow.idOf(run)) != Runs.Presence.NONE;
+    return temporal.presence(MemoryWorkflow.idOf(run)) != RunPresence.NONE;
   }
 
   /** Remembers that a heartbeat came, until none has come for so long. */

@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The start of a run and the states that it went through, from its history. Asks no worker. */
@@ -47,7 +48,8 @@ public final class RunTimeline {
   public record Position(String execution, long event) {}
 
   /** A state transition and the position of its history event. */
-  public record Entered(String state, Instant at, boolean ended, Position position) {}
+  public record Entered(
+      String state, Instant at, boolean ended, Position position, Optional<String> caveat) {}
 
   /** The transitions after a history position, and the position to resume from. */
   public record Since(List<Entered> states, Position next) {}
@@ -102,11 +104,14 @@ public final class RunTimeline {
                 0);
       } else if (event.getEventId() == length
           && now.getStatus() != WorkflowExecutionStatus.WORKFLOW_EXECUTION_STATUS_RUNNING) {
-        states.add(new Entered(new ListedRun(now).state(), at, true, position));
+        states.add(
+            new Entered(
+                new ListedRun(now).state(), at, true, position, new ListedRun(now).caveat()));
       } else {
         states(event)
             .filter(OPEN_STATES::contains)
-            .forEach(state -> states.add(new Entered(state, at, false, position)));
+            .forEach(
+                state -> states.add(new Entered(state, at, false, position, Optional.empty())));
       }
     }
     return new Since(states, next);

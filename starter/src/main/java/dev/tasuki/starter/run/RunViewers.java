@@ -54,7 +54,8 @@ public final class RunViewers {
   private final Allowances allowances;
   private final Audit audit;
 
-  RunViewers(TemporalRuns temporal, ConfiguredTargets targets, Allowances allowances, Audit audit) {
+  public RunViewers(
+      TemporalRuns temporal, ConfiguredTargets targets, Allowances allowances, Audit audit) {
     this.temporal = temporal;
     this.targets = targets;
     this.allowances = allowances;

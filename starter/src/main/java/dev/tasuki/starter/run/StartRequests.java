@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 /** Checks a request to start a run against the policy, and resolves its runbook and target. */
-record StartRequests(
+public record StartRequests(
     Runbooks runbooks, ConfiguredTargets targets, RunOccasions occasions, Allowances allowances) {
   private static final int REASON = 1_000;
 

@@ -104,14 +104,14 @@ public final class TemporalRuns {
   }
 
   /** Whether there is a workflow of this id, open or closed. */
-  public Runs.Presence presence(String id) {
+  public RunPresence presence(String id) {
     try {
       return describe(id).getStatus() == WorkflowExecutionStatus.WORKFLOW_EXECUTION_STATUS_RUNNING
-          ? Runs.Presence.OPEN
-          : Runs.Presence.OVER;
+          ? RunPresence.OPEN
+          : RunPresence.OVER;
     } catch (RunbookException e) {
       if (e.error() == RunbookError.RUN_UNKNOWN) {
-        return Runs.Presence.NONE;
+        return RunPresence.NONE;
       }
       throw e;
     }

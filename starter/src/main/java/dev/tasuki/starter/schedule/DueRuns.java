@@ -5,6 +5,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.background.StarterTasks;
 import dev.tasuki.starter.readiness.NightlyChecks;
+import dev.tasuki.starter.run.RunPresence;
 import dev.tasuki.starter.run.Runs;
 import dev.tasuki.values.message.Text;
 import jakarta.inject.Singleton;
@@ -74,7 +75,7 @@ public final class DueRuns implements ScheduleWorkflow.Steps {
 
   @Override
   public String awaitEnd(String run) {
-    if (runs.presence(run) == Runs.Presence.OPEN) {
+    if (runs.presence(run) == RunPresence.OPEN) {
       throw StarterTasks.notYet();
     }
     return run;

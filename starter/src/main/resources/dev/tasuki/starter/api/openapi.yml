@@ -909,6 +909,7 @@ components:
         lock: { type: string, description: "Key of the lock that it waits for." }
         verified: { type: boolean, description: "Of a run that is done: whether it was measured that the harm is gone. False means changed, not verified. Omitted if the runbook does not say." }
         openedBy: { type: string }
+        caveat: { type: string }
     StartRequest:
       type: object
       additionalProperties: false
@@ -1095,6 +1096,7 @@ components:
               reason: { type: string }
               reasonText: { $ref: "#/components/schemas/Text" }
               remedy: { type: string }
+        caveat: { type: string }
     RunChange:
       type: object
       required: [path, action, what, certain, undo, approvedBy, at]
@@ -1109,6 +1111,15 @@ components:
         cleanUp: { type: object, description: "The finally step that ends this change, with its title as what, and whether it is done", additionalProperties: true }
         effects: { type: array, items: { type: string } }
         effectTexts: { type: array, items: { $ref: "#/components/schemas/Text" } }
+        tries:
+          type: array
+          items:
+            type: object
+            properties:
+              at: { type: string, format: date-time }
+              "on": { type: array, items: { type: string } }
+              outcome: { type: string }
+              undo: { type: string, enum: [none, registered, running, undone, debt] }
     RunQuestion:
       type: object
       required: [gate, revision, digest, ask, risk, steps, approvals, approved, differences, asked, expires, reminders, escalated, confirm, asides, excluded, missing]
@@ -1148,6 +1159,11 @@ components:
         needed: { type: array, items: { type: string } }
         proof: { type: boolean }
         whyText: { $ref: "#/components/schemas/Text" }
+        retry:
+          type: object
+          properties:
+            kind: { type: string }
+            repeats: { type: array, items: { type: string } }
     RunStep:
       type: object
       required: [path, depth, kind, title, action, state, detail, attempts]
@@ -1179,6 +1195,7 @@ components:
         at: { type: string, format: date-time }
         ended: { type: boolean }
         links: { $ref: "#/components/schemas/Links" }
+        caveat: { type: string }
     IncidentSeverity: { type: string, enum: [SEV1, SEV2, SEV3, SEV4] }
     IncidentPhase: { type: string, enum: [investigating, identified, mitigating, monitoring, resolved, closed] }
     OpenIncidentRequest:
@@ -1329,6 +1346,7 @@ components:
             series: { $ref: "#/components/schemas/FindingSeries" }
             recovery: { $ref: "#/components/schemas/FindingText" }
         stepTitles: { type: object, additionalProperties: { $ref: "#/components/schemas/Text" } }
+        caveat: { type: string }
     IncidentTodo:
       type: object
       properties:

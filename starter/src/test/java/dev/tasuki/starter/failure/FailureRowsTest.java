@@ -65,6 +65,7 @@ class FailureRowsTest {
         Optional.empty(),
         Optional.empty(),
         verified,
+        Optional.empty(),
         Optional.empty());
   }
 

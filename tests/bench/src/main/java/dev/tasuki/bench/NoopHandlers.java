@@ -4,6 +4,7 @@ import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.Look;
 import dev.tasuki.catalogue.Fidelity;
+import dev.tasuki.protocol.activity.ActionPhase;
 import dev.tasuki.protocol.activity.ActivityNames;
 import dev.tasuki.protocol.activity.NextAnswer;
 import dev.tasuki.protocol.approval.GatePolicy;
@@ -38,7 +39,7 @@ final class NoopHandlers implements DynamicActivity {
     if (name.equals(ActivityNames.GATE_POLICY)) {
       return new GatePolicy(List.of(List.of("@sre")), Duration.ofMinutes(30), Duration.ofHours(1));
     }
-    if (ActivityNames.isLook(name)) {
+    if (ActionPhase.of(name) == ActionPhase.LOOK) {
       return new Look(new TreeMap<>(), List.of(), Fidelity.FULL);
     }
     if (String.valueOf(told.get("step")).endsWith(BenchRunbooks.name(BenchRunbooks.GATE))) {

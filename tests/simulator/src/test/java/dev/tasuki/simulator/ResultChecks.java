@@ -30,6 +30,10 @@ record ResultChecks(Scene scene, Exemptions exemptions, RunView view) {
         checkFinally(effect);
       }
     }
+    // A run that was set back may have forgotten commands and times.
+    if (view.state().ended() && !scene.wasSetBack()) {
+      new ReportChecks(scene, view).check(wasLeft());
+    }
     for (RunChange change : view.changes()) {
       StepId step = new StepId(view.id(), change.path());
       Invariant.LIST_IS_TRUE.require(

@@ -5,6 +5,8 @@ import dev.tasuki.activities.trust.ExecutionStart;
 import dev.tasuki.attempt.RunReference;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.Lineage;
+import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.runs.view.run.RollbackPreview;
 import dev.tasuki.testrunner.simulation.SimulatedClock;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.workflows.interpreter.Interpreter;
@@ -142,6 +144,10 @@ final class SimulatedExecution {
     } catch (RunbookException refusal) {
       scene.say("%s refuses: %s", id(), refusal.text());
       return false;
+    }
+    if (event instanceof Event.Commanded it
+        && (it.command().body().undo() || it.command().body().wayOn() == WayOn.UNDO)) {
+      scene.statements.previews.put(id(), RollbackPreview.of(run.view().changes()));
     }
     take(event);
     return true;

@@ -4,10 +4,13 @@ import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.parts.OpenApproval;
+import dev.tasuki.runs.view.run.RollbackPreview;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -38,6 +41,12 @@ final class Statements {
   /** The changes about whose undo the run has asked, because it lacked a place or a value. */
   final Set<StepId> askedForValues = new HashSet<>();
 
+  /** The runs in which a responder has skipped a step. */
+  final Set<String> skipped = new HashSet<>();
+
+  /** By run, what was shown to the responder who ordered its rollback. */
+  final Map<String, RollbackPreview> previews = new HashMap<>();
+
   private final Set<Effect> dealtWith = new HashSet<>();
   private final Scene scene;
 
@@ -67,6 +76,11 @@ final class Statements {
     }
     switch (command) {
       case RETRY, RETRY_WITH_OTHER_INPUT -> retried(step, held);
+      case SKIP -> {
+        if (!held.unknown()) {
+          skipped.add(step.run());
+        }
+      }
       case CONFIRM -> confirmed.add(step);
       case PASS_FREEZE -> passed.add(step);
       case CLOSE -> closed.add(step.run());
@@ -90,6 +104,10 @@ final class Statements {
             .orElse(step);
     boolean forgotten = scene.wasSetBack();
     for (Effect effect : scene.targets.effects) {
+      // Only what the retry has announced may happen again.
+      if (!forgotten && !held.retry().orElseThrow().repeats().contains(effect.step().path())) {
+        continue;
+      }
       if ((isDealtWith(effect) && !forgotten)
           || !(effect.step().equals(meant)
               || (!effect.whole && scene.plan.isWithin(effect.step(), step)))) {

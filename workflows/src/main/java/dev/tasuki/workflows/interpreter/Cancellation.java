@@ -10,7 +10,7 @@ import dev.tasuki.workflows.interpreter.protocol.CallFailure;
 import dev.tasuki.workflows.interpreter.state.Purpose;
 import dev.tasuki.workflows.interpreter.state.RunMemory;
 
-/** Somebody cancelled the run in Temporal itself: it undoes, and its history says who it was. */
+/** Rolls back a run that was cancelled directly in Temporal, and looks up who cancelled it. */
 final class Cancellation {
   private static final Text CANCELLED = Text.of("cancel.in-temporal");
 

@@ -43,6 +43,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * The state machine that executes a run. It takes an event, returns orders for the workflow, and
@@ -73,7 +75,7 @@ public final class Interpreter {
    */
   private final List<Event.TimerFired> fired = new ArrayList<>();
 
-  /** A run that goes on from what it remembers, which is nothing before it has started. */
+  /** Resumes a run from its memory, which is empty for a new run. */
   public Interpreter(
       PinnedRunbook runbook,
       Signed<StartRecord> start,
@@ -109,12 +111,12 @@ public final class Interpreter {
     return resting;
   }
 
-  /** Whether calls or children are under way; timers and users may be waited for all the same. */
+  /** Whether any call or child run is in flight. Waiting for timers or users does not count. */
   public boolean busy() {
     return run.memory.pending.values().stream().anyMatch(pending -> pending.due().isEmpty());
   }
 
-  /** Whether another run is awaited, which may take as long as it likes. */
+  /** Whether the run is waiting for a child run, which can take arbitrarily long. */
   public boolean awaitsChildren() {
     return !run.children().isEmpty();
   }
@@ -145,8 +147,9 @@ public final class Interpreter {
    */
   public RunView viewWhenStopped() {
     for (StepMemory step : run.memory.steps.values()) {
-      step.began |=
-          step.phase() instanceof StepPhase.Acting || step.phase() instanceof StepPhase.Probing;
+      if (step.phase() instanceof StepPhase.Acting || step.phase() instanceof StepPhase.Probing) {
+        step.tries.act();
+      }
     }
     return view();
   }
@@ -161,58 +164,63 @@ public final class Interpreter {
     return views.openItems();
   }
 
-  /** Whether the step of a path runs now. */
+  public boolean awaits(String call) {
+    return run.memory.pending.containsKey(call);
+  }
+
   public boolean runs(String path) {
     StepMemory step = run.memory.steps.get(path);
     return step != null && step.state() == StepState.RUNNING;
   }
 
-  /** Whether a decision may be counted. */
+  /** Maps the id of each pending call about a step to its owner, which may be an enclosing gate. */
+  public SortedMap<String, String> callsAbout(String path) {
+    SortedMap<String, String> calls = new TreeMap<>();
+    run.memory.pending.forEach(
+        (id, it) -> {
+          if (it.due().isEmpty() && (it.path().equals(path) || it.subject().equals(path))) {
+            calls.put(id, it.path());
+          }
+        });
+    return calls;
+  }
+
   public void check(DecisionRecord decision, Instant now) {
     gates.check(decision, now, false);
   }
 
-  /** The same for a decision that was left while no worker answered. */
+  /** Validates a decision that was sent as a signal because no worker was available. */
   public void checkLate(DecisionRecord decision, Instant now) {
     gates.check(decision, now, true);
   }
 
-  /** Whether a command may be carried out. */
   public void check(CommandRecord command) {
     heldSteps.check(command);
   }
 
-  /**
-   * Whether the inputs that a command changes fit the action; only for a command that is new, since
-   * another release may say something else.
-   */
+  /** Validates overridden inputs. Use it only for new commands, since releases may disagree. */
   public void checkInputs(CommandRecord command) {
     heldSteps.checkInputs(command);
   }
 
-  /** Whether an answer to a form may be taken. */
   public void check(AnswerRecord answer, Instant now) {
     forms.check(answer, now);
   }
 
-  /** Whether a lock may be taken from the run. */
   public void check(TakeRecord take) {
     locks.check(take);
   }
 
-  /** Whether an order to pause or resume this run counts. */
   public void check(SwitchRecord order) {
     pause.check(order);
   }
 
-  /** What a person was told of a click that has been counted. */
+  /** Returns the reply that a user got for a click, if it has already been counted. */
   public Optional<Text> told(String clickId, Person person) {
     return run.clicks.told(clickId, person);
   }
 
-  /**
-   * Whether the journal has changes of this run that its history has lost. A replay must not ask.
-   */
+  /** Whether the journal has changes that the run's history has lost. Never call it in a replay. */
   public boolean hasForgotten(Journal journal) {
     return new ForgottenChanges(run).areIn(journal);
   }
@@ -222,16 +230,16 @@ public final class Interpreter {
     return end.withForgottenChanges();
   }
 
-  /** Something that users should know of the run, beside its steps. */
+  /** Adds a note for users that is about the whole run. */
   public void note(Text note) {
     run.note(note);
   }
 
   /**
-   * Takes one event.
+   * Handles one event.
    *
    * @param now when it happened; never earlier than the event before
-   * @return what is to be done, in order
+   * @return the orders for the workflow to carry out, in sequence
    */
   public List<RunOrder> handle(Event event, Instant now) {
     run.now = now;
@@ -252,7 +260,6 @@ public final class Interpreter {
     return List.copyOf(run.orders);
   }
 
-  /** Dispatches the event to its handler. */
   private void take(Event event) {
     switch (event) {
       case Event.Started started -> {
@@ -297,7 +304,7 @@ public final class Interpreter {
     }
   }
 
-  /** After every event: walks on with the steps that it has freed, as far as they get. */
+  /** Advances all steps as far as possible without another event. */
   private void go() {
     if (run.memory.started.isEmpty()) {
       return;

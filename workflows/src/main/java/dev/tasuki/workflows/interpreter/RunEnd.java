@@ -16,6 +16,7 @@ import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.RunMemory;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import dev.tasuki.workflows.interpreter.undo.Unwinder;
+import dev.tasuki.workflows.interpreter.views.RunResult;
 import java.util.List;
 import java.util.Optional;
 
@@ -71,7 +72,7 @@ final class RunEnd {
           .filter(n -> n.gate().isPresent() && run.gate(n).asking())
           .forEach(gates::close);
     }
-    // No undo begins beside a script that is still being stopped.
+    // The rollback must not start while a script is still being stopped.
     if (run.memory.pending.values().stream()
         .anyMatch(p -> p.purpose() == Purpose.STOP_AND_RELEASE)) {
       return;
@@ -83,7 +84,7 @@ final class RunEnd {
       attempts.startDueCleanUps();
       attempts.startLastCleanUps();
     }
-    // A call that is under way dies with the run, and a review must be asked for.
+    // Pending calls end with the run, so wait for those that must complete, such as a review.
     if (over && run.memory.pending.values().stream().noneMatch(p -> p.purpose().outlives())) {
       finish(ending);
     }
@@ -92,7 +93,7 @@ final class RunEnd {
   private void finish(RunMemory.Ending ending) {
     run.leaveInside(run.tree.root());
     for (StepMemory step : run.memory.steps.values()) {
-      step.lateTimer.ifPresent(run::dropTimer);
+      step.inside.lateTimer().ifPresent(run::dropTimer);
       step.dropHold();
     }
     run.memory.ended = Optional.of(run.now);
@@ -106,16 +107,10 @@ final class RunEnd {
     return result(run.memory.ending.orElseThrow(), true);
   }
 
-  private RunOrder.Finish result(RunMemory.Ending ending, boolean incomplete) {
-    Text message = run.ends.result(ending);
-    if (ending.leave() && !(incomplete && unwinder.changed().isEmpty())) {
-      List<String> left = unwinder.changed();
-      message =
-          left.isEmpty()
-              ? Text.of("run.nothing-changed", message)
-              : Text.of("ending.with-left-changes", message, left);
-    }
-    Text result = withAdvice(Run.cut(message, 1000));
+  private RunOrder.Finish result(RunMemory.Ending ending, boolean hasForgotten) {
+    RunResult computed = RunResult.of(run, ending, hasForgotten);
+    run.memory.caveat = computed.caveat();
+    Text result = withAdvice(Run.cut(computed.message(), 1000));
     run.memory.end(
         ending.outcome(),
         new LeftOpenWarnings(run)
@@ -126,14 +121,12 @@ final class RunEnd {
         ending.outcome(),
         run.memory.message(),
         StepBindings.byName(run.memory.outputs.orElse(null)),
-        unwinder.left(),
-        run.step(run.tree.root()).alteredResult);
+        run.changes.owed(),
+        run.step(run.tree.root()).alteredResult,
+        run.memory.caveat);
   }
 
-  /**
-   * What the run adds to the message of its {@code finish}, such as the reads that failed, belongs
-   * to the remark.
-   */
+  /** Keeps the {@code finish} remark with what the run adds, such as the count of failed reads. */
   private void keepRemark(RunMemory.Ending ending, Text remark) {
     Text whole =
         run.ends.result(
@@ -141,7 +134,7 @@ final class RunEnd {
     run.memory.finding = run.memory.finding.map(it -> it.remarking(Run.cut(whole, 1000)));
   }
 
-  /** The result, followed by the advice of the changes that stay. */
+  /** Appends the advice of each change that was not undone. */
   private Text withAdvice(Text result) {
     List<Text> advice =
         run.memory.stack.stream()

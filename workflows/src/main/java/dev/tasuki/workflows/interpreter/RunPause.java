@@ -18,7 +18,7 @@ import dev.tasuki.workflows.interpreter.state.RuleChange;
 import java.util.List;
 import java.util.Optional;
 
-/** Orders of users to pause or resume this run. */
+/** Handles the commands that pause or resume this run. */
 final class RunPause {
   private final Run run;
 
@@ -36,7 +36,7 @@ final class RunPause {
         (_, failure) -> run.note(Text.of("pause.parent-unwatched", failure.message())));
   }
 
-  /** A parent passes its resume on, unless it was reset and has forgotten this child. */
+  /** Watches an inherited pause, since a parent that was reset may never forward the resume. */
   void watchParent() {
     if (run.memory.follows(RuleChange.PAUSED_CHILD_WATCHES_THE_SWITCHES)) {
       inherited()
@@ -51,7 +51,7 @@ final class RunPause {
     }
   }
 
-  /** The time of the pause, if it is that of a run around this one. */
+  /** The start time of the pause, if it is inherited from a parent run. */
   private Optional<String> inherited() {
     return run.memory
         .pause
@@ -59,11 +59,7 @@ final class RunPause {
         .map(it -> it.since().toString());
   }
 
-  /**
-   * Whether an order about this run, or the one that runs it, is new.
-   *
-   * @throws RunbookException saying why it is not
-   */
+  /** Throws unless the command is for this run or a parent, and is newer than the last one. */
   void check(SwitchRecord order) {
     String id = run.reference.workflowId();
     boolean ours =

@@ -1,11 +1,10 @@
 /**
- * What a run does next: a pure machine that takes events and gives orders, and the view that it
- * makes of itself for users.
+ * A pure state machine that turns a run's events into orders for its workflow and views for users.
+ * It uses no clock, randomness, threads, I/O or Temporal API.
  *
- * <p>Enter by {@link dev.tasuki.workflows.interpreter.Interpreter}. It hands each event to one
- * subject, and then walks on. Each subject is a package with one public entry class; {@code
- * docs/develop/changing-workflows.md} lists them. No clock, no randomness, no threads, no input or
- * output, and nothing of Temporal comes in.
+ * <p>Start with {@link dev.tasuki.workflows.interpreter.Interpreter}, which passes each event to
+ * one subpackage and then advances the steps. {@code docs/develop/changing-workflows.md} lists the
+ * subpackages and their entry classes.
  */
 @NullMarked
 package dev.tasuki.workflows.interpreter;

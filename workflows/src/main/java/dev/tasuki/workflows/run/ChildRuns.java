@@ -102,7 +102,8 @@ public final class ChildRuns {
         outcome.messageText(),
         new TreeMap<>(outcome.outputs()),
         outcome.left(),
-        outcome.altered().orElse(Alterations.NONE));
+        outcome.altered().orElse(Alterations.NONE),
+        outcome.caveat());
   }
 
   public static Event failed(RunOrder.StartChild order, RuntimeException failure) {

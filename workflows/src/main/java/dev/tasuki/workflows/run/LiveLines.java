@@ -5,12 +5,16 @@ import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.StepView;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.Interpreter;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.function.Predicate;
+import java.util.TreeSet;
 
 /** The progress messages of running attempts, overlaid on the interpreter's view. */
 final class LiveLines {
@@ -18,6 +22,11 @@ final class LiveLines {
   private static final int MOST = 100;
 
   private final SortedMap<String, Text> lines = new TreeMap<>();
+  private final SortedSet<String> newFailures = new TreeSet<>();
+
+  /** Why each call keeps failing, by its id, for the step that waits for it. */
+  private final SortedMap<String, LiveLine> failures = new TreeMap<>();
+
   private boolean news;
 
   /** A line replaces the earlier one of its step. */
@@ -25,6 +34,9 @@ final class LiveLines {
     Text line = said.lineText().cut(LONGEST);
     if (lines.containsKey(said.step()) || lines.size() < MOST) {
       news |= !line.equals(lines.put(said.step(), line));
+      if (said.failure()) {
+        newFailures.add(said.step());
+      }
     }
   }
 
@@ -34,21 +46,34 @@ final class LiveLines {
   }
 
   /** They are about to be shown; those of steps that do not run any more are forgotten. */
-  void keep(Predicate<String> runs) {
+  void keep(Interpreter run) {
     news = false;
-    lines.keySet().removeIf(path -> !runs.test(path));
+    if (run.memory().follows(RuleChange.FAILING_CALLS_SAY_WHY)) {
+      for (String path : newFailures) {
+        Text why = Objects.requireNonNull(lines.remove(path));
+        run.callsAbout(path).forEach((id, waiting) -> failures.put(id, new LiveLine(waiting, why)));
+      }
+    }
+    newFailures.clear();
+    failures.keySet().removeIf(id -> !run.awaits(id));
+    lines.keySet().removeIf(path -> !run.runs(path));
   }
 
   /** The view with the lines of those steps that run; changes nothing, as a query may not. */
   RunView over(RunView view) {
-    if (lines.isEmpty()) {
+    if (lines.isEmpty() && failures.isEmpty()) {
       return view;
     }
     List<StepView> steps = new ArrayList<>();
-    Text now = view.progress().nowText();
+    SortedMap<String, Text> failing = new TreeMap<>();
+    failures.values().forEach(it -> failing.put(it.step(), it.lineText()));
+    // The steps of a guard are not in the view.
+    Text now = failing.values().stream().findFirst().orElse(view.progress().nowText());
     for (StepView step : view.steps()) {
       Optional<Text> line =
-          Optional.ofNullable(lines.get(step.path())).filter(_ -> runs(step, step.path()));
+          Optional.ofNullable(lines.get(step.path()))
+              .filter(_ -> runs(step, step.path()))
+              .or(() -> Optional.ofNullable(failing.get(step.path())));
       steps.add(line.map(step::withDetail).orElse(step));
       now = line.map(said -> Text.join(": ", step.title(), said)).orElse(now);
     }

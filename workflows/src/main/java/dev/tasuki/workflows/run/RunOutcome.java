@@ -17,6 +17,7 @@ import java.util.TreeMap;
  * @param outputs name → value; empty unless the body reached its end
  * @param left paths of the changes that could be taken back and were not
  * @param altered the parts of the outputs that come from altered results
+ * @param caveat see {@link RunState#shown}
  */
 public record RunOutcome(
     RunState outcome,
@@ -24,7 +25,8 @@ public record RunOutcome(
     SortedMap<String, Object> outputs,
     List<String> left,
     @Beside Text messageText,
-    Optional<Alterations> altered) {
+    Optional<Alterations> altered,
+    Optional<String> caveat) {
   public RunOutcome {
     messageText = Text.beside(message, messageText);
     outputs = Collections.unmodifiableSortedMap(new TreeMap<>(outputs));
@@ -33,7 +35,14 @@ public record RunOutcome(
 
   /** An end without outputs that leaves nothing. */
   public RunOutcome(RunState outcome, Text message) {
-    this(outcome, message.english(), new TreeMap<>(), List.of(), message, Optional.empty());
+    this(
+        outcome,
+        message.english(),
+        new TreeMap<>(),
+        List.of(),
+        message,
+        Optional.empty(),
+        Optional.empty());
   }
 
   public static RunOutcome of(RunOrder.Finish finish) {
@@ -43,6 +52,7 @@ public record RunOutcome(
         finish.outputs(),
         finish.left(),
         finish.message(),
-        finish.alteredOutputs().ifAny());
+        finish.alteredOutputs().ifAny(),
+        finish.caveat());
   }
 }

@@ -259,7 +259,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
   }
 
   private void show(Started.Fine fine, ShownState state) {
-    lines.keep(fine.interpreter()::runs);
+    lines.keep(fine.interpreter());
     RunExcerpt excerpt = fine.interpreter().excerpt();
     journal.shown(excerpt.view());
     state.show(excerpt.view(), fine.interpreter().memory());

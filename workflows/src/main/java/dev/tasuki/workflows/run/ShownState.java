@@ -53,11 +53,13 @@ final class ShownState {
       view.results()
           .verified()
           .ifPresent(it -> all.add(RunTags.tag(RunMemo.VERIFIED, it.toString())));
+      view.results().caveat().ifPresent(it -> all.add(RunTags.tag(RunMemo.CAVEAT, it)));
       Workflow.upsertTypedSearchAttributes(RunTags.KEY.valueSet(all));
     } else {
       SortedMap<String, Object> memo = new TreeMap<>();
       memo.put(RunMemo.STATE, state.word());
       view.results().verified().ifPresent(it -> memo.put(RunMemo.VERIFIED, it.toString()));
+      view.results().caveat().ifPresent(it -> memo.put(RunMemo.CAVEAT, it));
       Workflow.upsertMemo(memo);
     }
   }

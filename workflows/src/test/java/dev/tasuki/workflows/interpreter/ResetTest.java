@@ -12,7 +12,7 @@ import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.catalogue.systems.DoTask;
 import dev.tasuki.problem.RunbookError;
-import dev.tasuki.protocol.activity.ActivityNames;
+import dev.tasuki.protocol.activity.ActionPhase;
 import dev.tasuki.runs.signed.DecisionRecord;
 import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.view.RunState;
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 final class ResetTest {
   private static final Duration SETTLE = Duration.ofSeconds(20);
   private static final String RESET = "reset, now run-2";
-  private static final String TASK_CHECK = ActivityNames.resetCheckOf(DoTask.NAME);
+  private static final String TASK_CHECK = ActionPhase.RESET_CHECK.activityOf(DoTask.NAME);
 
   @Test
   void whatIsSafeIsNotRepeatedBeforeAPersonSaysSo() {

@@ -20,6 +20,7 @@ import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.catalogue.ContractSchema;
 import dev.tasuki.catalogue.script.RunScript;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.protocol.activity.ActionPhase;
 import dev.tasuki.protocol.activity.ActivityNames;
 import dev.tasuki.protocol.activity.Execution;
 import dev.tasuki.protocol.activity.ExecutionReport;
@@ -29,12 +30,15 @@ import dev.tasuki.runbook.definition.OnTimeout;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepState;
+import dev.tasuki.runs.view.asked.HeldCard;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.protocol.RunOrder;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -134,6 +138,25 @@ final class ScriptStepTest {
         .undo("s")
         .hasRan("s", "s/undo/back");
     script().reports(SCRIPT, FAILED).go().retry("s").hasRan("s", "s").ended(RunState.DONE);
+  }
+
+  @Test
+  void theButtonsSayWhatARetryRepeatsAndWhatAnUndoTakesBack() {
+    RunView failed = script().reports(SCRIPT, FAILED).go().view();
+    RunView outOfReach = unreachable(script(), 61).go().pass(HOUR).view();
+    RunView refused = script().refuses(SCRIPT, RunbookError.TARGET_DENIED, "no").go().view();
+
+    assertThat(previews(failed))
+        .map(it -> it.split(":", 2)[0])
+        .containsExactly(
+            "A retry runs this again from its beginning", "An undo takes back 1 change");
+    assertThat(previews(outOfReach))
+        .contains("A retry attaches to the work that may still be running.");
+    assertThat(previews(refused)).containsExactly("A retry repeats no change.");
+  }
+
+  private static List<String> previews(RunView view) {
+    return HeldCard.of(view, view.open().held().getFirst(), Locale.ENGLISH, it -> it).previews();
   }
 
   @Test
@@ -275,11 +298,11 @@ final class ScriptStepTest {
 
   @Test
   void theJobOfALostReservationIsRemovedUnlessItIsUsed() {
-    String cleanUp = ActivityNames.cleanUpOf(SCRIPT);
+    String cleanUp = ActionPhase.CLEAN_UP.activityOf(SCRIPT);
     World aborted = script().loses(RESERVE).go().abort("", false).ended(RunState.ABORTED);
     assertThat(aborted.lastCall(cleanUp)).isEqualTo(aborted.lastCall(RESERVE));
     assertThat(activities(of(action("r", "look")).hangs("look/reserve").go().abort("", true)))
-        .endsWith(ActivityNames.cleanUpOf("look"));
+        .endsWith(ActionPhase.CLEAN_UP.activityOf("look"));
 
     assertThat(activities(script().loses(RESERVE).go().pass(MINUTE).ended(RunState.DONE)))
         .doesNotContain(cleanUp);

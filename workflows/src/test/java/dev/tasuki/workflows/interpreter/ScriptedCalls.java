@@ -5,6 +5,7 @@ import dev.tasuki.attempt.Look;
 import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.protocol.activity.ActionPhase;
 import dev.tasuki.protocol.activity.ActivityNames;
 import dev.tasuki.protocol.activity.Canceller;
 import dev.tasuki.protocol.activity.EvidenceReference;
@@ -170,7 +171,7 @@ abstract class ScriptedCalls<W> {
   }
 
   W reports(String action, ExecutionReport report) {
-    return reply(ActivityNames.followOf(action), new Reply.Says(report));
+    return reply(ActionPhase.FOLLOW.activityOf(action), new Reply.Says(report));
   }
 
   W pages(Paged paged) {

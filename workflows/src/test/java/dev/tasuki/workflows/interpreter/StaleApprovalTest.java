@@ -13,7 +13,7 @@ import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.systems.DoTask;
 import dev.tasuki.problem.RunbookError;
-import dev.tasuki.protocol.activity.ActivityNames;
+import dev.tasuki.protocol.activity.ActionPhase;
 import dev.tasuki.protocol.approval.GateStep;
 import dev.tasuki.runs.view.RunState;
 import java.time.Duration;
@@ -78,7 +78,9 @@ final class StaleApprovalTest {
   }
 
   private static long previews(World world) {
-    return world.made.stream().filter(call -> ActivityNames.isLook(call.activity())).count();
+    return world.made.stream()
+        .filter(call -> ActionPhase.of(call.activity()) == ActionPhase.LOOK)
+        .count();
   }
 
   @Test

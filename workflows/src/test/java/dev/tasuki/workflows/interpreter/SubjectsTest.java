@@ -31,7 +31,7 @@ final class SubjectsTest {
             .filter(JavaClass::isTopLevelClass)
             .filter(type -> type.getModifiers().contains(JavaModifier.PUBLIC))
             .map(type -> type.getName().substring(ROOT.length() + 1))
-            .filter(name -> !name.matches("(protocol|state|context)\\..*"))
+            .filter(name -> !name.matches("(protocol|changes|state|context)\\..*"))
             .toList();
     assertThat(shown)
         .containsExactlyInAnyOrder(
@@ -45,6 +45,7 @@ final class SubjectsTest {
             "holds.HeldSteps",
             "walking.Walker",
             "views.RunViews",
+            "views.RunResult",
             // These two are for the workflow.
             "views.RunExcerpt",
             "views.RunMarkdown");

@@ -188,7 +188,9 @@ final class UndoTest {
             .go()
             .heldAt("c", "retry", "skip", "done", "undo", "abort");
     world.undo("c").hasRan("a", "c", "a/undo").ended(RunState.FAILED);
-    assertThat(world.view().progress().wrong()).contains("Undone by ");
+    assertThat(world.view().result().english())
+        .isEqualTo(
+            "Rollback ordered by hanako: because (1 change was undone; 1 change remains; it has no undo; 1 may not have happened)");
   }
 
   @Test

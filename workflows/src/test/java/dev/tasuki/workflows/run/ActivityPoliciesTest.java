@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.RunReference;
-import dev.tasuki.protocol.activity.ActivityNames;
+import dev.tasuki.protocol.activity.ActionPhase;
 import dev.tasuki.protocol.activity.Lineage;
 import dev.tasuki.protocol.activity.TargetRequest;
 import dev.tasuki.record.Mode;
@@ -57,7 +57,7 @@ final class ActivityPoliciesTest {
 
   @Test
   void theResetCheckOfAManualTaskNeedsNoWorkerOfThePool() {
-    String activity = ActivityNames.resetCheckOf("people.task");
+    String activity = ActionPhase.RESET_CHECK.activityOf("people.task");
     Duration brief = Duration.ofSeconds(10);
     ActionCall input = on(Optional.of("production"));
     var check = new RunOrder.Call("1", activity, CallKind.LOOK, input, brief, brief, brief, "");

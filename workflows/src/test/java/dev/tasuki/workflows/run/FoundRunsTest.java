@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.record.Target;
+import dev.tasuki.runbook.definition.OnFailure;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.view.RunState;
@@ -75,6 +76,21 @@ final class FoundRunsTest extends OnTestServer {
 
     assertThat(run.getResult(RunOutcome.class).outcome()).isEqualTo(RunState.DONE);
     assertThat(found(run).get(RunTags.KEY)).contains("state:done", "verified:false");
+    replays(ID);
+  }
+
+  @Test
+  void aFailedCheckSaysSoInItsTags() throws Exception {
+    WorkflowStub run =
+        start(
+            SampleRunbooks.of(
+                SampleRunbooks.check("first", "true", OnFailure.UNDO),
+                SampleRunbooks.check("second", "state.first != 'done'", OnFailure.UNDO)),
+            ID,
+            false);
+
+    assertThat(run.getResult(RunOutcome.class).caveat()).contains("check-failed");
+    assertThat(found(run).get(RunTags.KEY)).contains("state:refused", "caveat:check-failed");
     replays(ID);
   }
 

@@ -45,6 +45,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 final class RunbookWorkflowTest extends OnTestServer {
@@ -133,6 +134,26 @@ final class RunbookWorkflowTest extends OnTestServer {
     approve(run[0]);
     assertThat(run[0].getResult(RunOutcome.class).outcome()).isEqualTo(RunState.DONE);
     assertThat(run[0].query(RunOperations.VIEW, RunView.class).toString()).doesNotContain("budget");
+    replays();
+  }
+
+  @Test
+  void aPreviewThatKeepsFailingSaysWhyUntilItSucceeds() throws Exception {
+    Text why = Text.literal("TSK401 slow down");
+    CompletableFuture<WorkflowStub> run = new CompletableFuture<>();
+    CompletableFuture<RunView> meanwhile = new CompletableFuture<>();
+    handlers.meanwhile(
+        "drain/look",
+        () -> {
+          run.join().signal(LiveLine.SIGNAL, new LiveLine("drain", why.english(), why, true));
+          meanwhile.complete(
+              await(run.join(), view -> view.progress().now().contains("slow down")));
+        });
+    run.complete(start(REPLACE, true));
+
+    assertThat(meanwhile.join().open().approvals()).isEmpty();
+    assertThat(await(run.join(), view -> !view.open().approvals().isEmpty()).toString())
+        .doesNotContain("slow down");
     replays();
   }
 

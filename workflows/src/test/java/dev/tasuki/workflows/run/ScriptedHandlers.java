@@ -5,6 +5,7 @@ import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.Look;
 import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.protocol.activity.ActionPhase;
 import dev.tasuki.protocol.activity.ActivityNames;
 import dev.tasuki.protocol.activity.Announced;
 import dev.tasuki.protocol.activity.Announcement;
@@ -146,19 +147,22 @@ public final class ScriptedHandlers implements DynamicActivity {
       return new Canceller("");
     }
     ActionCall call = arguments.get(0, ActionCall.class);
-    if (ActivityNames.isLook(name) || ActivityNames.isResetCheck(name)) {
+    if (ActionPhase.of(name) == ActionPhase.LOOK
+        || ActionPhase.of(name) == ActionPhase.RESET_CHECK) {
+      working.getOrDefault(name, () -> {}).run();
       SortedMap<String, Object> facts = new TreeMap<>();
       facts.put("uid", "u1");
       return new Look(facts, List.of("evicts 7 pods"), Fidelity.FULL);
     }
-    if (ActivityNames.isReserve(name)) {
+    if (ActionPhase.of(name) == ActionPhase.RESERVE) {
       return new Execution.Reserved(call.step());
     }
-    if (ActivityNames.isFollow(name)) {
+    if (ActionPhase.of(name) == ActionPhase.FOLLOW) {
       return Optional.ofNullable(reports.poll())
           .orElseGet(() -> new ExecutionReport.Succeeded(answerOf(name)));
     }
-    if (ActivityNames.isRelease(name) || ActivityNames.isCleanUp(name)) {
+    if (ActionPhase.of(name) == ActionPhase.RELEASE
+        || ActionPhase.of(name) == ActionPhase.CLEAN_UP) {
       return true;
     }
     acted.add(call.step());

@@ -143,7 +143,7 @@ public final class OneObject {
         Text.of("application.in-management", place.shown(), cluster));
   }
 
-  /** It, as the identity that only reads sees it. */
+  /** Reads the object with the read-only identity. */
   public Optional<GenericKubernetesResource> find() {
     KubernetesSerialization serialization =
         clients.of(cluster, Identity.READ).getKubernetesSerialization();
@@ -186,7 +186,7 @@ public final class OneObject {
   }
 
   /**
-   * It, as the identity that only reads sees it.
+   * Reads the object with the read-only identity.
    *
    * @throws RunbookException {@code TARGET_NOT_FOUND}
    */
@@ -195,9 +195,9 @@ public final class OneObject {
   }
 
   /**
-   * It, to be changed or to be shown before a change.
+   * Reads the object for a change or its preview; empty if it does not exist.
    *
-   * @throws RunbookException {@code TARGET_UNTOUCHABLE} where it is guarded
+   * @throws RunbookException {@code TARGET_UNTOUCHABLE} if the object is protected
    */
   public Optional<GenericKubernetesResource> findToChange(String action) {
     // Also check before reading: the identity may lack read access to a protected object.
@@ -208,10 +208,9 @@ public final class OneObject {
   }
 
   /**
-   * It, to be changed or to be shown before a change.
+   * Like {@link #findToChange}, but the object must exist.
    *
-   * @throws RunbookException {@code TARGET_NOT_FOUND}, and {@code TARGET_UNTOUCHABLE} where it is
-   *     guarded
+   * @throws RunbookException {@code TARGET_NOT_FOUND}, {@code TARGET_UNTOUCHABLE}
    */
   public GenericKubernetesResource getToChange(String action) {
     return findToChange(action).orElseThrow(this::notFound);
@@ -228,7 +227,7 @@ public final class OneObject {
    * Sends a JSON merge patch on the condition of the UID and the resource version that were read.
    *
    * @param subresource empty for the object itself
-   * @return it, as it is then
+   * @return the updated object
    * @throws io.fabric8.kubernetes.client.KubernetesClientException 409 when it changed meanwhile
    */
   public GenericKubernetesResource merge(

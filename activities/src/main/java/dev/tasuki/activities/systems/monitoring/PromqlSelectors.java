@@ -1,21 +1,17 @@
 package dev.tasuki.activities.systems.monitoring;
 
+import dev.tasuki.catalogue.alert.PromQlScanner;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 
 /**
  * Adds label matchers to each selector of a PromQL expression. It only tells selectors from the
  * rest; whether the expression is right is for the server to say.
  */
 final class PromqlSelectors {
-  private static final Pattern TOKEN =
-      Pattern.compile(
-          "(?s)(?:\\s|#[^\\r\\n]*+)++|\"(?:[^\"\\\\]|\\\\.)*+\"|'(?:[^'\\\\]|\\\\.)*+'|`[^`]*+`|[\\w:.]++|.");
   private static final Set<String> BEFORE_LABELS =
       Set.of("by", "without", "on", "ignoring", "group_left", "group_right");
   private static final Set<String> MODIFIERS = Set.of("bool", "group_left", "group_right");
@@ -26,7 +22,7 @@ final class PromqlSelectors {
   private final StringBuilder written = new StringBuilder();
 
   private PromqlSelectors(String query) {
-    TOKEN.matcher(query).results().map(MatchResult::group).forEach(tokens::add);
+    tokens.addAll(PromQlScanner.tokens(query));
   }
 
   static String narrowed(String query, Map<String, String> labels) {
@@ -49,7 +45,7 @@ final class PromqlSelectors {
       } else if (BEFORE_LABELS.contains(token) && peek().equals("(")) {
         copyThrough(")");
       } else if (!operandDue || !token.matches("[a-z_:][\\w:]*")) {
-        operandDue = OPERATORS.contains(token) || token.matches("[-+*/%^=<>(,]");
+        operandDue = OPERATORS.contains(token) || token.matches("[-+*/%^=<>(,]|[=!<>]=");
       } else if (!MODIFIERS.contains(token)) {
         if (!token.matches("inf|nan") && !AFTER_FUNCTION.contains(peek()) && !peek().equals("{")) {
           written.append('{').append(matchers).append('}');
@@ -63,7 +59,7 @@ final class PromqlSelectors {
   /** The next token that is no space or comment, in lower case; empty at the end. */
   private String peek() {
     return tokens.stream()
-        .filter(PromqlSelectors::counts)
+        .filter(PromQlScanner::counts)
         .findFirst()
         .orElse("")
         .toLowerCase(Locale.ROOT);
@@ -75,7 +71,7 @@ final class PromqlSelectors {
     do {
       token = tokens.remove();
       written.append(token);
-    } while (!counts(token));
+    } while (!PromQlScanner.counts(token));
     return token.toLowerCase(Locale.ROOT);
   }
 
@@ -84,9 +80,5 @@ final class PromqlSelectors {
     while (!last.equals(end) && !peek().isEmpty()) {
       last = copy();
     }
-  }
-
-  private static boolean counts(String token) {
-    return token.charAt(0) != '#' && !Character.isWhitespace(token.charAt(0));
   }
 }

@@ -41,6 +41,7 @@ import java.util.stream.Stream;
  * @param verified as in {@link RunView}
  * @param finding also absent if an earlier release reported the run
  * @param stepTitles the titles of the steps that its texts and log entries refer to by path
+ * @param caveat as in {@link RunView}
  */
 public record IncidentRun(
     String id,
@@ -61,7 +62,8 @@ public record IncidentRun(
     Optional<Boolean> verified,
     @Beside Text nowText,
     Optional<IncidentFinding> finding,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) SortedMap<String, Text> stepTitles) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) SortedMap<String, Text> stepTitles,
+    Optional<String> caveat) {
   public static final String STARTING = "starting";
   public static final String GONE = "gone";
 
@@ -114,12 +116,13 @@ public record IncidentRun(
         Optional.empty(),
         nowText,
         Optional.empty(),
-        new TreeMap<>());
+        new TreeMap<>(),
+        Optional.empty());
   }
 
   /** As {@link RunState#shown}. */
   public String shownState() {
-    return RunState.shown(state, verified);
+    return RunState.shown(state, verified, caveat);
   }
 
   /**
@@ -225,7 +228,8 @@ public record IncidentRun(
         Optional.empty(),
         Text.EMPTY,
         finding,
-        stepTitles);
+        stepTitles,
+        Optional.empty());
   }
 
   /** Without its changes, answers, evidence and series. */
@@ -249,7 +253,8 @@ public record IncidentRun(
         verified,
         nowText,
         finding.map(IncidentFinding::withoutSeries),
-        stepTitles);
+        stepTitles,
+        caveat);
   }
 
   /** Summarizes a run. Routine progress does not change the summary, so few updates are sent. */
@@ -280,7 +285,8 @@ public record IncidentRun(
         run.results().verified(),
         now,
         IncidentFinding.of(run),
-        stepTitles(run, now));
+        stepTitles(run, now),
+        run.results().caveat());
   }
 
   /**
@@ -358,7 +364,10 @@ public record IncidentRun(
                     it.undo(),
                     it.approvedBy(),
                     it.at(),
-                    it.cleanUp().map(last -> new CleanUp(cut(last.what()), last.done()))))
+                    it.cleanUp().map(last -> new CleanUp(cut(last.what()), last.done())),
+                    List.of(),
+                    List.of(),
+                    it.tries().stream().skip(Math.max(0, it.tries().size() - 1)).toList()))
         .toList();
   }
 

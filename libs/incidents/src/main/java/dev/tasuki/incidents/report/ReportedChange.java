@@ -9,6 +9,7 @@ import dev.tasuki.incidents.model.IncidentWords;
 import dev.tasuki.incidents.text.Bookkeeping;
 import dev.tasuki.runs.view.CleanUp;
 import dev.tasuki.runs.view.UndoState;
+import dev.tasuki.runs.view.parts.ChangeTry;
 import dev.tasuki.runs.view.parts.RunChange;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
@@ -59,6 +60,8 @@ public record ReportedChange(
     STANDS,
     /** Its run did not come to a good end, and did not take it back. */
     STANDS_AFTER_FAILURE,
+    /** Its script ran and failed, and was not undone. */
+    FAILED,
     UNDO_FAILED,
     /** The step of a {@code finally} that ends it has not been done. */
     NOT_CLEANED_UP,
@@ -77,7 +80,7 @@ public record ReportedChange(
 
     public boolean stands() {
       return switch (this) {
-        case STANDS, STANDS_AFTER_FAILURE, UNDO_FAILED, NOT_CLEANED_UP -> true;
+        case STANDS, STANDS_AFTER_FAILURE, FAILED, UNDO_FAILED, NOT_CLEANED_UP -> true;
         case DONE, UNDONE, CLEANED_UP, GONE, SETTLED, UNKNOWN -> false;
       };
     }
@@ -174,6 +177,9 @@ public record ReportedChange(
     }
     if (change.cleanUp().filter(CleanUp::done).isPresent()) {
       return Fate.CLEANED_UP;
+    }
+    if (change.outcome().equals(ChangeTry.FAILED) && change.undo() != UndoState.RUNNING) {
+      return change.undo() == UndoState.DEBT ? Fate.UNDO_FAILED : Fate.FAILED;
     }
     if (!change.certain() || change.undo() == UndoState.RUNNING) {
       return Fate.UNKNOWN;

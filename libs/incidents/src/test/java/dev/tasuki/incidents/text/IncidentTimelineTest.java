@@ -57,7 +57,8 @@ final class IncidentTimelineTest {
             Optional.empty(),
             now,
             Optional.of(finding),
-            new TreeMap<>()));
+            new TreeMap<>(),
+            Optional.empty()));
     night.at(1, Kind.RUN_ENDED, "", id, now.english());
   }
 

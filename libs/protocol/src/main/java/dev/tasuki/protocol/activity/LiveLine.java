@@ -1,5 +1,6 @@
 package dev.tasuki.protocol.activity;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
@@ -13,8 +14,14 @@ import java.util.TreeMap;
  *
  * @param step the path of the step
  * @param line of any length; truncated and escaped for display
+ * @param failure whether it says why Temporal repeats a call, and so holds only until that call
+ *     ends
  */
-public record LiveLine(String step, String line, @Beside Text lineText) {
+public record LiveLine(
+    String step,
+    String line,
+    @Beside Text lineText,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean failure) {
   /** Name of the signal. */
   public static final String SIGNAL = "live-line";
 
@@ -23,7 +30,7 @@ public record LiveLine(String step, String line, @Beside Text lineText) {
   }
 
   public LiveLine(String step, Text line) {
-    this(step, line.english(), line);
+    this(step, line.english(), line, false);
   }
 
   /** An attempt's progress, with this line for users. */

@@ -1,6 +1,7 @@
 package dev.tasuki.protocol.api;
 
 import java.time.Instant;
+import java.util.Optional;
 
 /**
  * The body of a call-back.
@@ -8,6 +9,8 @@ import java.time.Instant;
  * @param sequence counts the states of this run, from 1
  * @param at when the run came into the state
  * @param ended whether this is its last state
+ * @param caveat {@code incomplete} if it is done without some of its work, or {@code check-failed}
+ *     if it is refused because a check has found a fault
  */
 public record RunStateChange(
     String run,
@@ -18,4 +21,5 @@ public record RunStateChange(
     int sequence,
     Instant at,
     boolean ended,
-    Links links) {}
+    Links links,
+    Optional<String> caveat) {}

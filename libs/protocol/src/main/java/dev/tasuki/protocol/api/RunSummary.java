@@ -13,6 +13,8 @@ import java.util.Optional;
  * @param verified of a run that is done, whether it was measured that the harm is gone; absent if
  *     its runbook does not say
  * @param openedBy of a fix, the member who opened it
+ * @param caveat {@code incomplete} if it is done without some of its work, or {@code check-failed}
+ *     if it is refused because a check has found a fault
  */
 public record RunSummary(
     String id,
@@ -27,7 +29,8 @@ public record RunSummary(
     Optional<WaitsFor> waitsFor,
     Optional<String> lock,
     Optional<Boolean> verified,
-    Optional<String> openedBy) {
+    Optional<String> openedBy,
+    Optional<String> caveat) {
   /** A run that is no fix, and says nothing about verification. */
   public RunSummary(
       String id,
@@ -54,6 +57,7 @@ public record RunSummary(
         waitsFor,
         lock,
         Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -64,14 +68,14 @@ public record RunSummary(
 
   /** As {@link RunState#shown}. */
   public String shownState() {
-    return RunState.shown(state, verified);
+    return RunState.shown(state, verified, caveat);
   }
 
   /** The same with another line about what it does now. */
   public RunSummary saying(String line) {
     return new RunSummary(
         id, runbook, target, state, mode, requester, started, ended, line, waitsFor, lock, verified,
-        openedBy);
+        openedBy, caveat);
   }
 
   /** What a run waits for. */

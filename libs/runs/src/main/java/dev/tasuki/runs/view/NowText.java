@@ -50,8 +50,8 @@ public final class NowText {
       return shown.apply(view.result());
     }
     if (view.state().ended()) {
-      return isJapanese(language)
-          ? Text.of("view.run." + view.state().word()).in(language)
+      return isJapanese(language) || view.results().caveat().isPresent()
+          ? Text.of("view.run." + view.shownState()).in(language)
               + ": "
               + shown.apply(view.result())
           : shown.apply(now);

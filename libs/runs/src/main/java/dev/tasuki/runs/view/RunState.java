@@ -26,6 +26,12 @@ public enum RunState {
   /** Shown in place of {@code done} for a change that is not verified. It is no state. */
   public static final String UNVERIFIED = "unverified";
 
+  /** Shown in place of {@code done} if steps were skipped or have failed. It is no state. */
+  public static final String INCOMPLETE = "incomplete";
+
+  /** Shown in place of {@code refused} if a check has found a fault. It is no state. */
+  public static final String CHECK_FAILED = "check-failed";
+
   private final String word;
 
   RunState(String word) {
@@ -56,7 +62,11 @@ public enum RunState {
   }
 
   /** The word under which the texts for a run in this state are found. */
-  public static String shown(String state, Optional<Boolean> verified) {
+  public static String shown(String state, Optional<Boolean> verified, Optional<String> caveat) {
+    if ((state.equals(DONE.word) && caveat.equals(Optional.of(INCOMPLETE)))
+        || (state.equals(REFUSED.word) && caveat.equals(Optional.of(CHECK_FAILED)))) {
+      return caveat.orElseThrow();
+    }
     return state.equals(DONE.word) && !verified.orElse(true) ? UNVERIFIED : state;
   }
 }

@@ -64,7 +64,7 @@ public record RunView(
 
   /** As {@link RunState#shown}. */
   public String shownState() {
-    return RunState.shown(state().word(), results.verified());
+    return RunState.shown(state().word(), results.verified(), results.caveat());
   }
 
   /** How it ended, without its state in front; while it is open, what it is doing. */
@@ -112,6 +112,11 @@ public record RunView(
         results);
   }
 
+  public RunView withChanges(List<RunChange> others) {
+    return new RunView(
+        id, runbook, title, target, start, progress, open, others, steps, answers, results);
+  }
+
   public RunView withAnswers(List<GivenAnswer> others) {
     return new RunView(
         id, runbook, title, target, start, progress, open, changes, steps, others, results);
@@ -149,7 +154,7 @@ public record RunView(
         start,
         progress,
         open,
-        changes.stream().map(RunChange::withoutEffects).toList(),
+        changes.stream().map(RunChange::worthAnnouncing).toList(),
         steps.stream().map(step -> step.withOmission(Optional.empty())).toList(),
         List.of(),
         results.withFinding(Optional.empty()));

@@ -73,7 +73,11 @@ public final class ShownSteps {
         end++;
       }
       List<StepView> inside = steps.subList(at + 1, end);
-      Optional<StepHeading> heading = heading(step, inside, depth);
+      Optional<StepHeading> heading =
+          heading(
+              isIncompleteItem(step, inside) ? step.withState(StepState.FAILED) : step,
+              inside,
+              depth);
       heading.ifPresent(shown::add);
       if (heading.isEmpty() || !standsFor(step, inside)) {
         shown.addAll(siblings(inside, heading.isPresent() ? depth + 1 : depth));
@@ -109,6 +113,17 @@ public final class ShownSteps {
             .map(first -> Text.of("view.steps.from", StepHeading.text(first, language)))
             .map(text -> new StepHeading(step, depth, text.in(language)))
             .orElse(named));
+  }
+
+  /** A host whose script has failed, or whose step a responder has skipped, gets no green tick. */
+  private static boolean isIncompleteItem(StepView step, List<StepView> inside) {
+    return step.kind().equals("item")
+        && step.state() == StepState.DONE
+        && inside.stream()
+            .anyMatch(
+                it ->
+                    (it.state() == StepState.SKIPPED && it.started().isPresent())
+                        || (it.state().bad() && it.action().startsWith("script.")));
   }
 
   private static boolean hasTellingName(StepView step) {

@@ -134,7 +134,10 @@ public record StepView(
 
   /** The same step in a run that has ended, where nothing is pending any more. */
   StepView afterTheEnd() {
-    StepState last = state == StepState.PENDING ? StepState.NOT_RUN : state;
+    return state == StepState.PENDING ? withState(StepState.NOT_RUN) : this;
+  }
+
+  StepView withState(StepState last) {
     return new StepView(
         path,
         depth,

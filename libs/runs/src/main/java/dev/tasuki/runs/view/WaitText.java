@@ -63,6 +63,7 @@ final class WaitText {
       }
     }
     lines.addAll(ways.linesOrStacked(INDENT, style));
+    card.previews().forEach(it -> lines.add(INDENT + TerminalText.line(it)));
     return lines;
   }
 

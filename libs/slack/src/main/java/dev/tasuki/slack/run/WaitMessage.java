@@ -76,7 +76,7 @@ public final class WaitMessage {
                   .map(
                       way ->
                           Block.Button.of(
-                              HeldCard.Way.of(held, way, language).label(),
+                              HeldCard.Way.of(view, held, way, language).label(),
                               RunButtons.way(way),
                               StepReference.text(view, held.path(), held.revision())))
                   .toList();

@@ -1,18 +1,16 @@
 package dev.tasuki.starter.alert.rules;
 
+import dev.tasuki.catalogue.alert.PromQlScanner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The tokens of a PromQL expression. Its methods throw {@link Unreadable}. */
 final class PromQlTokens {
   private static final int MOST = 5_000;
-  private static final Pattern TOKEN =
-      Pattern.compile(
-          "\\s++|#[^\\n]*+|(\"(?:[^\"\\\\]|\\\\.)*+\"|'(?:[^'\\\\]|\\\\.)*+'|`[^`]*+`|\\[[^]]*+]"
-              + "|[0-9.]++(?:[eE][-+][0-9]++)?+\\w*+|[a-zA-Z_:][\\w:]*+|=~|!~|[=!<>]=|[-+*/%^<>=(){},@])");
+  private static final Pattern STRAY =
+      Pattern.compile("[^-+*/%^<>=(){},@\\w:.]|[a-zA-Z_:][\\w:]*+\\..*");
 
   /** The expression is no PromQL. The message is the token at which that shows. */
   static final class Unreadable extends RuntimeException {
@@ -27,14 +25,15 @@ final class PromQlTokens {
   private int next;
 
   PromQlTokens(String expression) {
-    Matcher matcher = TOKEN.matcher(expression);
-    for (int at = 0; at < expression.length(); at = matcher.end()) {
-      if (!matcher.region(at, expression.length()).lookingAt() || tokens.size() > MOST) {
-        throw new Unreadable(expression.substring(at, Math.min(at + 20, expression.length())));
+    int at = 0;
+    for (String token : PromQlScanner.tokens(expression)) {
+      if (PromQlScanner.counts(token)) {
+        if (STRAY.matcher(token).matches() || tokens.size() > MOST) {
+          throw new Unreadable(expression.substring(at, Math.min(at + 20, expression.length())));
+        }
+        tokens.add(token);
       }
-      if (matcher.group(1) != null) {
-        tokens.add(matcher.group(1));
-      }
+      at += token.length();
     }
   }
 

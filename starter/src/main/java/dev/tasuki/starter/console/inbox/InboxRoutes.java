@@ -17,7 +17,7 @@ import dev.tasuki.starter.console.inbox.WaitingRuns.Row;
 import dev.tasuki.starter.console.run.StepRow;
 import dev.tasuki.starter.library.RunbookTitles;
 import dev.tasuki.starter.run.RunOccasions;
-import dev.tasuki.starter.run.Runs;
+import dev.tasuki.starter.run.RunPages;
 import dev.tasuki.values.message.ShortText;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
@@ -164,7 +164,7 @@ final class InboxRoutes {
                     item(
                         row,
                         known,
-                        Runs.mayAnswer(person, view, it) ? "approval" : "other-approver",
+                        RunPages.mayAnswer(person, view, it) ? "approval" : "other-approver",
                         it.ask(),
                         runbook,
                         it.risk().word()));

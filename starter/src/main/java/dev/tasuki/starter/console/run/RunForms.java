@@ -14,6 +14,7 @@ import dev.tasuki.runs.view.asked.HeldCard;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.parts.OpenForm;
+import dev.tasuki.runs.view.run.RollbackPreview;
 import dev.tasuki.starter.console.Visit;
 import dev.tasuki.starter.console.form.ActionForm;
 import dev.tasuki.starter.console.form.Input;
@@ -128,7 +129,11 @@ record RunForms(Visit visit, RunView run, Allowances allowances, Optional<BreakG
     if (mayCommand()) {
       forms.add(
           about(
-              abort(ActionForm.of(UserCommand.ABORT, text("web.stop")))
+              abort(
+                      ActionForm.of(UserCommand.ABORT, text("web.stop"))
+                          .saying(
+                              String.join(
+                                  " ", RollbackPreview.inWords(run, visit.words().language()))))
                   .asking(reason(UserCommand.ABORT)),
               "",
               0));
@@ -137,8 +142,9 @@ record RunForms(Visit visit, RunView run, Allowances allowances, Optional<BreakG
   }
 
   private ActionForm way(HeldStep held, WayOn way) {
-    HeldCard.Way words = HeldCard.Way.of(held, way.word(), visit.words().language());
-    ActionForm form = ActionForm.of(UserCommand.of(way), words.label()).saying(words.meaning());
+    HeldCard.Way words = HeldCard.Way.of(run, held, way.word(), visit.words().language());
+    ActionForm form =
+        ActionForm.of(UserCommand.of(way), words.label()).saying(words.meaningWithPreview());
     ActionForm filled =
         switch (way) {
           case RETRY ->

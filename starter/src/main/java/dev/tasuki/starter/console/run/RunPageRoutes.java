@@ -27,6 +27,7 @@ import dev.tasuki.starter.decision.Decisions;
 import dev.tasuki.starter.library.RunbookTitles;
 import dev.tasuki.starter.output.RunOutputs;
 import dev.tasuki.starter.pause.Switching;
+import dev.tasuki.starter.run.RunPresence;
 import dev.tasuki.starter.run.Runs;
 import dev.tasuki.starter.run.TemporalRuns;
 import dev.tasuki.workflows.review.ReviewWorkflow;
@@ -192,7 +193,7 @@ final class RunPageRoutes {
     boolean possible =
         run.answers().stream().anyMatch(answer -> answer.what().equals(GivenAnswer.BREAK_GLASS))
             || (configuration.policy().containFirst().isPresent() && !run.changes().isEmpty());
-    return possible && temporal.presence(ReviewWorkflow.idOf(run.id())) != Runs.Presence.NONE
+    return possible && temporal.presence(ReviewWorkflow.idOf(run.id())) != RunPresence.NONE
         ? Optional.of(Reading.of(visit.words(), () -> decisions.toReview(run.id())))
         : Optional.empty();
   }

@@ -137,6 +137,13 @@ public record ListedRun(WorkflowExecutionMetadata run) {
             .isPresent();
   }
 
+  /** As in {@link RunSummary}. */
+  public Optional<String> caveat() {
+    return memo(RunMemo.CAVEAT)
+        .or(() -> tag(RunMemo.CAVEAT + ":"))
+        .filter(List.of(RunState.INCOMPLETE, RunState.CHECK_FAILED)::contains);
+  }
+
   public RunSummary summary() {
     return summary(Optional.empty());
   }
@@ -167,11 +174,12 @@ public record ListedRun(WorkflowExecutionMetadata run) {
                     waitsFor
                         .filter(RunSummary.WaitsFor.OTHER::equals)
                         .map(_ -> "waits for a time, a condition or an answer"))
-            .orElseGet(() -> now(RunState.shown(state, verified))),
+            .orElseGet(() -> now(RunState.shown(state, verified, caveat()))),
         waitsFor,
         lock,
         verified,
-        memo(RunMemo.OPENER));
+        memo(RunMemo.OPENER),
+        caveat());
   }
 
   /** Whether it waits, and nothing says that it is for users. */

@@ -7,7 +7,7 @@ import dev.tasuki.journal.chain.JournalStore;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.view.RunView;
-import dev.tasuki.starter.run.Runs;
+import dev.tasuki.starter.run.RunPresence;
 import dev.tasuki.starter.run.TemporalRuns;
 import java.io.IOException;
 import java.time.Clock;
@@ -58,7 +58,7 @@ record JournalComparison(
     boolean complete = true;
     for (JournalledRun run : runs) {
       if (!open.get().contains(run.id())) {
-        if (wouldBeKept(run, kept, now) && temporal.presence(run.id()) == Runs.Presence.NONE) {
+        if (wouldBeKept(run, kept, now) && temporal.presence(run.id()) == RunPresence.NONE) {
           found.add(ForgottenRun.gone(run, store));
         }
       } else if (beganBeforeTheRestore(run)

@@ -20,7 +20,7 @@ import dev.tasuki.record.Target;
 import dev.tasuki.runs.signed.DecisionRecord;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.starter.run.Memories;
-import dev.tasuki.starter.run.Runs;
+import dev.tasuki.starter.run.RunPresence;
 import dev.tasuki.starter.run.TemporalRuns;
 import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.message.Text;
@@ -207,7 +207,7 @@ public final class RestoreWatch {
    */
   private void deliverDenials(ForgottenRun run) {
     for (Signed<DecisionRecord> denial : run.denials()) {
-      if (temporal.presence(denial.body().workflowId()) == Runs.Presence.OPEN) {
+      if (temporal.presence(denial.body().workflowId()) == RunPresence.OPEN) {
         temporal.signal(denial.body().workflowId(), RunOperations.DECIDE_LATER, denial);
       }
     }

@@ -34,13 +34,13 @@ record HeldDialog(RunService service) {
   SlackReply ask(PersonRequest visit, WayOn way) {
     RunView view = view(visit);
     HeldStep held = held(visit, view);
-    HeldCard.Way words = HeldCard.Way.of(held, way.word(), visit.language());
+    HeldCard.Way words = HeldCard.Way.of(view, held, way.word(), visit.language());
     HeldCard card = HeldCard.of(view, held, visit.language(), UnaryOperator.identity());
     List<Block> blocks =
         new ArrayList<>(
             List.of(
                 Block.Header.of(words.label()),
-                about(visit, view, words.meaning()),
+                about(visit, view, SlackText.line(words.meaningWithPreview(), 1000)),
                 Block.Context.of(SlackText.line(card.headline() + ": " + card.why(), 600))));
     for (String name : fields(held, way)) {
       blocks.add(

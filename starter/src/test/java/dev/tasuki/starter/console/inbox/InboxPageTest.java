@@ -41,6 +41,7 @@ final class InboxPageTest {
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
+          Optional.empty(),
           Optional.empty());
   private static final InboxPage.Item APPROVAL =
       new InboxPage.Item(

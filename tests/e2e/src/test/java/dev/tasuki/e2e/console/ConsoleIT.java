@@ -136,7 +136,7 @@ final class ConsoleIT {
 
     assertThat(await(hanako, runPath(run), "Nobody has looked.").html())
         .contains("badge unverified", "changed, not verified");
-    assertThat(await(hanako, "/console/history", "Changed, not verified: 1").html())
+    assertThat(await(hanako, "/console/history", "Incomplete or not verified: 1").html())
         .contains("badge unverified");
   }
 

@@ -13,6 +13,7 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.catalogue.declared.DeclaredAction;
 import dev.tasuki.catalogue.kubernetes.Kind;
+import dev.tasuki.protocol.activity.ActionPhase;
 import dev.tasuki.protocol.activity.ActivityNames;
 import dev.tasuki.protocol.activity.Announced;
 import dev.tasuki.protocol.activity.Announcement;
@@ -183,10 +184,12 @@ final class StoredRoots {
 
   private void untypedActivities() {
     activity("of an action", ActionCall.class, ActionAnswer.class);
-    activity(ActivityNames.lookOf("action"), ActionCall.class, Look.class);
-    activity(ActivityNames.probeOf("action"), ActionCall.class, ProbeAnswer.class);
-    add("activity " + ActivityNames.reserveOf("action") + " result", Execution.Reserved.class);
-    add("activity " + ActivityNames.followOf("action") + " result", ExecutionReport.class);
+    activity(ActionPhase.LOOK.activityOf("action"), ActionCall.class, Look.class);
+    activity(ActionPhase.PROBE.activityOf("action"), ActionCall.class, ProbeAnswer.class);
+    add(
+        "activity " + ActionPhase.RESERVE.activityOf("action") + " result",
+        Execution.Reserved.class);
+    add("activity " + ActionPhase.FOLLOW.activityOf("action") + " result", ExecutionReport.class);
     activity(ActivityNames.GATE_POLICY, GateRequest.class, GatePolicy.class);
     activity(ActivityNames.ANNOUNCE, Announcement.class, Announced.class);
     activity(ActivityNames.TARGET, TargetRequest.class, Target.class);

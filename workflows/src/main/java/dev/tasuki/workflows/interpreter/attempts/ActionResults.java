@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What follows an answer: {@code keep}, {@code until} and evidence. */
+/** Processes an action's result: {@code keep}, {@code until} and evidence. */
 final class ActionResults {
   private final Run run;
   private final SlowReads slowReads;
@@ -43,22 +43,21 @@ final class ActionResults {
     }
     StepMemory step = run.step(node);
     step.output = Optional.of(answer.kept() ? new TreeMap<>() : answer.output());
-    step.resultLacking = false;
+    step.tries.lacksResult(false);
     run.undoValues.answered(node, answer);
     new CleanUpCalls(run).succeeded(node);
     step.sealed = answer.evidence();
-    step.changed =
+    step.tries.succeed(
         answer.changed()
-            || (step.changed
-                && step.began
-                && run.memory.follows(RuleChange.RETRY_KEEPS_THE_CHANGE));
+            || (step.tries.changed()
+                && step.tries.began()
+                && run.memory.follows(RuleChange.RETRY_KEEPS_THE_CHANGE)));
     if (!answer.advice().isEmpty()) {
       step.advice = answer.advice();
     }
-    step.began = true;
-    step.unknown = false;
+
     step.cancelling = false;
-    step.reset = Optional.empty();
+    step.resets.close();
     step.code = Optional.empty();
     if (answer.flaw().isPresent()) {
       run.ends.fail(node, RunbookError.EXPRESSION_INVALID, answer.flawText(), StepState.FAILED);
@@ -98,7 +97,7 @@ final class ActionResults {
   }
 
   private void over(Node node, StepMemory step) {
-    boolean nothing = run.tree.changes(node) && !step.changed;
+    boolean nothing = run.tree.changes(node) && !step.tries.changed();
     if (!node.action().keep().isEmpty()) {
       step.output = Optional.of(new TreeMap<>());
     }
@@ -134,7 +133,7 @@ final class ActionResults {
     }
   }
 
-  /** A person wants the storing tried again. */
+  /** Retries storing the evidence, without repeating the action. */
   void sealAgain(Node node) {
     done(node, run.step(node));
   }
@@ -143,7 +142,7 @@ final class ActionResults {
     run.ends.fail(node, RunbookError.EVIDENCE_LOST, failure.message(), StepState.FAILED);
   }
 
-  /** What the runbook wants of the answer; the rest is forgotten. */
+  /** Reduces the result to the values under {@code keep}. */
   private void keep(Node node, StepMemory step, ActionAnswer answer) {
     Step.Action action = node.action();
     if (action.keep().isEmpty() || answer.kept()) {
@@ -156,8 +155,7 @@ final class ActionResults {
       step.value = Optional.of(named(answer.output()));
       return;
     }
-    // Reduced here where a handler could not, such as a change whose evidence is still to be
-    // stored.
+    // The handler returned the whole result, for example because its evidence is not stored yet.
     ActionAnswer kept =
         run.scope.keeping(node).orElseThrow().reduce(answer, run.facts(node).output());
     if (kept.flaw().isPresent()) {
@@ -189,7 +187,7 @@ final class ActionResults {
       }
       var bindings = status.bindings();
       if (until.giveUp().isPresent() && Expressions.test(until.giveUp().get(), bindings)) {
-        step.gaveUp = true;
+        step.until.giveUp();
         run.ends.fail(
             node, RunbookError.STEP_LATE, GivenUp.why(run, node, until, status), StepState.FAILED);
         return;
@@ -197,17 +195,15 @@ final class ActionResults {
       boolean holdsNow = Expressions.test(until.condition(), bindings);
       Duration stable = run.templates.duration(node, until.stable());
       Duration pause = run.templates.duration(node, until.every());
+      step.until.observe(holdsNow, run.now);
       if (holdsNow) {
-        Instant since = step.holdsSince.orElse(run.now);
-        step.holdsSince = Optional.of(since);
+        Instant since = step.until.holdsSince().orElseThrow();
         Duration missing = stable.minus(Duration.between(since, run.now));
         if (missing.compareTo(Duration.ZERO) <= 0) {
           done(node, step);
           return;
         }
         pause = missing.compareTo(pause) < 0 ? missing : pause;
-      } else {
-        step.holdsSince = Optional.empty();
       }
       step.say(status.waiting());
       Duration left = Duration.between(run.now, step.deadline.orElseThrow());

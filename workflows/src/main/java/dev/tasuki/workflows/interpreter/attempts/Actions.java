@@ -55,7 +55,7 @@ final class Actions {
     this.executions = new ExecutionCalls(run);
   }
 
-  /** Inputs, and for a change under a gate its approval; then the first attempt. */
+  /** Renders the inputs, checks any approval, and starts the first attempt. */
   void enter(Node node) {
     StepMemory step = run.step(node);
     run.begin(node);
@@ -99,8 +99,8 @@ final class Actions {
   private boolean handlerCompares(Node node, StepMemory step) {
     return run.memory.follows(RuleChange.APPROVED_CHANGE_IS_PREVIEWED_ONCE)
         && !node.task()
-        && step.attempt == 0
-        && !step.unknown;
+        && step.calls.inGroup() == 0
+        && !step.tries.unknown();
   }
 
   /** Starts the first attempt, after checking any guards. */
@@ -141,7 +141,7 @@ final class Actions {
     }
   }
 
-  /** One attempt, if there is time left. */
+  /** Starts one attempt, unless the step has to wait or has timed out. */
   void attempt(Node node) {
     StepMemory step = run.step(node);
     if (run.memory.pause.isPresent()) {
@@ -179,7 +179,7 @@ final class Actions {
     if (unheard && left.compareTo(facts.total()) < 0) {
       left = facts.total();
     }
-    if (left.compareTo(Duration.ofSeconds(1)) < 0 && step.attempts > 0) {
+    if (left.compareTo(Duration.ofSeconds(1)) < 0 && step.calls.total() > 0) {
       run.ends.late(node, WaitStatus.atDeadline(run, node));
       return;
     }
@@ -205,16 +205,11 @@ final class Actions {
     if (changes && !node.aside() && run.start.body().mode() != Mode.DIAGNOSE) {
       run.registerUndo(node);
     }
-    if ((run.tree.declared(node)
-            || (changes && run.memory.follows(RuleChange.UNDO_FITS_ITS_CHANGE)))
-        && !step.unknown) {
-      step.untouchedBefore = !step.began;
+    if (run.tree.declared(node)
+        || (changes && run.memory.follows(RuleChange.UNDO_FITS_ITS_CHANGE))) {
+      step.tries.prepareAttempt();
     }
-    step.attempts++;
-    step.attempt++;
-    if (step.attempt == 1 || step.tokenSince.isEmpty()) {
-      step.tokenSince = Optional.of(run.now);
-    }
+    step.calls.begin(run.now);
     step.showRunning();
     step.cancelling = false;
     if (node.task()) {
@@ -242,19 +237,19 @@ final class Actions {
             run.calls.of(node, step).followedBy(together.after(node)),
             slowReads.timeouts(
                 node, new Outbox.Timeouts(longest, facts.heartbeat(), changes ? longest : left)),
-            run.templates.label(node) + " · attempt " + step.attempts));
+            run.templates.label(node) + " · attempt " + step.calls.total()));
   }
 
-  /** Gives a manual task out, once it is clear that a lost part of the history has not done so. */
+  /** Assigns a manual task, after a check that no reset hides an earlier assignment. */
   void assign(Node node) {
     StepMemory step = run.step(node);
     if (run.memory.pause.isPresent()) {
-      step.turnAway();
+      step.calls.turnAway();
       standstills.stopped(node, run.memory.pause.get());
       return;
     }
     if (run.turns.defer(node)) {
-      step.turnAway();
+      step.calls.turnAway();
       return;
     }
     Duration left = Duration.between(run.now, step.deadline.orElseThrow());

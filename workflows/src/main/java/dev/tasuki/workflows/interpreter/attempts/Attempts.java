@@ -79,7 +79,7 @@ public final class Attempts {
         ActionAnswer.class,
         results::answered,
         (node, failure) -> {
-          run.calls.failed(node, failure);
+          run.step(node).resets.failed(failure);
           failedAttempts.failed(node, failure);
         });
     on.call(Purpose.EVIDENCE, EvidenceReference.class, results::sealed, results::notSealed);
@@ -111,7 +111,6 @@ public final class Attempts {
     actions.enter(node);
   }
 
-  /** Its guards have let it pass. */
   public void attempt(Node node) {
     actions.attempt(node);
   }
@@ -121,7 +120,7 @@ public final class Attempts {
   }
 
   public void repeatLost(Node node) {
-    if (run.step(node).execution.isPresent()) {
+    if (run.step(node).detached.execution().isPresent()) {
       executions.attachAgain(node);
     } else {
       failedAttempts.repeatOrdered(node);
@@ -158,7 +157,7 @@ public final class Attempts {
     results.sealAgain(node);
   }
 
-  /** The change that a retry starts anew, once the read that waited for it has given up. */
+  /** The change that a retry restarts after the read that waited for it has given up. */
   public Optional<Node> changeToRepeat(Node reader) {
     return GivenUp.change(run, reader);
   }
@@ -182,21 +181,20 @@ public final class Attempts {
     }
   }
 
-  /** The freeze that a step waits for is over. */
   private void freezeEnded(Node node) {
     if (Standstills.stands(run.step(node))) {
       goOn(node);
     }
   }
 
-  /** Tries a step again that stood still. */
+  /** Resumes a step that was blocked by a pause, a freeze or an unreachable journal. */
   public void goOn(Node node) {
     StepMemory step = run.step(node);
     standstills.forget(node.path);
     boolean midway = standstills.resume(step);
-    if (step.unknown) {
+    if (step.tries.unknown()) {
       lost.settled(node);
-    } else if (midway || step.attempt > 0) {
+    } else if (midway || step.calls.inGroup() > 0) {
       actions.attempt(node);
     } else {
       // Re-enter the step: its approval may have expired, or the target may have changed.

@@ -2,7 +2,7 @@ package dev.tasuki.workflows.interpreter.attempts;
 
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.problem.RunbookError;
-import dev.tasuki.protocol.activity.ActivityNames;
+import dev.tasuki.protocol.activity.ActionPhase;
 import dev.tasuki.protocol.activity.LeftOpen;
 import dev.tasuki.protocol.activity.LiveLine;
 import dev.tasuki.runs.view.StepState;
@@ -26,8 +26,8 @@ import java.time.Duration;
 import java.util.TreeMap;
 
 /**
- * Has any worker close, stop or remove what an attempt has {@link LeftOpen}. No pause, hold or
- * {@code abort --leave} prevents that.
+ * Schedules the calls that close, stop or remove what an attempt has {@link LeftOpen}. Any worker
+ * can run them, and no pause, hold or {@code abort --leave} blocks them.
  */
 final class CleanUpCalls {
   private static final Duration ATTEMPT = Duration.ofMinutes(2);
@@ -43,7 +43,7 @@ final class CleanUpCalls {
     this.warnings = new LeftOpenWarnings(run);
   }
 
-  /** Takes over what a failed attempt of a change has noted last. */
+  /** Records what a failed attempt has left open, according to its last progress report. */
   void noted(Node node) {
     if (!run.memory.follows(RuleChange.NOTHING_IS_LEFT_OPEN) || run.tree.detached(node)) {
       return;
@@ -54,7 +54,6 @@ final class CleanUpCalls {
         .ifPresentOrElse(open -> remember(node, call, open), () -> closed(key(call)));
   }
 
-  /** A change that has succeeded has left nothing open. */
   void succeeded(Node node) {
     if (!run.memory.cleanUps.isEmpty()) {
       closed(key(run.calls.of(node, run.step(node))));
@@ -82,7 +81,7 @@ final class CleanUpCalls {
         key(call), new CleanUpMemory(node.action().action(), call, open, Stage.NONE));
   }
 
-  /** Calls with the same key take over from each other. */
+  /** Calls with the same key continue each other's work, so they share one cleanup. */
   private static String key(ActionCall call) {
     return call.step()
         + " "
@@ -99,7 +98,7 @@ final class CleanUpCalls {
               if (item.open().kind().delaysUndo()
                   && run.step(node(item)).state() == StepState.DONE
                   && run.step(node(item)).input.equals(item.call().input())) {
-                // A responder has confirmed it.
+                // A responder has confirmed that the step is done.
                 closed(key);
               } else if (item.stage() == Stage.NONE && !isRunning(key) && isDue(item)) {
                 start(key, item.at(Stage.FIRST));
@@ -126,7 +125,7 @@ final class CleanUpCalls {
     return run.ends.stopping(node) || (step.over() && run.memory.ending.isPresent());
   }
 
-  /** Tries once more before the run ends, since an undo or a responder may have closed it. */
+  /** Retries each cleanup before the run ends; an undo or a responder may have closed the item. */
   void startLast() {
     new TreeMap<>(run.memory.cleanUps)
         .forEach(
@@ -144,7 +143,7 @@ final class CleanUpCalls {
         StepTree.ROOT,
         Purpose.CLEAN_UP,
         key,
-        ActivityNames.cleanUpOf(item.action()),
+        ActionPhase.CLEAN_UP.activityOf(item.action()),
         CallKind.RELEASE,
         item.call(),
         new Outbox.Timeouts(ATTEMPT, HEARTBEAT, total),
@@ -153,7 +152,7 @@ final class CleanUpCalls {
 
   void answered(String key) {
     CleanUpMemory item = run.memory.cleanUps.get(key);
-    // If the lost attempt has settled during this call, its request may have arrived after it.
+    // If the lost attempt settled meanwhile, its request may have arrived after this cleanup.
     if (item != null && item.stage() != Stage.NONE) {
       closed(key);
       StepMemory step = run.step(node(item));
@@ -191,7 +190,7 @@ final class CleanUpCalls {
     return step.hold.isPresent() || step.phase() instanceof StepPhase.Probing;
   }
 
-  /** Whether a cleanup is running, or responders have to say that an undo may begin without it. */
+  /** Whether the rollback must wait for a cleanup, or for a responder's decision about one. */
   boolean delayUndo() {
     return run.memory.cleanUps.entrySet().stream()
         .anyMatch(
@@ -210,7 +209,7 @@ final class CleanUpCalls {
         .anyMatch(it -> it.purpose() == Purpose.CLEAN_UP && it.subject().equals(key));
   }
 
-  /** The step is gone if it was in a loop that has begun anew with fewer items. */
+  /** The step no longer exists if its loop was restarted with fewer items. */
   private Node node(CleanUpMemory item) {
     return run.tree.find(item.call().step()).orElseGet(run.tree::root);
   }

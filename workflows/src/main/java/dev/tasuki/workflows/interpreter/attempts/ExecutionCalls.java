@@ -1,7 +1,7 @@
 package dev.tasuki.workflows.interpreter.attempts;
 
 import dev.tasuki.attempt.ActionCall;
-import dev.tasuki.protocol.activity.ActivityNames;
+import dev.tasuki.protocol.activity.ActionPhase;
 import dev.tasuki.protocol.activity.Execution;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Outbox;
@@ -11,13 +11,12 @@ import dev.tasuki.workflows.interpreter.state.ExecutionMemory;
 import dev.tasuki.workflows.interpreter.state.Purpose;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
 import java.time.Duration;
-import java.util.Optional;
 
 /** Makes the four calls of an {@link Execution}. {@link Executions} takes their answers. */
 final class ExecutionCalls {
   private static final Duration HEARTBEAT = Duration.ofSeconds(10);
 
-  /** A probe needs a place of its own, for which an image may have to be pulled. */
+  /** A probe runs in its own environment, for which an image may have to be pulled. */
   static final Outbox.Timeouts PROBE =
       new Outbox.Timeouts(Duration.ofMinutes(10), HEARTBEAT, Duration.ofMinutes(10));
 
@@ -35,16 +34,11 @@ final class ExecutionCalls {
   }
 
   void reserve(Node node, Duration limit) {
-    ExecutionMemory execution = new ExecutionMemory();
-    execution.limit = limit;
-    // A reservation whose answer was lost is found again under the same number.
-    execution.number = run.step(node).reserving.orElse(run.memory.sequence + 1);
-    run.step(node).reserving = Optional.of(execution.number);
-    run.step(node).execution = Optional.of(execution);
+    run.step(node).detached.reserve(run.memory.sequence + 1, limit);
     act(
         node,
         Purpose.RESERVE,
-        ActivityNames.reserveOf(node.action().action()),
+        ActionPhase.RESERVE.activityOf(node.action().action()),
         CallKind.RESERVE,
         RESERVE,
         "reserve");
@@ -58,20 +52,20 @@ final class ExecutionCalls {
         node.action().action(),
         run.tree.changes(node) ? CallKind.CHANGE : CallKind.START_READ,
         run.facts(node).attempt(),
-        "attempt " + run.step(node).attempts);
+        "attempt " + run.step(node).calls.total());
   }
 
   void follow(Node node) {
     act(
         node,
         Purpose.FOLLOW,
-        ActivityNames.followOf(node.action().action()),
+        ActionPhase.FOLLOW.activityOf(node.action().action()),
         CallKind.FOLLOW,
         FOLLOW,
         execution(node).stopping ? "stop" : "follow");
   }
 
-  /** Forgets the execution, and has its place cleaned up while the run goes on. */
+  /** Forgets the execution, and releases its reservation in the background. */
   void release(Node node, Execution.Stage stage) {
     if (execution(node).reservation.isPresent()) {
       boolean reported =
@@ -80,17 +74,17 @@ final class ExecutionCalls {
           run.tree.root().path,
           stage == Execution.Stage.STOPPING ? Purpose.STOP_AND_RELEASE : Purpose.RELEASE,
           reported ? node.path : run.templates.label(node),
-          ActivityNames.releaseOf(node.action().action()),
+          ActionPhase.RELEASE.activityOf(node.action().action()),
           CallKind.RELEASE,
           call(node, stage),
           RELEASE,
           run.templates.label(node) + " · clean up");
     }
-    run.step(node).execution = Optional.empty();
+    run.step(node).detached.release();
   }
 
   ExecutionMemory execution(Node node) {
-    return run.step(node).execution.orElseThrow();
+    return run.step(node).detached.execution().orElseThrow();
   }
 
   Duration timeLeft(Node node) {
@@ -125,6 +119,6 @@ final class ExecutionCalls {
                 timeLeft(node),
                 stage,
                 execution.startConfirmed || execution.seenRunning,
-                run.step(node).lastExecution));
+                run.step(node).detached.lastExecution()));
   }
 }

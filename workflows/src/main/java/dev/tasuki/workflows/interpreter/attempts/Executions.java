@@ -22,18 +22,15 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Leads an action of the repeat class {@code attach}, a script or a workflow, from its reservation
- * to its result. The reservation is in the history before the start is sent, and is started at most
- * once. Whatever happens to that start, the place then says what became of it.
+ * Runs a script or a workflow (repeat class {@code attach}) from its reservation to its result. The
+ * reservation is in the history before the start is sent, and is started at most once. If the start
+ * call is lost, following the reservation reveals the outcome.
  *
- * <p>Following changes nothing, so no pause or expired approval prevents it. The step stays in the
- * phase {@code Acting} throughout, also between two calls.
+ * <p>Following changes nothing, so no pause or expired approval blocks it. The step stays in the
+ * phase {@code Acting} throughout, even between two calls.
  */
 final class Executions {
-  /**
-   * How long a place may be unreachable, or work may outlive its timeout, before responders are
-   * asked.
-   */
+  /** Responders are asked once an execution has been unreachable or overdue for this long. */
   static final Duration PATIENCE = Duration.ofMinutes(5);
 
   private static final Duration AFTER_FAILURE = Duration.ofSeconds(5);
@@ -57,20 +54,18 @@ final class Executions {
 
   void reserved(Node node, Execution.Reserved reservation) {
     StepMemory step = run.step(node);
-    ExecutionMemory execution = calls.execution(node);
     cleanUps.reserved(calls.call(node, Execution.Stage.OPEN));
-    step.reserving = Optional.empty();
-    execution.reservation = Optional.of(reservation);
+    step.detached.reserved(reservation);
     if (run.ends.stopping(node)) {
       calls.release(node, Execution.Stage.OPEN);
       run.ends.stopped(node, Text.of("execution.never-began"));
     } else if (run.memory.pause.isPresent()) {
       calls.release(node, Execution.Stage.OPEN);
-      step.turnAway();
+      step.calls.turnAway();
       standstills.stopped(node, run.memory.pause.get());
     } else if (run.turns.defer(node)) {
       calls.release(node, Execution.Stage.OPEN);
-      step.turnAway();
+      step.calls.turnAway();
     } else {
       calls.start(node);
     }
@@ -84,9 +79,9 @@ final class Executions {
     if (!failure.neverStarted() && !refused) {
       cleanUps.notReserved(node, calls.call(node, Execution.Stage.OPEN));
     }
-    run.step(node).execution = Optional.empty();
+    run.step(node).detached.release();
     if (failure.code() == RunbookError.SCRIPT_RUNNING) {
-      run.step(node).began = true;
+      run.step(node).tries.act();
       run.ends.askWhatHappened(node, failure.message());
     } else {
       neverBegan(node, failure);
@@ -95,12 +90,12 @@ final class Executions {
 
   void started(Node node) {
     calls.execution(node).startConfirmed = true;
-    run.step(node).unreachableSince = Optional.empty();
+    run.step(node).calls.forgetOutage();
     follow(node);
   }
 
   void startFailed(Node node, CallFailure failure) {
-    run.calls.failed(node, failure);
+    run.step(node).resets.failed(failure);
     if (failure.neverStarted() || (failure.untouched() && !failure.unknown())) {
       calls.release(node, Execution.Stage.OPEN);
       neverBegan(node, failure);
@@ -136,14 +131,14 @@ final class Executions {
       execution.stopping = true;
       execution.failures = 0;
     }
-    run.step(node).link = execution.reservation.flatMap(Execution.Reserved::link);
+    run.step(node).detached.linkTo(execution.reservation);
     calls.follow(node);
   }
 
   /** A responder's retry never starts a second execution beside one that may be running. */
   void attachAgain(Node node) {
     StepMemory step = run.step(node);
-    step.unknown = false;
+    step.tries.stopDoubting();
     step.code = Optional.empty();
     forgetFailures(node);
     follow(node);
@@ -161,18 +156,19 @@ final class Executions {
     if (!(report instanceof ExecutionReport.Running)) {
       calls.release(node, Execution.Stage.OVER);
       if (!(report instanceof ExecutionReport.NeverBegan)) {
-        step.lastExecution = execution.reservation;
+        step.detached.ended(execution);
       }
     }
     if (report instanceof ExecutionReport.NeverBegan) {
-      step.link = step.lastExecution.flatMap(Execution.Reserved::link);
+      step.detached.linkTo(step.detached.lastExecution());
     } else {
-      step.began = true;
+      step.tries.act();
     }
     switch (report) {
       case ExecutionReport.Running running -> running(node, execution, running);
       case ExecutionReport.Succeeded succeeded -> results.answered(node, succeeded.answer());
       case ExecutionReport.Failed it -> {
+        step.tries.fail();
         step.failure = Optional.of(RunbookError.SCRIPT_FAILED);
         it.reported().ifPresent(answer -> run.undoValues.failedAfter(node, answer));
         if (run.ends.stopping(node)) {
@@ -192,7 +188,7 @@ final class Executions {
     }
   }
 
-  /** A workflow can ignore its cancellation. The run waits for it until its time is well over. */
+  /** A workflow can ignore cancellation. The run gives up {@link #PATIENCE} after the deadline. */
   private void running(Node node, ExecutionMemory execution, ExecutionReport.Running report) {
     execution.seenRunning = true;
     execution.reservation = report.reservation().or(() -> execution.reservation);
@@ -267,21 +263,21 @@ final class Executions {
       run.ends.fail(node, failure);
       return;
     }
-    // Newer rules warn only if the release cannot stop it either. Until then, the hold says it.
+    // Newer rules warn only if the release fails too. Until then, the hold reports the problem.
     if (calls.execution(node).stopping && !run.memory.follows(RuleChange.NOTHING_IS_LEFT_OPEN)) {
       run.note(Text.of("execution.not-stopped", run.templates.label(node), failure.message()));
     }
-    run.step(node).began = true;
+    run.step(node).tries.act();
     run.ends.askWhatHappened(node, Text.of("execution.out-of-reach", failure.withCode()));
   }
 
-  /** The step has said that its work may still be running, which is no longer true. */
+  /** Replaces the step's warning that its work may still be running. */
   void stoppedAtLast(Receivers.Returned release) {
     if (run.memory.follows(RuleChange.NOTHING_IS_LEFT_OPEN)) {
       run.tree
           .find(release.subject())
           .map(run::step)
-          .filter(step -> step.unknown)
+          .filter(step -> step.tries.unknown())
           .ifPresent(step -> step.say(Text.of("execution.stopped-at-last")));
     }
   }
@@ -304,7 +300,7 @@ final class Executions {
     return run.step(node).cancelling && !calls.execution(node).stopping;
   }
 
-  /** There is a timer even without a pause, since a long run can continue as new only there. */
+  /** Uses a timer even for a zero delay, because a run can continue as new only between calls. */
   private void followAfter(Node node, Duration pause) {
     if (stopIsDue(node)) {
       follow(node);
@@ -316,7 +312,7 @@ final class Executions {
     run.step(node).act(run.timer(node.path, Purpose.FOLLOW_AGAIN, cut ? left : pause, summary));
   }
 
-  /** Interrupts what a cancelled change waits for. The call that follows stops it. */
+  /** Interrupts the pending call or timer, so that the next call can stop the execution. */
   void interrupt(Node node, String pending) {
     if (isTimer(pending)) {
       run.dropTimer(pending);
@@ -345,12 +341,14 @@ final class Executions {
         .isPresent();
   }
 
-  /** Tries once more to reach what was given up. Only what a responder has confirmed may run on. */
+  /** Releases abandoned executions, and stops those that no responder has confirmed as done. */
   void releaseAbandoned() {
     for (Node node :
         run.tree.inOrder(
             run.memory.steps,
-            step -> step.execution.isPresent() && !(step.phase() instanceof StepPhase.Acting))) {
+            step ->
+                step.detached.execution().isPresent()
+                    && !(step.phase() instanceof StepPhase.Acting))) {
       calls.release(
           node,
           run.step(node).state() == StepState.DONE

@@ -19,7 +19,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** What follows when an attempt fails or is lost: backing off, settling, asking anew, failing. */
+/** Decides whether a failed or lost attempt is retried, settled, approved again or given up. */
 final class FailedAttempts {
   private static final int LONGEST_ANSWER = 400;
   private static final Duration FIRST_BACKOFF = Duration.ofSeconds(2);
@@ -67,8 +67,7 @@ final class FailedAttempts {
       return;
     }
     if (failure.neverStarted()) {
-      step.attempt--;
-      step.attempts--;
+      step.calls.withdraw();
       neverStarted(node);
       return;
     }
@@ -90,24 +89,29 @@ final class FailedAttempts {
       awaitJournal(node, failure);
       return;
     }
-    // What was refused was not done: there is nothing to take back, and nothing to list.
+    // A refused change had no effect, so it is neither undone nor listed.
     boolean untouched =
         run.memory.follows(RuleChange.REFUSED_CHANGE_HAS_NOT_BEGUN)
             && failure.untouched()
             && !failure.unknown();
-    step.began |= !untouched;
+    if (!untouched) {
+      step.tries.act();
+    }
     failure.reset().ifPresent(reset -> resets.seen(node, reset));
     if (failure.unknown()) {
-      step.loseAttempt();
+      boolean reset = failure.reset().isPresent();
+      step.loseAttempt(
+          Optional.of(failure.message().cut(LONGEST_ANSWER)).filter(_ -> !reset && !failure.lost()),
+          Text.of(reset ? "attempt.after-reset" : "run.settles"));
       run.turns.watch(node);
-      step.say(whileSettling(failure));
+
       run.ends.rest(
           node, Purpose.SETTLE, run.facts(node).settle(), run.templates.label(node) + " · settle");
 
       return;
     }
     // This attempt had no effect, but an earlier one that was retried without a probe may have.
-    boolean doubt = step.unknown;
+    boolean doubt = step.tries.unknown();
     boolean blind = run.facts(node).repeat() == Repeat.SAFE && !run.tree.declared(node);
     if (run.ends.stopping(node)) {
       atRest(node, failure);
@@ -132,7 +136,7 @@ final class FailedAttempts {
       Optional<Node> gate = node.gatekeeper();
       if (gate.isPresent()) {
         if (untouched && run.memory.follows(RuleChange.APPROVED_CHANGE_IS_PREVIEWED_ONCE)) {
-          step.turnAway();
+          step.calls.turnAway();
           step.failure = Optional.empty();
         }
         step.newGroup();
@@ -150,10 +154,7 @@ final class FailedAttempts {
     }
   }
 
-  /**
-   * A read with {@code until} may be waiting for its host to come back, and a busy worker is no
-   * dead host.
-   */
+  /** Throttling is not an outage, and a read with {@code until} may expect its host to be down. */
   private boolean staysUnreachable(Node node, CallFailure failure) {
     StepMemory step = run.step(node);
     boolean counts =
@@ -161,14 +162,13 @@ final class FailedAttempts {
             && run.tree.script(node)
             && node.action().until().isEmpty()
             && failure.code().category() != ErrorCategory.THROTTLED;
-    step.unreachableSince =
-        counts ? Optional.of(step.unreachableSince.orElse(run.now)) : Optional.empty();
-    return step.unreachableSince
-        .filter(since -> !run.now.isBefore(since.plus(Executions.PATIENCE)))
-        .isPresent();
+    if (!counts) {
+      step.calls.forgetOutage();
+    }
+    return counts && !run.now.isBefore(step.calls.unreachable(run.now).plus(Executions.PATIENCE));
   }
 
-  /** Only a reset leaves it open whether a manual task that was not given out has been done. */
+  /** An unassigned manual task has an unknown outcome only after a reset. */
   void notAssigned(Node node, CallFailure failure) {
     if (failure.reset().isPresent()) {
       failed(node, failure);
@@ -199,24 +199,15 @@ final class FailedAttempts {
     }
   }
 
-  private static Text whileSettling(CallFailure failure) {
-    if (failure.reset().isPresent()) {
-      return Text.of("attempt.after-reset");
-    }
-    return failure.lost()
-        ? Text.of("run.settles")
-        : Text.of("run.settles.answered", failure.message().cut(LONGEST_ANSWER));
-  }
-
-  /** As in a pause, the attempt does not count and the step's time stands still. */
+  /** As in a pause, the attempt does not count and the step's timeout is suspended. */
   private void awaitJournal(Node node, CallFailure failure) {
     StepMemory step = run.step(node);
-    step.turnAway();
+    step.calls.turnAway();
     if (run.ends.stopping(node)) {
       atRest(node, failure);
       return;
     }
-    step.deadline = step.deadline.filter(_ -> step.attempt > 0);
+    step.deadline = step.deadline.filter(_ -> step.calls.inGroup() > 0);
     step.stoppedAt = Optional.of(run.now);
     run.ends.rest(node, Purpose.BACKOFF, JOURNAL_AGAIN, run.templates.label(node) + " · journal");
     step.say(Run.cut(failure.withCode(), 300));
@@ -227,7 +218,7 @@ final class FailedAttempts {
    * still have made the change.
    */
   private void atRest(Node node, CallFailure failure) {
-    if (run.step(node).unknown && run.facts(node).repeat() != Repeat.SAFE) {
+    if (run.step(node).tries.unknown() && run.facts(node).repeat() != Repeat.SAFE) {
       lost.askWhatHappened(node, Text.of("attempt.lost"));
     } else {
       run.ends.interrupted(node, failure.message());
@@ -256,7 +247,9 @@ final class FailedAttempts {
       return;
     }
     boolean expired = step.deadline.map(d -> !run.now.isBefore(d)).orElse(false);
-    if (expired && step.unknown && run.memory.follows(RuleChange.DELAYED_REPEAT_STAYS_IN_DOUBT)) {
+    if (expired
+        && step.tries.unknown()
+        && run.memory.follows(RuleChange.DELAYED_REPEAT_STAYS_IN_DOUBT)) {
       lost.askWhatHappened(
           node,
           Text.of(
@@ -272,7 +265,7 @@ final class FailedAttempts {
     }
     if (tokenExpired(node)) {
       lost.settled(node);
-    } else if (step.attempt > 0) {
+    } else if (step.calls.inGroup() > 0) {
       actions.attempt(node);
     } else {
       step.enter();
@@ -302,13 +295,14 @@ final class FailedAttempts {
 
   private void backOff(Node node, CallFailure failure) {
     StepMemory step = run.step(node);
-    Duration pause = FIRST_BACKOFF.multipliedBy(1L << Math.min(5, Math.max(0, step.attempt - 1)));
+    Duration pause =
+        FIRST_BACKOFF.multipliedBy(1L << Math.min(5, Math.max(0, step.calls.inGroup() - 1)));
     pause = pause.compareTo(LONGEST_BACKOFF) > 0 ? LONGEST_BACKOFF : pause;
     Duration asked = failure.delay().orElse(Duration.ZERO);
     pause = asked.compareTo(pause) > 0 ? asked : pause;
     Instant deadline = step.deadline.orElse(run.now);
     if (run.now.plus(pause).isAfter(deadline)) {
-      if (step.unknown) {
+      if (step.tries.unknown()) {
         doubted(node, failure);
       } else {
         run.ends.late(node, failure.message());
@@ -319,7 +313,7 @@ final class FailedAttempts {
         node,
         Purpose.BACKOFF,
         pause,
-        run.templates.label(node) + " · attempt " + (step.attempts + 1));
+        run.templates.label(node) + " · attempt " + (step.calls.total() + 1));
     step.say(Run.cut(Text.of("run.again", failure.withCode()), 300));
   }
 
@@ -329,7 +323,7 @@ final class FailedAttempts {
       lost.settled(node);
     } else if (step.code.filter(c -> c.category() == ErrorCategory.CONFLICT).isPresent()
         && run.tree.changes(node)) {
-      // It changed under us: what was approved is compared again before the next attempt.
+      // The target changed concurrently, so check the approval again before retrying.
       step.enter();
     } else {
       actions.attempt(node);

@@ -12,11 +12,11 @@ import dev.tasuki.workflows.interpreter.context.Run;
 import java.util.List;
 import java.util.Optional;
 
-/** Why a read that waits for something has given up. */
+/** Explains why an {@code until} has given up, and what a retry will do. */
 final class GivenUp {
   private GivenUp() {}
 
-  /** The change that a retry starts anew. */
+  /** Returns the completed change that a retry of this read restarts. */
   static Optional<Node> change(Run run, Node reader) {
     return reader.step instanceof Step.Action action
         ? action
@@ -41,9 +41,9 @@ final class GivenUp {
                         "run.gaveup.said",
                         Run.cut(Expressions.report(message, status.bindings()), 500)))
             .orElseGet(() -> Text.of("run.gaveup.said", status.givenUp()));
-    Optional<Node> anew = change(run, reader);
-    if (anew.isPresent()) {
-      return Text.of("retry.anew", why, anew.get().path);
+    Optional<Node> restarted = change(run, reader);
+    if (restarted.isPresent()) {
+      return Text.of("retry.anew", why, restarted.get().path);
     }
     List<String> changes =
         StepReads.of(reader.step).stream()

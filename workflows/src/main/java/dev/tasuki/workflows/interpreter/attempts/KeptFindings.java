@@ -44,10 +44,9 @@ final class KeptFindings {
   }
 
   /**
-   * The first diagnosis that names a cause counts.
+   * Merges a result into the run's finding. The first diagnosis that names a cause wins.
    *
-   * @param changed whether the run has begun to change something, so that a diagnosis only checks
-   *     the result
+   * @param changed whether changes have begun, after which a diagnosis only verifies them
    */
   static Optional<RunFinding> after(
       Optional<RunFinding> kept,
@@ -75,7 +74,7 @@ final class KeptFindings {
         .or(() -> Optional.of(found));
   }
 
-  /** A guard diagnoses the same object again, and its figures have moved on by then. */
+  /** Compares only kind and object, since the metrics differ when a guard diagnoses it again. */
   private static boolean repeats(RunFinding found, RunFinding earlier) {
     return !found.causes().isEmpty()
         && found.causes().stream()
@@ -110,7 +109,7 @@ final class KeptFindings {
         Optional.empty());
   }
 
-  /** An earlier release has answered with the paragraph alone, which is then kept as a lead. */
+  /** Earlier releases returned only the paragraph, which is then kept as a lead. */
   private static RunFinding ofDetails(String action, JsonNode answer, Instant now) {
     JsonNode details = answer.path("details");
     List<Text> said = List.of(text(answer.path("finding")));

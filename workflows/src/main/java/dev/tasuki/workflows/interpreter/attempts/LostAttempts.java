@@ -4,7 +4,7 @@ import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.protocol.activity.ActivityNames;
+import dev.tasuki.protocol.activity.ActionPhase;
 import dev.tasuki.runbook.definition.Probe;
 import dev.tasuki.runbook.expression.Expressions;
 import dev.tasuki.runbook.pinned.ActionFacts;
@@ -18,6 +18,7 @@ import dev.tasuki.workflows.interpreter.context.StepEnds;
 import dev.tasuki.workflows.interpreter.protocol.CallFailure;
 import dev.tasuki.workflows.interpreter.protocol.CallKind;
 import dev.tasuki.workflows.interpreter.state.Purpose;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import java.util.List;
 import java.util.Optional;
@@ -25,11 +26,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/**
- * Once a lost attempt has settled: repeats it, probes, or asks responders, as its action declares.
- */
+/** Retries or probes a settled lost attempt, or asks responders, as its action declares. */
 final class LostAttempts {
-  /** The failures of a probe that no suitable plug-in was there to run. */
+  /** These errors mean that the probe never ran, because no worker had a suitable plug-in. */
   private static final List<RunbookError> NEVER_PROBED =
       List.of(
           RunbookError.CONTRACT_UNMET,
@@ -53,6 +52,12 @@ final class LostAttempts {
   void settled(Node node) {
     StepMemory step = run.step(node);
     step.probeOwed = false;
+    if (node.action().probe().isPresent()
+        && !step.changes.isEmpty()
+        && run.memory.follows(RuleChange.PROBE_FITS_ITS_CHANGE)) {
+      askWhatHappened(node, Text.of("lost-attempt.probe-for-other-inputs"));
+      return;
+    }
     if (node.action().probe().isPresent()) {
       try {
         probe(node, step, node.action().probe().get());
@@ -71,20 +76,20 @@ final class LostAttempts {
       }
       case TOKEN -> {
         if (run.ends.stopping(node)) {
-          askWhatHappened(node, lost(step));
-        } else if (step.reset.isEmpty() && run.calls.remembered(node, step)) {
+          ask(node, lost(step));
+        } else if (step.resets.open().isEmpty() && run.calls.remembered(node, step)) {
           repeat(node);
         } else {
           probe(node, step);
         }
       }
       case PROBE, ATTACH -> probe(node, step);
-      case ASK -> askWhatHappened(node, Text.of("lost-attempt.uncheckable", lost(step)));
+      case ASK -> ask(node, Text.of("lost-attempt.uncheckable", lost(step)));
     }
   }
 
   private void again(Node node) {
-    if (run.step(node).reset.isPresent()) {
+    if (run.step(node).resets.open().isPresent()) {
       resets.ask(node);
     } else {
       repeat(node);
@@ -92,7 +97,7 @@ final class LostAttempts {
   }
 
   private static Text lost(StepMemory step) {
-    if (step.reset.isPresent()) {
+    if (step.resets.open().isPresent()) {
       return Text.of("lost-attempt.after-reset");
     }
     return step.lastAnswer()
@@ -111,7 +116,7 @@ final class LostAttempts {
             node.path,
             Purpose.PROBE,
             "",
-            ActivityNames.probeOf(node.action().action()),
+            ActionPhase.PROBE.activityOf(node.action().action()),
             CallKind.PROBE,
             run.calls.of(node, step),
             run.tree.detached(node) ? ExecutionCalls.PROBE : Outbox.Timeouts.LOOK,
@@ -144,7 +149,7 @@ final class LostAttempts {
       if (happened) {
         results.answered(node, new ActionAnswer(new TreeMap<>(), true));
         // The runbook's probe does not recover the output.
-        run.step(node).forUndo = Optional.empty();
+        run.step(node).tries.keepForUndo(Optional.empty());
         run.undoValues.confirmedWith(node, new TreeSet<>());
       } else {
         didNotHappen(node, Text.of("part.does-not-hold", probe.happened().text()));
@@ -165,7 +170,7 @@ final class LostAttempts {
       settled(node);
       return;
     }
-    if (step.reset.isPresent()) {
+    if (step.resets.open().isPresent()) {
       resets.cleared(node);
       return;
     }
@@ -175,16 +180,16 @@ final class LostAttempts {
     }
     switch (run.facts(node).repeat()) {
       case SAFE, TOKEN -> {}
-      case PROBE, ASK, ATTACH -> step.unknown = false;
+      case PROBE, ASK, ATTACH -> step.tries.stopDoubting();
     }
     repeat(node);
   }
 
-  /** The lost attempt is repeated, with the same token. */
+  /** Retries the lost attempt with the same idempotency token. */
   private void repeat(Node node) {
     StepMemory step = run.step(node);
     boolean late = step.deadline.map(d -> !run.now.isBefore(d)).orElse(false);
-    if (late && step.unknown) {
+    if (late && step.tries.unknown()) {
       askWhatHappened(node, Text.of("lost-attempt.out-of-time"));
       return;
     }
@@ -201,15 +206,29 @@ final class LostAttempts {
 
   private void didNotHappen(Node node, Text because) {
     StepMemory step = run.step(node);
-    step.unknown = false;
-    step.ruleOutLostAttempt();
+    // A failed preview for its gate may have held the step, and ended its doubt, during the probe.
+    step.tries.doubt();
+    step.tries.ruleOut(step.calls.total() == 1);
     if (run.ends.stopping(node)) {
       run.ends.stopped(node, Text.of("lost-attempt.did-not-happen", because));
-    } else if (step.reset.isPresent()) {
+    } else if (step.resets.open().isPresent()) {
       resets.cleared(node);
     } else {
       actions.attempt(node);
     }
+  }
+
+  void askWhatHappened(Node node, Text because) {
+    ask(
+        node,
+        run.step(node)
+            .lastAnswer()
+            .map(said -> Text.join("; ", because, Text.of("run.last-failed", said)))
+            .orElse(because));
+  }
+
+  private void ask(Node node, Text why) {
+    run.ends.askWhatHappened(node, StepEnds.withLastSaid(why, run.step(node)));
   }
 
   void probeFailed(Node node, CallFailure failure) {
@@ -225,15 +244,5 @@ final class LostAttempts {
         owed
             ? Text.of("lost-attempt.probe-owed", failure.message())
             : Text.of("lost-attempt.probe-failed", failure.message()));
-  }
-
-  void askWhatHappened(Node node, Text because) {
-    StepMemory step = run.step(node);
-    Text why =
-        step.lastAnswer()
-            .filter(_ -> because.argumentOf("run.last-failed", 0).isEmpty())
-            .map(said -> Text.join("; ", because, Text.of("run.last-failed", said)))
-            .orElse(because);
-    run.ends.askWhatHappened(node, StepEnds.withLastSaid(why, step));
   }
 }

@@ -28,10 +28,7 @@ final class ReadsTogether {
 
   private static final int MOST = 9;
 
-  /**
-   * The longest attempt timeout of a quick read. An action that may take longer is waiting for
-   * something.
-   */
+  /** An action with a longer attempt timeout waits for something, so it is not batched. */
   private static final Duration QUICK = Duration.ofMinutes(1);
 
   private static final List<String> OF_STEPS = List.of("steps", "state", "failure");
@@ -60,7 +57,7 @@ final class ReadsTogether {
           reads.add(read(node));
         }
       } catch (RunbookException e) {
-        // The step fails by this when it is its turn.
+        // The step reports this error when the run reaches it.
         break;
       }
     }
@@ -77,7 +74,7 @@ final class ReadsTogether {
     return at < 0 ? List.of() : list.subList(at + 1, list.size());
   }
 
-  /** The next step must come directly after it, on the same target. */
+  /** Whether a read can start a batch: the next step must follow directly, on the same target. */
   private boolean leads(Node node) {
     Cover cover = node.step.cover();
     return quick(node) && cover.lastly().isEmpty() && cover.target().isEmpty();

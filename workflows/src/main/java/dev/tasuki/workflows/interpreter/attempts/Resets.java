@@ -34,24 +34,19 @@ final class Resets {
   void seen(Node node, String reset) {
     StepMemory step = run.step(node);
     boolean news = run.memory.resets.add(reset);
-    step.reset = Optional.of(reset);
-    step.sent = step.sent.examinedAt(run.now);
+    long attempt = step.resets.sent().latest();
+    step.resets.notice(reset, run.now);
     if (news) {
-      run.memory.lossFound = step.sent.latest();
+      run.memory.lossFound = attempt;
       run.note(Text.of("reset.note", reset));
       locks.lost();
       for (var gate : List.copyOf(run.memory.gates.entrySet())) {
-        voids(run.tree.node(gate.getKey()), gate.getValue());
+        invalidateApprovals(run.tree.node(gate.getKey()), gate.getValue());
       }
-    }
-    if (step.sentAcrossReset) {
-      // It counts among the forgotten attempts, of which a probe or a responder explains only one.
-      step.sent = step.sent.withoutLatest();
-      step.sentAcrossReset = false;
     }
   }
 
-  private void voids(Node node, GateMemory gate) {
+  private void invalidateApprovals(Node node, GateMemory gate) {
     switch (gate.state) {
       case PASSED -> {
         gate.state = GateMemory.State.CLOSED;
@@ -77,32 +72,32 @@ final class Resets {
         true);
   }
 
-  /** A person has acknowledged the reset for the whole run. */
+  /** Acknowledges the reset for the whole run, and resumes every step that is held for it. */
   void acknowledged(Node node) {
-    String reset = run.step(node).reset.orElseThrow();
+    String reset = run.step(node).resets.open().orElseThrow();
     run.memory.acknowledged.add(reset);
     goOn(run.step(node));
     for (StepMemory step : List.copyOf(run.memory.steps.values())) {
       boolean waits = step.hold.map(h -> h.kind() == Hold.Kind.RESET).orElse(false);
-      if (waits && step.reset.equals(Optional.of(reset))) {
+      if (waits && step.resets.open().equals(Optional.of(reset))) {
         goOn(step);
       }
     }
   }
 
-  /** It is known that it did not happen, or a person wants it: this step may be tried. */
+  /** Resumes the step after a probe has ruled out the change, or a responder has retried it. */
   void cleared(Node node) {
     StepMemory step = run.step(node);
-    step.reset.ifPresent(reset -> step.cleared.add(reset));
+    step.resets.clear();
     goOn(step);
   }
 
   /** Re-enters the step, so that its gate, if any, requests approval again. */
   private static void goOn(StepMemory step) {
-    step.reset = Optional.empty();
+    step.resets.close();
     step.hold = Optional.empty();
     step.deadline = Optional.empty();
-    step.unknown = false;
+    step.tries.stopDoubting();
     step.say(Text.EMPTY);
     step.enter();
   }

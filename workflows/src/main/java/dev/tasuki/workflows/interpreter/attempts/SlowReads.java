@@ -45,12 +45,13 @@ final class SlowReads {
     this.run = run;
   }
 
-  /** The times of a step's next call. What was too slow once would be too slow again. */
+  /** Gives each retry longer timeouts, since a read that timed out would likely do so again. */
   Outbox.Timeouts timeouts(Node node, Outbox.Timeouts usual) {
     if (!applies(node)) {
       return usual;
     }
-    Duration attempt = Comparators.min(attempt(node, run.step(node).attempt), usual.total());
+    Duration attempt =
+        Comparators.min(attempt(node, run.step(node).calls.inGroup()), usual.total());
     Duration total =
         isEssential(node)
             ? Comparators.min(attempt.multipliedBy(ATTEMPTS_OF_A_CALL), usual.total())
@@ -72,16 +73,16 @@ final class SlowReads {
     if (isEssential(node)) {
       return workerWasSlow || failure.code() == RunbookError.TARGET_TRANSIENT;
     }
-    return workerWasSlow && run.step(node).attempt == 1 && !run.memory.knowsCause();
+    return workerWasSlow && run.step(node).calls.inGroup() == 1 && !run.memory.knowsCause();
   }
 
-  /** Whether a diagnosis has found no cause, which may be in what it could not read in time. */
+  /** Whether a diagnosis found no cause, and may have missed it because a read timed out. */
   boolean deservesRepeat(Node node, ActionAnswer answer) {
     if (!applies(node)
         || !isEssential(node)
         || answer.kept()
         || !node.action().action().equals(Diagnose.CONTRACT.name())
-        || run.step(node).attempt >= CALLS_FOR_A_WHOLE_DIAGNOSIS) {
+        || run.step(node).calls.inGroup() >= CALLS_FOR_A_WHOLE_DIAGNOSIS) {
       return false;
     }
     JsonNode found = Json.mapper().valueToTree(answer.output());
@@ -93,13 +94,13 @@ final class SlowReads {
 
   void repeat(Node node) {
     StepMemory step = run.step(node);
-    Instant needed = run.now.plus(PAUSE).plus(attempt(node, step.attempt + 1));
+    Instant needed = run.now.plus(PAUSE).plus(attempt(node, step.calls.inGroup() + 1));
     step.deadline = Optional.of(Comparators.max(step.deadline.orElse(needed), needed));
     run.ends.rest(
         node,
         Purpose.BACKOFF,
         PAUSE,
-        run.templates.label(node) + " · attempt " + (step.attempts + 1));
+        run.templates.label(node) + " · attempt " + (step.calls.total() + 1));
     step.say(Text.of("diagnosis.reads-again"));
   }
 

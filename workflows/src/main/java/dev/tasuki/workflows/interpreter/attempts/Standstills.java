@@ -35,9 +35,9 @@ final class Standstills {
   /** A refused call does not count as an attempt, unless it had already changed something. */
   static void count(StepMemory step, Standstill by) {
     if (by.midway()) {
-      step.began = true;
+      step.tries.act();
     } else {
-      step.turnAway();
+      step.calls.turnAway();
     }
   }
 
@@ -67,7 +67,7 @@ final class Standstills {
     StepMemory step = run.step(node);
     step.standstill = Optional.of(by);
     step.stoppedAt = Optional.of(run.now);
-    boolean unknown = step.unknown;
+    boolean unknown = step.tries.unknown();
     run.ends.hold(node, Hold.Kind.FREEZE, RunbookError.FROZEN, failure.message(), unknown);
     ask(node, by);
     by.frozen()
@@ -81,18 +81,17 @@ final class Standstills {
                     "the freeze " + by.frozen().get().name() + " ends"));
   }
 
-  /** Nobody waits for the end of a freeze any more. */
   void forget(String path) {
     run.dropTimers(Purpose.FREEZE_ENDS, timer -> timer.path().equals(path));
   }
 
-  /** Whether a switch, or a freeze, is what the step waits for. */
+  /** Whether a pause or freeze blocks the step. */
   static boolean stands(StepMemory step) {
     return step.phase() instanceof StepPhase.Switched
         || step.hold.filter(hold -> hold.kind() == Hold.Kind.FREEZE).isPresent();
   }
 
-  /** The run itself is paused, so that nothing new is begun in it. */
+  /** Parks a step because its own run is paused. */
   void stopped(Node node, Pause pause) {
     park(node, pause.withWayOn(), Optional.empty());
   }
@@ -114,8 +113,8 @@ final class Standstills {
     if (node.aside()) {
       run.ends.fail(node, RunbookError.SWITCHES_UNKNOWN, why, StepState.FAILED);
     } else {
-      Hold.Kind kind = step.unknown ? Hold.Kind.UNKNOWN : Hold.Kind.STEP;
-      run.ends.hold(node, kind, RunbookError.SWITCHES_UNKNOWN, why, step.unknown);
+      Hold.Kind kind = step.tries.unknown() ? Hold.Kind.UNKNOWN : Hold.Kind.STEP;
+      run.ends.hold(node, kind, RunbookError.SWITCHES_UNKNOWN, why, step.tries.unknown());
     }
   }
 
@@ -125,7 +124,7 @@ final class Standstills {
    */
   boolean cancel(Node node) {
     StepMemory step = run.step(node);
-    if (step.unknown && run.facts(node).repeat() != Repeat.SAFE) {
+    if (step.tries.unknown() && run.facts(node).repeat() != Repeat.SAFE) {
       run.ends.holdUnknown(node, Text.of("run.lost.switch", run.templates.label(node)));
       return step.over();
     }
@@ -149,7 +148,7 @@ final class Standstills {
     Duration stood = step.stoppedAt.map(at -> Duration.between(at, run.now)).orElse(Duration.ZERO);
     step.deadline = step.deadline.map(deadline -> deadline.plus(stood));
     step.stoppedAt = Optional.empty();
-    step.unreachableSince = Optional.empty();
+    step.calls.forgetOutage();
     step.hold = Optional.empty();
     step.say(Text.EMPTY);
     boolean midway = step.standstill.map(Standstill::midway).orElse(false);

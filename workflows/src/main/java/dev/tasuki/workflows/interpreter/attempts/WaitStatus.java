@@ -32,7 +32,7 @@ final class WaitStatus {
   private static final int MOST_ITEMS = 5;
   private static final int LONGEST_VALUE = 80;
 
-  /** Actions answer with no secret; this is for a system that has one in an ordinary field. */
+  /** Actions return no secrets, but a system may keep one in an ordinary field. */
   private static final Pattern SECRET =
       Pattern.compile(
           "(?i)(password|passphrase|secret|token|credentials?|(api|access|private)_?key)$");
@@ -51,7 +51,7 @@ final class WaitStatus {
     this.result = result;
   }
 
-  /** Why a step's time ran out; empty if it does not wait, or has had no answer. */
+  /** Explains a timeout; empty if the step has no {@code until}, or never got a result. */
   static Text atDeadline(Run run, Node node) {
     Optional<Until> until = node.action().until();
     if (until.isEmpty() || run.step(node).output.isEmpty()) {
@@ -68,9 +68,9 @@ final class WaitStatus {
     return run.scope.of(node).with("result", result);
   }
 
-  /** While it waits. Under older rules it is the same at each try, since a change is announced. */
+  /** The status of a waiting step. Older rules keep it constant, since each change is announced. */
   Text waiting() {
-    Optional<Instant> since = run.step(node).holdsSince;
+    Optional<Instant> since = run.step(node).until.holdsSince();
     if (!run.memory.follows(RuleChange.WAITS_SAY_WHAT_THEY_SEE)) {
       return since
           .map(this::holding)
@@ -81,7 +81,8 @@ final class WaitStatus {
 
   Text late() {
     return run.step(node)
-        .holdsSince
+        .until
+        .holdsSince()
         .map(since -> Text.of("wait.and", seen(), holding(since)))
         .orElseGet(this::seen);
   }
@@ -90,7 +91,7 @@ final class WaitStatus {
     return seen(until.condition());
   }
 
-  /** Once {@code give-up} holds. */
+  /** The status after {@code give-up} has become true. */
   Text givenUp() {
     return seen(until.giveUp().orElseThrow());
   }
@@ -129,7 +130,7 @@ final class WaitStatus {
     return Text.join(", ", shown).cut(MOST_CHARACTERS);
   }
 
-  /** A map is only counted: the condition did not name what is in it. */
+  /** Shows only the size of a map, because the condition did not name its entries. */
   private static Text value(Object value, boolean secret) {
     return switch (value) {
       case Optional<?> optional ->

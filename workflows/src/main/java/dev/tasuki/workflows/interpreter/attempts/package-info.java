@@ -1,7 +1,6 @@
 /**
- * The attempts of an action, and what follows when one is answered, fails, is lost or is stopped by
- * a switch. Enter by {@link dev.tasuki.workflows.interpreter.attempts.Attempts}. Which step comes
- * next is not decided here.
+ * Runs the attempts of an action, and handles their results, failures, losses and pauses. Start
+ * with {@link dev.tasuki.workflows.interpreter.attempts.Attempts}.
  */
 @NullMarked
 package dev.tasuki.workflows.interpreter.attempts;

@@ -3,13 +3,13 @@ package dev.tasuki.workflows.interpreter.context;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.protocol.activity.ActivityNames;
+import dev.tasuki.protocol.activity.ActionPhase;
 import dev.tasuki.protocol.activity.SentAttempts;
 import dev.tasuki.protocol.activity.TargetRequest;
 import dev.tasuki.protocol.approval.GateProof;
 import dev.tasuki.runs.signed.CommandRecord;
 import dev.tasuki.runs.signed.Signed;
-import dev.tasuki.workflows.interpreter.protocol.CallFailure;
+import dev.tasuki.workflows.interpreter.changes.Try;
 import dev.tasuki.workflows.interpreter.protocol.CallKind;
 import dev.tasuki.workflows.interpreter.state.Purpose;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
@@ -19,9 +19,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeSet;
 
-/** Writes the calls of handlers: what to do, in whose name, under which approval and token. */
+/** Builds the calls to action handlers, with their inputs, run, approval and token. */
 public final class ActionCalls {
   /**
    * The time allowed from deciding to retry until the request arrives: up to a minute for a worker
@@ -35,35 +34,21 @@ public final class ActionCalls {
     this.run = run;
   }
 
-  /** Call it before each call that may make a change. No two get the same time. */
+  /** Assigns a unique timestamp. Call it before sending any call that may make a change. */
   public void sending(Node node) {
     if (run.tree.changes(node)) {
       run.memory.lastSent = Math.max(run.memory.lastSent + 1, run.now.toEpochMilli());
-      run.step(node).sent = run.step(node).sent.and(run.memory.lastSent);
-      run.step(node).sentAcrossReset = false;
+      run.step(node).resets.sending(run.memory.lastSent);
+      run.step(node).tries.send(run.now);
     }
   }
 
-  /**
-   * After a loss of history, an earlier delivery of a call that now fails without effect may have
-   * had one.
-   */
-  public void failed(Node node, CallFailure failure) {
-    if (failure.neverStarted() || failure.untouched()) {
-      run.step(node).sent = run.step(node).sent.withoutLatest();
-    } else {
-      run.step(node).sentAcrossReset = failure.reset().isPresent();
-    }
-  }
-
-  /** One attempt of a step as the handler gets it. */
   public ActionCall of(Node node, StepMemory step) {
     ActionCall call = of(node, step.input, step);
     try {
       return call.keeping(run.scope.keeping(node));
     } catch (RunbookException e) {
-      // This error is reported before the first attempt. The probe of a lost attempt proceeds
-      // without `keep`.
+      // The first attempt reports this error. A probe proceeds without `keep`.
       return call;
     }
   }
@@ -83,8 +68,8 @@ public final class ActionCalls {
             run.reference,
             run.start.body().mode(),
             node.path,
-            step.reset.isPresent() ? ActionCall.ANY_GROUP : step.group,
-            Math.max(1, step.attempt),
+            step.resets.open().isPresent() ? ActionCall.ANY_GROUP : step.calls.group(),
+            Math.max(1, step.calls.inGroup()),
             facts,
             step.hint,
             run.tree.approvable(node) ? approval(node) : Optional.empty(),
@@ -92,19 +77,16 @@ public final class ActionCalls {
             run.lineage,
             cleared(node, step))
         .alertResolvedAt(run.memory.alertResolved)
-        .after(step.turnedAway)
+        .after(step.calls.turnedAway())
         .knowing(
             run.tree.changes(node)
-                ? step.sent.afterLossFoundAt(run.memory.lossFound)
+                ? step.resets.sent().afterLossFoundAt(run.memory.lossFound)
                 : SentAttempts.NONE)
         .passing(step.pass)
         .changedBy(changes(node, step));
   }
 
-  /**
-   * The responders' commands that overrode the inputs of this step, or of the step that it is the
-   * inverse of.
-   */
+  /** The commands that overrode the inputs of this step, or of the step that it inverts. */
   private List<Signed<CommandRecord>> changes(Node node, StepMemory step) {
     return node.role == Node.Role.INVERSE
         ? run.step(node.origin.orElseThrow()).changes
@@ -117,7 +99,7 @@ public final class ActionCalls {
    * which token was used last.
    */
   private List<String> cleared(Node node, StepMemory step) {
-    SortedSet<String> cleared = new TreeSet<>(step.cleared);
+    SortedSet<String> cleared = step.resets.cleared();
     if (run.facts(node).repeat() == Repeat.SAFE) {
       cleared.addAll(run.memory.acknowledged);
     }
@@ -126,8 +108,8 @@ public final class ActionCalls {
 
   /** Whether the target still knows the step's token when the next attempt reaches it. */
   public boolean remembered(Node node, StepMemory step) {
-    // After a reset nobody knows when it was used first, but not before the run began.
-    Instant since = run.memory.resets.isEmpty() ? step.tokenSince.orElse(run.now) : began();
+    // A reset loses the time of the token's first use, so assume the start of the run.
+    Instant since = run.memory.resets.isEmpty() ? step.calls.tokenSince().orElse(run.now) : began();
     return run.facts(node)
         .token()
         .map(life -> !run.now.plus(TO_ARRIVE).isAfter(since.plus(life)))
@@ -144,8 +126,8 @@ public final class ActionCalls {
    */
   private Optional<GateProof> approval(Node node) {
     List<Node> of = node.aside() ? node.outwards() : List.of(node);
-    Optional<StepMemory.Approval> own =
-        of.stream().flatMap(n -> run.step(n).approval.stream()).findFirst();
+    Optional<Try.Approval> own =
+        of.stream().flatMap(n -> run.step(n).tries.approval().stream()).findFirst();
     if (own.isPresent()) {
       return run.gate(run.tree.node(own.get().gate()))
           .proof(own.get().revision(), node.path, node.aside());
@@ -160,17 +142,23 @@ public final class ActionCalls {
   }
 
   public String look(Purpose purpose, String owner, Node node, SortedMap<String, Object> input) {
-    return preview(purpose, owner, node, input, ActivityNames.lookOf(node.action().action()));
+    return preview(
+        purpose, owner, node, input, ActionPhase.LOOK.activityOf(node.action().action()));
   }
 
-  /** Asks for a gate which implementation would run a step that cannot be previewed yet. */
+  /** Looks up, for a gate, the implementation of a step that cannot be previewed yet. */
   public void identify(String gate, Node node, SortedMap<String, Object> input) {
-    preview(Purpose.GATE_LOOK, gate, node, input, ActivityNames.identifyOf(node.action().action()));
+    preview(
+        Purpose.GATE_LOOK,
+        gate,
+        node,
+        input,
+        ActionPhase.IDENTIFY.activityOf(node.action().action()));
   }
 
   /** Asks a worker whether the run was reset or restored, which the run itself cannot see. */
   public String checkReset(Node node) {
-    String activity = ActivityNames.resetCheckOf(node.action().action());
+    String activity = ActionPhase.RESET_CHECK.activityOf(node.action().action());
     return preview(Purpose.RESET_CHECK, node.path, node, run.step(node).input, activity);
   }
 
@@ -182,16 +170,16 @@ public final class ActionCalls {
         node.path,
         activity,
         CallKind.LOOK,
-        // A preview sees what is there now, whatever an attempt before it ran on.
+        // A preview reads the current state, so it gets no previously approved facts.
         of(node, input, run.step(node), Optional.empty()),
         Outbox.Timeouts.LOOK,
         "look at what " + run.templates.label(node) + " would do");
   }
 
   /**
-   * Asks for the cluster or account that a step works on instead of the run's.
+   * Looks up the cluster or account of a step that overrides the run's target.
    *
-   * @throws RunbookException when its name has no value
+   * @throws RunbookException if the target's name cannot be evaluated
    */
   public String lookUpTarget(ServiceCall call, String owner, Node node) {
     String name = run.templates.text(node, node.step.cover().target().orElseThrow());

@@ -117,7 +117,7 @@ public final class AlteredInputs {
       return run.scope.isSettled(node, condition)
           && Expressions.test(condition, run.scope.of(node)) == value;
     } catch (RunbookException e) {
-      // It has no value before the change has run, so it can still come out either way.
+      // The condition cannot be evaluated before the change has run, so it may go either way.
       return false;
     }
   }
@@ -135,7 +135,7 @@ public final class AlteredInputs {
         Alterations list = ahead.of(node, loop.in());
         ahead.foresee(node, list);
         why = ofList(node.path, list);
-        if (why.isEmpty() && (node.aside() || run.step(node).items.isEmpty())) {
+        if (why.isEmpty() && (node.aside() || run.step(node).loop.items().isEmpty())) {
           why = inLoopWithoutItems(node, node.placed);
         }
       }
@@ -144,7 +144,7 @@ public final class AlteredInputs {
     return why.map(text -> new Refused(node, text));
   }
 
-  /** Such a loop has no nodes yet, so only what its steps take from outside it is known. */
+  /** A loop without items has no nodes yet, so only values from outside it can be checked. */
   private Optional<Text> inLoopWithoutItems(Node loop, PlacedStep placed) {
     Step step = placed.step();
     if (step instanceof Step.Block
@@ -173,7 +173,7 @@ public final class AlteredInputs {
   private SortedMap<String, Object> written(Node node) {
     SortedMap<String, Object> written = new TreeMap<>(node.action().with());
     if (!node.aside()) {
-      written.keySet().removeAll(run.step(node).changed().keySet());
+      written.keySet().removeAll(run.step(node).replacedInputs().keySet());
     }
     return written;
   }

@@ -65,7 +65,7 @@ public final class AlteredValues {
     }
   }
 
-  /** Notes what a step that has not begun will give, or for a loop or block, what it will get. */
+  /** Predicts the alterations of a future step's result, or of a loop's or block's input. */
   void foresee(Node node, Alterations alterations) {
     foreseen.put(node.path, alterations);
   }

@@ -1,5 +1,6 @@
 package dev.tasuki.workflows.interpreter.context;
 
+import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
@@ -10,9 +11,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/**
- * Keeps a change from beginning while an outcome is unknown, or while its loop item has no turn.
- */
+/** Defers a change while another outcome is unknown, or while its loop item awaits its turn. */
 public final class ChangeTurns {
   private final Run run;
 
@@ -30,21 +29,21 @@ public final class ChangeTurns {
   }
 
   /**
-   * Returns whether the step has to wait. It is then entered again, with new time, when its turn
-   * comes. The repeat of a lost attempt never waits, since it is how that outcome becomes known.
+   * Returns whether the step has to wait. It is re-entered later with a new deadline. The retry of
+   * a lost attempt never waits, because it is what resolves the unknown outcome.
    */
   public boolean defer(Node node) {
     StepMemory step = run.step(node);
     if (!run.memory.follows(RuleChange.NO_CHANGE_BESIDE_AN_UNKNOWN_OUTCOME)
         || !(run.tree.changes(node) || node.step instanceof Step.Run)
-        || step.unknown) {
+        || step.tries.unknown()) {
       return false;
     }
     Optional<Text> why =
         unknown().findFirst().map(other -> Text.of("turn.unknown-outcome", other.path));
     if (why.isEmpty()
         && !node.aside()
-        && node.outwards().stream().anyMatch(it -> run.step(it).parked)) {
+        && node.outwards().stream().anyMatch(it -> run.step(it).loop.parked())) {
       why = Optional.of(Text.of("turn.other-items"));
     }
     if (why.isPresent()) {
@@ -59,29 +58,41 @@ public final class ChangeTurns {
     return step.deferred;
   }
 
-  /**
-   * A held loop item keeps its turn while others wait for its unknown outcome, or for its guards.
-   */
+  /** A held loop item keeps its turn during an unknown outcome, its guards or a {@code finally}. */
   public boolean keepsTurn(Node item) {
     return run.memory.follows(RuleChange.NO_CHANGE_BESIDE_AN_UNKNOWN_OUTCOME)
-        && Stream.concat(unknown(), run.memory.guarding.flatMap(run.tree::find).stream())
-            .anyMatch(node -> node.outwards().contains(item));
+        && (runsFinally(item)
+            || Stream.concat(unknown(), run.memory.guarding.flatMap(run.tree::find).stream())
+                .anyMatch(node -> node.outwards().contains(item)));
+  }
+
+  private boolean runsFinally(Node node) {
+    return run.step(node).phase() instanceof StepPhase.Leaving
+        || node.children.stream().anyMatch(this::runsFinally);
   }
 
   private Stream<Node> unknown() {
     mayBeUnknown.removeIf(
-        path -> Optional.ofNullable(run.memory.steps.get(path)).filter(it -> it.unknown).isEmpty());
+        path ->
+            Optional.ofNullable(run.memory.steps.get(path))
+                .filter(it -> it.tries.unknown())
+                .isEmpty());
     return mayBeUnknown.stream()
         .flatMap(path -> run.tree.find(path).stream())
         .filter(this::holdsOthersUp);
   }
 
-  /** A safe change that has settled and was then stopped counts as made. */
+  /** A repeatable change that settled and was then stopped counts as made, and blocks nothing. */
   private boolean holdsOthersUp(Node node) {
     StepMemory step = run.step(node);
     boolean atRest =
         step.phase() instanceof StepPhase.Idle || step.phase() instanceof StepPhase.Entering;
+    boolean awaitsRestart =
+        step.phase() instanceof StepPhase.Idle
+            && node.unwinding()
+            && run.facts(node).repeat() == Repeat.SAFE;
     return !step.over()
+        && !awaitsRestart
         && !(step.phase() instanceof StepPhase.Leaving)
         && !(atRest && run.ends.stopping(node))
         && !run.ends.isOptionalNotification(node);

@@ -6,7 +6,7 @@ import dev.tasuki.runs.signed.Person;
 import dev.tasuki.values.message.Text;
 import java.util.Optional;
 
-/** Counts every click once, and remembers what was said to it. */
+/** Deduplicates users' clicks, and remembers the reply to each. */
 public final class Clicks {
   private final Run run;
 

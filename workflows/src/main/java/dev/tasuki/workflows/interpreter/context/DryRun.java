@@ -35,7 +35,7 @@ public final class DryRun {
     return run.start.body().mode() == Mode.DRY_RUN;
   }
 
-  /** Whether some change has been passed by already, so that the target is not as it would be. */
+  /** Whether a step has been simulated, so that the target differs from that of a real run. */
   public boolean begun() {
     return on() && run.memory.steps.values().stream().anyMatch(step -> step.simulated);
   }
@@ -89,7 +89,7 @@ public final class DryRun {
     run.over(node, StepState.DONE, Text.join(": ", PREFIX, what));
   }
 
-  /** The approval request that a gate would ask, in words; empty where there is none. */
+  /** Passes the gate, and shows the approval request that a real run would open. */
   public void shown(Node node) {
     GateMemory gate = run.gate(node);
     gate.state = GateMemory.State.PASSED;
@@ -99,13 +99,13 @@ public final class DryRun {
     run.sayOfWaiters(gate, Text.of("dry-run.would-ask", PREFIX, who, gate.ask));
   }
 
-  /** A gate whose approval request could not even be prepared. */
+  /** Passes the gate, and shows why its approval request could not be prepared. */
   public void notShown(Node node, Text why) {
     shown(node);
     run.sayOfWaiters(run.gate(node), Text.of("dry-run.request-failed", PREFIX, why));
   }
 
-  /** Whether the detail of a step says that its gate could not have asked. */
+  /** Whether a step's detail says that its approval request could not be prepared. */
   public static boolean couldNotAsk(Text detail) {
     return detail.argumentOf("dry-run.request-failed", 1).isPresent();
   }

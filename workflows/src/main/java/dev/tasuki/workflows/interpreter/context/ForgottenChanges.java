@@ -15,7 +15,7 @@ import java.util.TreeSet;
 
 /** Finds the changes that the journal has and that a run lost with a part of its history. */
 public record ForgottenChanges(Run run) {
-  /** Whether the run's list of changes may be incomplete. This changes nothing. */
+  /** Whether the run's list of changes may be incomplete. It has no side effects. */
   public boolean areIn(Journal journal) {
     IntentId own =
         IntentId.of(run.reference, run.lineage, "", new TreeMap<>(), Optional.empty(), 0);
@@ -41,14 +41,14 @@ public record ForgottenChanges(Run run) {
   private boolean isOutdatedCleanup(String path, IntentId cleanup) {
     return run.tree.find(path).filter(Node::unwinding).isPresent()
         && run.memory.stack.stream()
-            .flatMap(it -> run.step(run.tree.node(it.path)).sent.times().stream())
+            .flatMap(it -> run.step(run.tree.node(it.path)).resets.sent().times().stream())
             .anyMatch(time -> time > cleanup.time());
   }
 
-  /** A probe or a responder speaks of one attempt, with the inputs that the step has now. */
+  /** A probe or a responder accounts for only one attempt, with the step's current inputs. */
   private List<IntentId> unexplained(String path, StepMemory step, List<IntentId> journalled) {
     List<IntentId> forgotten =
-        journalled.stream().filter(it -> !step.sent.times().contains(it.time())).toList();
+        journalled.stream().filter(it -> !step.resets.sent().times().contains(it.time())).toList();
     if (forgotten.size() != 1) {
       return forgotten;
     }
@@ -60,7 +60,7 @@ public record ForgottenChanges(Run run) {
                 .filter(node -> run.facts(node).repeat() == Repeat.SAFE)
                 .isPresent();
     boolean explained =
-        (one.time() <= step.sent.examinedUntil() || repeatedSafely)
+        (one.time() <= step.resets.sent().examinedUntil() || repeatedSafely)
             && one.equals(
                 IntentId.of(run.reference, run.lineage, path, step.input, step.facts, one.time()));
     return explained && !isOutdatedCleanup(path, one) ? List.of() : forgotten;

@@ -9,12 +9,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/**
- * The steps that see each other by name: those of the whole body, of one item of a loop, of a
- * block, or of one reading of a guard.
- */
+/** A scope for step names: the whole body, one loop item, a block, or one check of a guard. */
 public final class Frame {
-  /** What opened it. */
   public enum Kind {
     WHOLE,
     ITEM,
@@ -24,13 +20,13 @@ public final class Frame {
 
   public final Kind kind;
 
-  /** The frame around it, whose steps are visible too as far as the outline says so. */
+  /** The enclosing frame, whose steps are also visible if the outline allows it. */
   final Optional<Frame> outer;
 
   /** The item, block, or guarded step; absent for the whole body. */
   public final Optional<Node> owner;
 
-  /** By position in the file. */
+  /** The steps, keyed by their position in the file. */
   final SortedMap<Integer, Node> nodes = new TreeMap<>();
 
   /** The steps that have an id, keyed by id. */

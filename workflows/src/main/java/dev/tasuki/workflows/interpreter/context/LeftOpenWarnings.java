@@ -38,7 +38,7 @@ public record LeftOpenWarnings(Run run) {
     }
   }
 
-  /** What the run's problems and its result begin with. Open access is never left out for work. */
+  /** The warning that leads the run's problems and result. Open access is listed first. */
   public Optional<Text> line() {
     if (run.memory.leftOpen.isEmpty()) {
       return Optional.empty();
@@ -57,7 +57,7 @@ public record LeftOpenWarnings(Run run) {
     return item != null && item.open().kind() == LeftOpen.Kind.ACCESS;
   }
 
-  /** All pages of a run have one key, so that a fleet of hosts wakes a responder once. */
+  /** All these pages share one key per run, so that many failing hosts page a responder once. */
   private void page(Node node, Text warning) {
     Target target = run.target(node);
     Optional<Occasion> occasion = run.start.body().occasion();

@@ -8,7 +8,6 @@ import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.Kept;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import java.util.List;
-import java.util.Optional;
 
 /** The items of loops, which a gate around a loop may need before the loop is entered. */
 public final class LoopItems {
@@ -39,8 +38,8 @@ public final class LoopItems {
 
   public static void set(Run run, Node node, List<Object> items) {
     StepMemory step = run.step(node);
-    if (!step.items.map(items::equals).orElse(false)) {
-      step.items = Optional.of(List.copyOf(items));
+    if (!step.loop.items().map(items::equals).orElse(false)) {
+      step.loop.setItems(items);
       run.tree.items(node);
     }
   }

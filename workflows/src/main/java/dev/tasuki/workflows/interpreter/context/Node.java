@@ -14,10 +14,7 @@ import java.util.function.Supplier;
 public final class Node {
   public final String path;
 
-  /**
-   * The step's position in the outline. A catalogue inverse or a loop item uses that of its owning
-   * step.
-   */
+  /** The position in the outline. An inverse or a loop item uses that of its owning step. */
   public final PlacedStep placed;
 
   public final Step step;
@@ -25,44 +22,37 @@ public final class Node {
   public final Frame frame;
   public final int depth;
 
-  /** Around it in the same list; absent at the top of the body, an undo, a finally or a guard. */
+  /** The enclosing step; absent at the top of the body, an undo, a finally or a guard. */
   final Optional<Node> parent;
 
-  /**
-   * For an undo, {@code finally} or guard step, and all steps inside it: the step that it belongs
-   * to.
-   */
+  /** The step that owns this undo, {@code finally} or guard step, however deeply it is nested. */
   public final Optional<Node> origin;
 
-  /** Which branch or case of its parent it stands in. */
+  /** The index of this node's branch, case or loop item in its parent. */
   public final int part;
 
   public final List<Node> children = new ArrayList<>();
   public final List<Node> undo = new ArrayList<>();
   public final List<Node> lastly = new ArrayList<>();
 
-  /** Among the steps of the body; of no meaning for what stands aside. */
+  /** The index among the steps of the body; meaningless if {@link #aside} is true. */
   public int position;
 
-  /** Of its action, once they were asked for. */
+  /** Caches the facts of the step's action. */
   public Optional<ActionFacts> facts = Optional.empty();
 
   /**
-   * The gate that it has because an agent started the run, or for a connection test. It depends on
-   * the rules of the run, which are not known yet when the tree is built.
+   * The implicit gate of an agent's run or of a connection test. It is computed lazily, because the
+   * run's rules are not known yet when the tree is built.
    */
   Supplier<Optional<Gate>> addedGate = Optional::empty;
 
-  /** What a step is there for. */
   public enum Role {
     BODY,
     /** All steps of one item of a loop. */
     ITEM,
     UNDO,
-    /**
-     * An undo that the catalogue defines. It takes the inputs that the undone step actually ran
-     * with.
-     */
+    /** An undo from the catalogue. It takes the inputs that the undone step actually ran with. */
     INVERSE,
     FINALLY,
     GUARD
@@ -89,7 +79,7 @@ public final class Node {
     this.part = part;
   }
 
-  /** A step that undoes or guards this one. */
+  /** Creates a node that undoes or guards this one. */
   Node beside(String path, PlacedStep placed, Step step, Role role) {
     return new Node(
         path, placed, step, role, frame, depth + 1, Optional.empty(), Optional.of(this), 0);
@@ -105,17 +95,16 @@ public final class Node {
     return aside() && role != Role.GUARD;
   }
 
-  /** Whether it stands for all steps of one item of a loop. */
   public boolean item() {
     return parent.map(p -> p.step instanceof Step.Loop).orElse(false);
   }
 
-  /** Only of a step that is an action. */
+  /** Throws unless the step is an action. */
   public Step.Action action() {
     return (Step.Action) step;
   }
 
-  /** Whether it is an action that responders carry out. */
+  /** Whether the step is a manual task. */
   public boolean task() {
     return AskedApprovers.isTask(step);
   }
@@ -145,7 +134,7 @@ public final class Node {
     return parent.or(() -> origin);
   }
 
-  /** Itself and all around it, innermost first. */
+  /** Returns this node and all that enclose it, innermost first. */
   public List<Node> outwards() {
     List<Node> all = new ArrayList<>();
     Optional<Node> at = Optional.of(this);

@@ -62,7 +62,6 @@ public class Outbox {
     return call(path, call.purpose, subject, call.activity, call.kind, input, timeouts, summary);
   }
 
-  /** What is under way for a purpose, by id; a copy. */
   private SortedMap<String, RunMemory.Pending> pending(Purpose purpose) {
     SortedMap<String, RunMemory.Pending> found = new TreeMap<>(memory.pending);
     found.values().removeIf(pending -> pending.purpose() != purpose);
@@ -97,7 +96,7 @@ public class Outbox {
     return new RunOrder.StartTimer(id, past ? Duration.ofMillis(1) : duration, summary);
   }
 
-  /** Timers end with the execution that started them; what is left of them is started anew. */
+  /** Restarts pending timers with their remaining time, since continue-as-new discards them. */
   public void startTimersAgain() {
     memory.pending.forEach(
         (id, pending) ->
@@ -127,7 +126,7 @@ public class Outbox {
     }
   }
 
-  /** Asks a call to stop and forgets it; only for those that change nothing. */
+  /** Cancels a call and ignores its result. Never use it for a call that may make a change. */
   public void dropCall(String id) {
     if (memory.pending.remove(id) != null) {
       orders.add(new RunOrder.CancelCall(id));
@@ -149,20 +148,13 @@ public class Outbox {
     return id;
   }
 
-  /**
-   * The times of a call.
-   *
-   * @param total as {@link RunOrder.Call#total}
-   */
+  /** The timeouts of a call; see {@link RunOrder.Call}. */
   public record Timeouts(Duration attempt, Duration heartbeat, Duration total) {
     public static final Timeouts LOOK =
         new Timeouts(Duration.ofMinutes(1), Duration.ZERO, Duration.ofMinutes(5));
   }
 
-  /**
-   * Not {@code ShortText}: approval requests that were cut here stand in digests, which replay must
-   * repeat.
-   */
+  /** Do not use {@code ShortText} here: text cut this way is in digests that replay must match. */
   public static String cut(String text, int characters) {
     String line = text.replace('\n', ' ').replace('\r', ' ').strip();
     return line.length() <= characters ? line : line.substring(0, characters - 1) + "…";

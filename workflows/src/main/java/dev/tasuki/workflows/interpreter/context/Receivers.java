@@ -23,9 +23,9 @@ public final class Receivers {
   }
 
   /**
-   * What has come back.
+   * A call, timer or child run that has completed.
    *
-   * @param subject what it was about beside its step: a step under the gate, or the key of a lock
+   * @param subject further context, such as a step under the gate or the key of a lock
    */
   public record Returned(String id, Node node, String subject) {}
 
@@ -76,7 +76,7 @@ public final class Receivers {
     }
   }
 
-  /** The answer of a timer, and of a child, is its event. */
+  /** For a timer or a child run, the answer is the event itself. */
   public void answered(String id, Object answer) {
     take(id, (receiver, call) -> receiver.answered().accept(call, answer));
   }

@@ -21,17 +21,14 @@ import java.util.stream.Stream;
  * change. An undo that repeats the template of such an input follows the replacement.
  */
 public record ReplacedInputs(Run run, Node change) {
-  /**
-   * The inputs of a step as they are written, or with {@code input.NAME} where they follow a
-   * replacement.
-   */
+  /** Returns a step's inputs, with {@code input.NAME} for templates that follow a replacement. */
   public static SortedMap<String, Object> followedIn(
       Run run, Node node, SortedMap<String, Object> with) {
     if (node.role != Node.Role.UNDO || !run.memory.follows(RuleChange.UNDO_FITS_ITS_CHANGE)) {
       return with;
     }
     Node change = node.origin.orElseThrow();
-    Set<String> replaced = run.step(change).changed().keySet();
+    Set<String> replaced = run.step(change).replacedInputs().keySet();
     // In a block, the same template reads other parameters.
     if (replaced.isEmpty() || node.frame.withParameters() != change.frame.withParameters()) {
       return with;
@@ -73,7 +70,7 @@ public record ReplacedInputs(Run run, Node change) {
     };
   }
 
-  /** Those of the replaced inputs for which the undo may still use what the runbook gives. */
+  /** Returns the replaced inputs for which the undo may still use the runbook's original value. */
   public List<String> notFollowed(Set<String> replaced) {
     Map<String, String> substitutes =
         run.memory.follows(RuleChange.UNDO_FITS_ITS_CHANGE)

@@ -58,9 +58,7 @@ public final class ResultReaders {
     return read;
   }
 
-  /**
-   * The steps and outputs that read this step's result, each as text that contains its expressions.
-   */
+  /** Returns the text of each step and output that reads this step's result. */
   private List<String> texts(Node node) {
     List<Reference> names = new ArrayList<>();
     names.add(new Reference("steps", node.step.name()));

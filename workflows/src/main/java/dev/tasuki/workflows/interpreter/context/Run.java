@@ -4,6 +4,7 @@ import dev.tasuki.attempt.RunReference;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.protocol.activity.Lineage;
 import dev.tasuki.record.Target;
+import dev.tasuki.runbook.definition.OnFailure;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.pinned.ActionFacts;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
@@ -35,7 +36,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** What the parts of the machine share: the run's facts, its memory, and this turn's orders. */
+/** The interpreter's shared context: the run's definition, its memory and the pending orders. */
 public final class Run extends Outbox {
   private static final int MOST_NOTES = 20;
 
@@ -55,13 +56,14 @@ public final class Run extends Outbox {
   public final StepEnds ends;
   public final ResultReaders readers;
   public final Clicks clicks;
+  public final ChangeList changes = new ChangeList(this);
   public final ChangeTurns turns;
   public final Receivers receivers;
 
-  /** Paths of steps that were held, some of which may have gone on. */
+  /** The paths of steps that were held, some of which may have resumed. */
   private final SortedSet<String> mayBeHeld = new TreeSet<>();
 
-  /** Something was let go that others wait for: go through the tree once more. */
+  /** Requests another walk of the tree, because a waiting step may now be able to proceed. */
   public boolean again;
 
   public Run(
@@ -101,7 +103,7 @@ public final class Run extends Outbox {
     turns.watch(node);
   }
 
-  /** What waits for a person's order, by path. */
+  /** The holds that wait for a responder's command, by step path. */
   public SortedMap<String, Hold> holds() {
     SortedMap<String, Hold> holds = new TreeMap<>();
     for (String path : mayBeHeld) {
@@ -117,7 +119,6 @@ public final class Run extends Outbox {
     return memory.gates.computeIfAbsent(node.path, _ -> new GateMemory());
   }
 
-  /** Sets the detail of each step that waits at a gate. */
   public void sayOfWaiters(GateMemory gate, Text detail) {
     gate.waiters.forEach(waiter -> step(tree.node(waiter)).say(detail));
   }
@@ -130,21 +131,17 @@ public final class Run extends Outbox {
     return tree.facts(node);
   }
 
-  /**
-   * Whether a step may start new work. Undo and {@code finally} steps may, even while the run is
-   * ending.
-   */
+  /** Whether a step may start work. Only undo and {@code finally} may while the run is ending. */
   public boolean goesOn(Node node) {
     boolean open = memory.outcome.isEmpty();
     return node.unwinding() ? open : open && memory.ending.isEmpty();
   }
 
-  /** Whether nothing new may be begun. */
   public boolean paused() {
     return memory.pause.isPresent();
   }
 
-  /** The place that a step works on. */
+  /** The step's target: the innermost override, or else the run's target. */
   public Target target(Node node) {
     for (Node around : node.outwards()) {
       Optional<Target> own = step(around).target;
@@ -159,13 +156,13 @@ public final class Run extends Outbox {
     return node.step.cover().target().isPresent() && step(node).target.isEmpty();
   }
 
-  /** Whether the step, or one inside, waits for a person's order. */
+  /** Whether the step, or one inside it, waits for a responder's command. */
   public boolean held(Node node) {
     return step(node).phase() instanceof StepPhase.Holding
         || node.children.stream().anyMatch(this::held);
   }
 
-  /** Whether the runbook says what must still be true, and the run keeps to it. */
+  /** Whether the runbook has a premise, and the run's rules check it. */
   public boolean hasPremise() {
     return memory.follows(RuleChange.PREMISE_IS_READ) && tree.premise().isPresent();
   }
@@ -178,7 +175,7 @@ public final class Run extends Outbox {
     }
   }
 
-  /** What users are told of an alert that is over. */
+  /** The notice that the run's alert has resolved, if it has. */
   public Optional<Text> alertOver() {
     return memory.alertResolved.flatMap(
         at ->
@@ -199,16 +196,27 @@ public final class Run extends Outbox {
         .inOrder(
             memory.steps,
             step ->
-                step.unknown
+                step.tries.unknown()
                     || step.phase() instanceof StepPhase.Acting
                     || step.phase() instanceof StepPhase.Probing
                     || step.phase() instanceof StepPhase.Resting)
         .stream()
-        .filter(node -> step(node).unknown || tree.changes(node) || node.step instanceof Step.Run)
+        .filter(
+            node ->
+                step(node).tries.unknown() || tree.changes(node) || node.step instanceof Step.Run)
         .findFirst();
   }
 
-  /** Whether something is under way in there. */
+  /** Whether the retry of a failed rollback leaves this step of it alone. */
+  public boolean isSettled(Node node) {
+    StepMemory step = step(node);
+    boolean mayFail =
+        node.step.head().onFailure() == OnFailure.CONTINUE && step.state() != StepState.NOT_RUN;
+    return step.over()
+        && (step.state() == StepState.DONE || step.state() == StepState.SKIPPED || mayFail);
+  }
+
+  /** Whether the step, or one inside it, has a pending call or timer other than a group timeout. */
   public boolean busy(Node node) {
     return memory.pending.values().stream()
         .anyMatch(
@@ -224,12 +232,12 @@ public final class Run extends Outbox {
   }
 
   /**
-   * Whether a lost attempt of a declared action, or of one with an idempotency token, is still
-   * unresolved. Its repeat can be held up by a backoff, a missing worker or jar, or a new approval
-   * request, and none of that may end the doubt.
+   * Whether a lost attempt of a declared action, or of one with an idempotency token, is
+   * unresolved. It must stay so while its retry waits for a backoff, a worker, a jar or an
+   * approval.
    */
   public boolean inDoubt(Node node) {
-    return step(node).unknown && (tree.declared(node) || keepsToken(node));
+    return step(node).tries.unknown() && (tree.declared(node) || keepsToken(node));
   }
 
   private boolean keepsToken(Node node) {
@@ -257,8 +265,6 @@ public final class Run extends Outbox {
     return all;
   }
 
-  // Ends of steps and of the run.
-
   /** Ends a step with this state. Its {@code finally} runs first, unless the run is ending. */
   public void over(Node node, StepState state, Text detail) {
     StepMemory step = step(node);
@@ -277,19 +283,19 @@ public final class Run extends Outbox {
   }
 
   private void dropLateTimer(StepMemory step) {
-    step.lateTimer.ifPresent(this::dropTimer);
-    step.lateTimer = Optional.empty();
+    step.inside.lateTimer().ifPresent(this::dropTimer);
+    step.inside.forgetTimer();
   }
 
-  /** The run is going to end; the first reason stands. */
+  /** Starts to end the run. If it is already ending, the first reason is kept. */
   public void end(RunState outcome, Text message, boolean undo) {
     if (memory.ending.isEmpty()) {
       memory.ending = Optional.of(new RunMemory.Ending(outcome, message, undo, false));
-      dontLeave();
+      deferFinallyToUnwinder();
     }
   }
 
-  /** A person wants it to end: what runs is asked to stop. */
+  /** Ends the run at a user's request, which also asks running work to stop. */
   public void stop(RunState outcome, Text message, boolean undo) {
     if (undo && memory.leaves() && memory.follows(RuleChange.LEAVING_IS_FINAL)) {
       return;
@@ -303,14 +309,11 @@ public final class Run extends Outbox {
                         new RunMemory.Ending(
                             e.outcome(), Text.join(" ", e.messageText(), message), undo, true))
                 .orElseGet(() -> new RunMemory.Ending(outcome, message, undo, true)));
-    dontLeave();
+    deferFinallyToUnwinder();
   }
 
-  /**
-   * Leaves each {@code finally} that has not started to the unwinder, which runs them in stack
-   * order.
-   */
-  private void dontLeave() {
+  /** Leaves each unstarted {@code finally} to the unwinder, which runs them in stack order. */
+  private void deferFinallyToUnwinder() {
     for (Node node : tree.body()) {
       if (step(node).phase() instanceof StepPhase.Leaving left
           && lastly(node).map(e -> e.state == UndoState.REGISTERED).orElse(false)) {
@@ -319,14 +322,12 @@ public final class Run extends Outbox {
     }
   }
 
-  // What is left when the run, or a group that is late, is left.
-
   /** Permanently abandons the unfinished steps inside this one. */
   public void leaveInside(Node node) {
     node.children.forEach(this::leave);
   }
 
-  /** The same for a step with all inside. */
+  /** Permanently abandons an unfinished step and the steps inside it. */
   public void leave(Node node) {
     StepMemory step = step(node);
     if (!step.over()) {
@@ -337,7 +338,7 @@ public final class Run extends Outbox {
   }
 
   private StepState left(Node node, StepMemory step, boolean entered) {
-    if (step.unknown) {
+    if (step.tries.unknown()) {
       return StepState.UNKNOWN;
     }
     if (step.state() == StepState.DENIED) {
@@ -349,7 +350,9 @@ public final class Run extends Outbox {
           node.unwinding() && memory.follows(RuleChange.CLEANUP_STOPS_AT_ITS_TIMEOUT);
       return good && !cutShort ? StepState.DONE : StepState.FAILED;
     }
-    return step.began || step.state() == StepState.HELD ? StepState.FAILED : StepState.NOT_RUN;
+    return step.tries.began() || step.state() == StepState.HELD
+        ? StepState.FAILED
+        : StepState.NOT_RUN;
   }
 
   private static Text plan(Node node) {
@@ -365,7 +368,7 @@ public final class Run extends Outbox {
     }
   }
 
-  /** Another runbook is shown to users, with the exact command that starts it. */
+  /** Proposes another runbook to users, with the exact command that starts it. */
   public void propose(Node node, String runbookId, SortedMap<String, Object> with) {
     altered
         .of(node, with)

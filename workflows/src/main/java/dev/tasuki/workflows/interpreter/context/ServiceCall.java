@@ -5,7 +5,7 @@ import dev.tasuki.workflows.interpreter.protocol.CallKind;
 import dev.tasuki.workflows.interpreter.state.Purpose;
 import java.time.Duration;
 
-/** The activities that serve the interpreter itself and are no action of a runbook. */
+/** The activities that the interpreter calls for itself, as opposed to a runbook's actions. */
 public enum ServiceCall {
   GATE_POLICY(Purpose.GATE_POLICY, ActivityNames.GATE_POLICY, CallKind.POLICY, 10, 5),
   PLACE(Purpose.PLACE, ActivityNames.TARGET, CallKind.PLACE, 10, 5),
@@ -16,7 +16,7 @@ public enum ServiceCall {
   EVIDENCE(Purpose.EVIDENCE, ActivityNames.EVIDENCE, CallKind.EVIDENCE, 20, 5),
   PAGE(Purpose.PAGE, ActivityNames.PAGE, CallKind.PAGE, 20, 5),
   CANCELLER(Purpose.CANCELLER, ActivityNames.CANCELLER, CallKind.CANCELLER, 15, 2),
-  /** Long, since a review that is never asked for is one that never happens. */
+  /** Retries for an hour, because the review never takes place if this request is lost. */
   REVIEW(Purpose.REVIEW, ActivityNames.REVIEW, CallKind.REVIEW, 20, 60);
 
   final Purpose purpose;

@@ -54,13 +54,13 @@ public final class StepBindings {
     return results;
   }
 
-  /** Everything but {@code result} for the own keys of a step. */
+  /** Binds every variable that a step's expressions may read, except {@code result}. */
   public Bindings of(Node reader) {
     return bind(
         reader, reader.frame, placed -> Outline.visibility(placed, reader.placed), _ -> true);
   }
 
-  /** The same for these templates alone: parameters that they do not name are not worked out. */
+  /** Like {@link #of}, but evaluates only the parameters that these templates use. */
   Bindings forTemplates(Node reader, Object templates) {
     List<String> names =
         References.ofTemplates(templates).stream()
@@ -74,7 +74,7 @@ public final class StepBindings {
         name -> names.contains(name) || names.contains(""));
   }
 
-  /** For what is evaluated when the body of a block, an item or the whole run is at its end. */
+  /** Binds the variables that are visible at the end of a block, a loop item or the run. */
   public Bindings atEnd(Node around, Frame inside) {
     return bind(
         around, inside, placed -> Outline.visibilityAtEnd(placed, around.placed), _ -> true);
@@ -115,7 +115,7 @@ public final class StepBindings {
     }
     Node item = frame.owner.orElseThrow();
     Node loop = item.parent.orElseThrow();
-    Object value = run.step(loop).items.orElseThrow().get(item.part);
+    Object value = run.step(loop).loop.items().orElseThrow().get(item.part);
     return Optional.of(new Item(((Step.Loop) loop.step).as(), Kept.read(value)));
   }
 
@@ -134,7 +134,7 @@ public final class StepBindings {
     if (step.entered) {
       return ParameterValues.bind(block.parameters(), step.input);
     }
-    // Asked for before it is entered, by a gate: as far as it is known.
+    // A gate needs the parameters before the block is entered, so bind those that are known.
     SortedMap<String, Object> known = new TreeMap<>();
     block
         .with()
@@ -201,12 +201,12 @@ public final class StepBindings {
             run.altered.variables(node, action.keep()).ifAny()));
   }
 
-  /** Under which the evidence of a step is sealed. */
+  /** The title under which the step's evidence is stored. */
   public String title(Node node) {
     return Run.cut(run.templates.text(node, node.action().evidence().orElseThrow()), 200);
   }
 
-  /** What some expressions of a step read, without {@code result}, as {@link Kept} writes it. */
+  /** The variables that the expressions read, except {@code result}, encoded by {@link Kept}. */
   private SortedMap<String, Object> read(Node reader, Collection<Expression> expressions) {
     SortedMap<String, Object> all = of(reader).variables();
     SortedMap<String, Object> used = new TreeMap<>();
@@ -240,9 +240,7 @@ public final class StepBindings {
     return part;
   }
 
-  // Who reads whom.
-
-  /** The step that a reader means by a name: of {@code steps}, {@code state} or {@code vars}. */
+  /** Resolves a reference such as {@code steps.ID} or {@code vars.NAME} to its step. */
   public Optional<Node> meant(Node reader, Reference reference) {
     return allMeant(reader, reference).findFirst();
   }
@@ -282,15 +280,15 @@ public final class StepBindings {
     };
   }
 
-  /** What a JSON tree with templates, or an expression, names. */
+  /** Returns the references in an expression, or in a JSON tree of templates. */
   public static SortedSet<Reference> read(Object tree) {
     return References.ofTemplates(tree);
   }
 
   /**
-   * What a block, a guard or a runbook is given, checked and complete.
+   * Renders and validates the parameters of a block, guard or runbook, and adds the defaults.
    *
-   * @throws RunbookException saying everything that is wrong with it
+   * @throws RunbookException listing every invalid parameter
    */
   public static SortedMap<String, Object> given(
       List<Parameter> parameters, SortedMap<String, Object> with, Bindings around) {
@@ -312,7 +310,7 @@ public final class StepBindings {
     return values;
   }
 
-  /** Templates by name, rendered; absent optionals are left out. */
+  /** Renders named templates, and omits absent optionals. */
   public SortedMap<String, Object> render(Node reader, SortedMap<String, Object> templates) {
     return byName(Expressions.renderTree(templates, of(reader)));
   }
@@ -323,7 +321,7 @@ public final class StepBindings {
     return byName(Expressions.renderInputs(action, with, of(reader)));
   }
 
-  /** The entries of a JSON object; none of any other value. */
+  /** Returns the entries of a JSON object, or an empty map for any other value. */
   public static SortedMap<String, Object> byName(@Nullable Object json) {
     SortedMap<String, Object> entries = new TreeMap<>();
     if (json instanceof Map<?, ?> map) {

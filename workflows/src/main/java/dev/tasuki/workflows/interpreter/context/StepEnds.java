@@ -20,7 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** How steps fail, are held, or come to rest. */
+/** Fails, holds and stops steps. */
 public final class StepEnds {
   /** Leaves room in a result for the sentence about failed reads. */
   private static final int LONGEST_FINDING = 940;
@@ -33,12 +33,12 @@ public final class StepEnds {
     this.ways = new WaysOn(run);
   }
 
-  /** A step that was to come to rest has done so. */
+  /** Ends a step that has stopped, or rewinds it if the run may still resume it. */
   public void stopped(Node node, Text detail) {
     StepMemory step = run.step(node);
-    step.unknown = false;
+    step.tries.stopDoubting();
     if (node.aside() || run.memory.ending.isPresent()) {
-      run.over(node, step.began ? StepState.FAILED : StepState.NOT_RUN, detail);
+      run.over(node, step.tries.began() ? StepState.FAILED : StepState.NOT_RUN, detail);
       return;
     }
     run.undoValues.beforeAnotherChange(node);
@@ -55,13 +55,11 @@ public final class StepEnds {
     }
   }
 
-  /**
-   * Asks before an undo if no worker has seen the end of a long operation. Returns whether it did.
-   */
+  /** Holds the step, and returns true, if an undo could overlap its unfinished long operation. */
   public boolean holdIfStillWorking(Node node) {
     boolean working =
         run.memory.follows(RuleChange.NOTHING_IS_LEFT_OPEN)
-            && run.step(node).unknown
+            && run.step(node).tries.unknown()
             && node.step instanceof Step.Action action
             && LongOperations.include(action.action())
             && run.memory.ending.map(RunMemory.Ending::undo).orElse(true);
@@ -99,9 +97,7 @@ public final class StepEnds {
     fail(node, RunbookError.STEP_LATE, why, StepState.TIMED_OUT);
   }
 
-  /**
-   * Appends the last attempt's progress message, such as which pods a disruption budget protected.
-   */
+  /** Appends the last progress message, such as which pods a disruption budget protected. */
   public static Text withLastSaid(Text why, StepMemory step) {
     return step.hint
         .flatMap(LiveLine::in)
@@ -109,7 +105,6 @@ public final class StepEnds {
         .orElse(why);
   }
 
-  /** An expression has no value, or what it gives does not fit. */
   public void fail(Node node, RunbookException e) {
     fail(node, e.error(), e.text(), StepState.FAILED);
   }
@@ -147,11 +142,11 @@ public final class StepEnds {
     step.rest(run.timer(node.path, purpose, pause, summary), purpose);
   }
 
-  /** Parks the step until a person says how to go on. */
+  /** Holds the step until a responder decides how to continue. */
   public void hold(Node node, Hold.Kind kind, RunbookError code, Text why, boolean outcomeUnknown) {
     boolean unknown = outcomeUnknown || run.inDoubt(node);
     if (run.dryRun.on()) {
-      // Nobody is asked to help a dry run on; it says what is wrong and ends.
+      // A dry run never waits for responders; it reports the problem and ends.
       run.over(node, StepState.FAILED, why);
       run.end(RunState.FAILED, Text.of("dry-run.stops", run.templates.label(node), why), true);
       return;
@@ -177,7 +172,7 @@ public final class StepEnds {
     run.readPremise();
   }
 
-  /** A change of unknown outcome, or a cleanup that fails, needs a person in any run. */
+  /** An unknown outcome or a failed cleanup needs a responder, even in an unattended run. */
   private boolean endsInstead(Node node, boolean unknown) {
     return unattended() && !unknown && !node.aside();
   }
@@ -188,9 +183,8 @@ public final class StepEnds {
   }
 
   /**
-   * The result of a run. That of an automatic diagnosis counts the reads that it went on without,
-   * behind the cause if it has one; "not found" is an answer to such a read, and an optional system
-   * that is not configured was never to be read.
+   * Returns the run's result. An automatic diagnosis adds the number of failed reads, after the
+   * cause if it found one. "Not found" and an unconfigured optional system are not counted.
    */
   public Text result(RunMemory.Ending ending) {
     if (!unattended() || !ending.outcome().good()) {
@@ -224,7 +218,7 @@ public final class StepEnds {
         : Text.join(" ", gaps, said);
   }
 
-  /** Never a good end: that an object is gone does not show that all is healthy. */
+  /** Never reports success, because a missing object does not show that the service is healthy. */
   private void endDiagnosis(Node node, RunbookError code, Text why) {
     run.leaveInside(node);
     run.over(node, StepState.FAILED, why);
@@ -240,13 +234,14 @@ public final class StepEnds {
     if (node.unwinding()) {
       return run.memory.leaves()
           || (run.memory.follows(RuleChange.CLEANUP_STOPS_AT_ITS_TIMEOUT)
-              && node.outwards().stream().anyMatch(it -> it.unwinding() && run.step(it).late));
+              && node.outwards().stream()
+                  .anyMatch(it -> it.unwinding() && run.step(it).inside.late()));
     }
     return run.memory.ending.isPresent() || timeIsUp(node);
   }
 
   private boolean timeIsUp(Node node) {
-    return run.step(node).late || node.around().map(this::timeIsUp).orElse(false);
+    return run.step(node).inside.late() || node.around().map(this::timeIsUp).orElse(false);
   }
 
   /** Asks whether a change happened. An optional notification ends as unknown instead. */
@@ -265,10 +260,7 @@ public final class StepEnds {
         && run.facts(node).onlyNotifies();
   }
 
-  /**
-   * Only the code of the last failure is shown. Its sentence may say that nothing was done, which
-   * is not true of the lost attempt.
-   */
+  /** Shows only the last failure's code, since its message may wrongly say nothing was done. */
   private void leaveUnknown(Node node) {
     StepMemory step = run.step(node);
     Text unknown =
@@ -276,8 +268,8 @@ public final class StepEnds {
             "notification.unknown",
             run.templates.label(node),
             step.failure.orElse(RunbookError.OUTCOME_UNKNOWN).id());
-    step.unknown = false;
-    step.began = true;
+    step.tries.stopDoubting();
+    step.tries.act();
     step.code = Optional.of(RunbookError.OUTCOME_UNKNOWN);
     run.note(unknown);
     run.over(node, StepState.UNKNOWN, unknown);

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What steps have given so far, as values of expressions. */
+/** Converts the results of steps to values for expressions. */
 public final class StepResults {
   private final Run run;
 
@@ -28,24 +28,24 @@ public final class StepResults {
     };
   }
 
-  /** What {@code steps.ID} is; empty as long as there is nothing. */
+  /** The value of {@code steps.ID}; empty until the step has a result. */
   public Optional<Object> of(Node node) {
     StepMemory step = run.step(node);
     return switch (node.step) {
       case Step.Action action when action.keep().isEmpty() ->
           step.output.map(o -> Values.fromJson(o, run.facts(node).output()));
       case Step.Loop _ ->
-          step.entered && step.items.isPresent() ? Optional.of(items(node)) : Optional.empty();
+          step.entered && step.loop.items().isPresent()
+              ? Optional.of(items(node))
+              : Optional.empty();
       case Step.Action _, Step.Run _, Step.Block _, Step.Ask _ -> step.value.map(Kept::read);
       case Step.Leaf _, Step.Composite _ -> Optional.empty();
     };
   }
 
-  /** What {@code steps.ID} is in an undo or a {@code finally}. */
+  /** The value of {@code steps.ID} in an undo or a {@code finally}. */
   Optional<Object> forCleanup(Node node) {
-    return of(node)
-        .filter(_ -> !run.step(node).resultLacking)
-        .or(() -> run.step(node).forCleanup.map(Kept::read));
+    return run.step(node).tries.forCleanup(of(node));
   }
 
   /** The values that a {@code set} has named. */
@@ -56,7 +56,7 @@ public final class StepResults {
   /** One {@code {item, state, steps}} for each item, in their order. */
   private List<Object> items(Node loop) {
     List<Object> list = new ArrayList<>();
-    List<Object> items = run.step(loop).items.orElseThrow();
+    List<Object> items = run.step(loop).loop.items().orElseThrow();
     for (Node item : loop.children) {
       SortedMap<String, Object> one = new TreeMap<>();
       one.put("item", Kept.read(items.get(item.part)));
@@ -81,7 +81,7 @@ public final class StepResults {
         : List.copyOf(item.children.getFirst().frame.nodes.values());
   }
 
-  /** Its own: what failed inside and went on has not failed it. */
+  /** The state of a loop item. A tolerated failure inside it does not fail the item. */
   public StepState itemState(Node item) {
     StepMemory step = run.step(item);
     if (!step.over()) {

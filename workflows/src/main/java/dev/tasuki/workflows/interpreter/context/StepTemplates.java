@@ -7,7 +7,6 @@ import dev.tasuki.runbook.expression.Expressions;
 import dev.tasuki.values.type.Values;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -20,12 +19,12 @@ public final class StepTemplates {
     this.run = run;
   }
 
-  /** Inputs rendered, with those that responders changed; absent optionals left out. */
+  /** Renders the inputs, applies responders' overrides, and omits absent optionals. */
   public SortedMap<String, Object> inputs(Node node, SortedMap<String, Object> with) {
     if (node.role == Node.Role.INVERSE) {
       return run.undoValues.inputs(node);
     }
-    SortedMap<String, Object> changed = run.step(node).changed();
+    SortedMap<String, Object> changed = run.step(node).replacedInputs();
     SortedMap<String, Object> written = new TreeMap<>(ReplacedInputs.followedIn(run, node, with));
     written.keySet().removeAll(changed.keySet());
     SortedMap<String, Object> input =
@@ -41,10 +40,16 @@ public final class StepTemplates {
   }
 
   public String text(Node node, Template template) {
-    // Every title is written whenever the run is shown, and most are plain text.
+    // Every view renders every title, so skip the evaluation for plain text.
     return template.text().contains("${")
         ? Expressions.text(template, run.scope.forTemplates(node, template.text()))
         : template.text();
+  }
+
+  /** What a loop item is called, such as the name of a host; empty if it has no name. */
+  public String itemName(Node item) {
+    return ValueText.nameOf(
+        run.step(item.parent.orElseThrow()).loop.items().orElseThrow().get(item.part));
   }
 
   /** The step in a few words: its title, or its name and what it works on. */
@@ -60,9 +65,8 @@ public final class StepTemplates {
     }
     String name = node.path.isEmpty() ? run.runbook.definition().title() : node.path;
     if (node.item()) {
-      List<Object> items = node.parent.flatMap(loop -> run.step(loop).items).orElse(List.of());
-      return Run.cut(
-          (name + " " + ValueText.nameOf(items.get(node.part))).strip(), Run.SUMMARY_CHARACTERS);
+
+      return Run.cut((name + " " + itemName(node)).strip(), Run.SUMMARY_CHARACTERS);
     }
     if (!(node.step instanceof Step.Action)) {
       return name;

@@ -50,7 +50,7 @@ public final class StepTree {
   private final Outline outline;
   private final Node root;
 
-  /** Stands for the whole run, and is covered by the guards that say what must still be true. */
+  /** A synthetic node whose guards are the run's premise. */
   private final Optional<Node> premise;
 
   private final Map<String, Node> byPath = new LinkedHashMap<>();
@@ -103,7 +103,7 @@ public final class StepTree {
     return node;
   }
 
-  /** Its {@link #guards} are the run's premise; absent where the runbook says none. */
+  /** The node whose {@link #guards} are the premise; absent if the runbook has none. */
   public Optional<Node> premise() {
     return premise;
   }
@@ -116,7 +116,7 @@ public final class StepTree {
     return outline;
   }
 
-  /** The steps of the body, with items, without those that stand aside; in order. */
+  /** The body's steps and loop items in order, without undo, {@code finally} and guard steps. */
   public List<Node> body() {
     if (body.isEmpty()) {
       List<Node> all = new ArrayList<>();
@@ -126,7 +126,7 @@ public final class StepTree {
     return body.get();
   }
 
-  /** The steps of the body whose memory is as wanted. */
+  /** Returns the steps whose memory matches, in the order of the body. */
   public <T> List<Node> inOrder(SortedMap<String, T> memories, Predicate<T> wanted) {
     List<Node> nodes = new ArrayList<>();
     memories.forEach(
@@ -167,7 +167,7 @@ public final class StepTree {
     return node.step instanceof Step.Action && risk(node).changes();
   }
 
-  /** Whether the step's work goes on at its place without a worker, as a script does. */
+  /** Whether the step's work keeps running without a worker, as a script does. */
   public boolean detached(Node node) {
     return node.step instanceof Step.Action && facts(node).repeat() == Repeat.ATTACH;
   }
@@ -187,18 +187,18 @@ public final class StepTree {
     return changes(node) || (detached(node) && node.role != Node.Role.GUARD);
   }
 
-  /** Whether anything of what the step does stays. */
+  /** Whether the step has a lasting effect. */
   public boolean lasts(Node node) {
     return node.step instanceof Step.Action && risk(node).lasts();
   }
 
-  /** The catalogue's, or what the runbook raises it to. */
+  /** The action's risk in the catalogue, unless the runbook raises it. */
   public Risk risk(Node node) {
     Risk known = facts(node).risk();
     return node.action().risk().filter(raised -> raised.atLeast(known)).orElse(known);
   }
 
-  /** What is known of the action of a step, with its constant inputs. */
+  /** The contract facts of a step's action, given its constant inputs. */
   ActionFacts facts(Node node) {
     if (node.facts.isEmpty()) {
       node.facts = Optional.of(found(node));
@@ -223,7 +223,7 @@ public final class StepTree {
     throw new IllegalStateException(node.path + " takes nothing back");
   }
 
-  /** How the undo of a step is told to users before anything happens. */
+  /** Describes a step's undo for an approval request. */
   public Text undoInWords(Node node) {
     Step.Action action = node.action();
     if (action.undo().isPresent()) {
@@ -244,8 +244,6 @@ public final class StepTree {
   private static String inWords(Step step) {
     return step instanceof Step.Action action ? action.action() : step.name();
   }
-
-  // Growing.
 
   private Node grow(
       PlacedStep placed,
@@ -288,10 +286,7 @@ public final class StepTree {
     }
   }
 
-  /**
-   * {@code finally} steps are approved with the step that they belong to, as they are under an
-   * explicit gate.
-   */
+  /** As under an explicit gate, {@code finally} steps are approved with the step that owns them. */
   private boolean lacksGate(Node node) {
     return !node.aside()
         && node.placed.gated().isEmpty()
@@ -334,7 +329,7 @@ public final class StepTree {
     }
   }
 
-  /** Grows the items of a loop anew, as many as are remembered. */
+  /** Rebuilds the item nodes of a loop from the items in memory. */
   void items(Node loop) {
     body = Optional.empty();
     if (!loop.children.isEmpty()) {
@@ -342,7 +337,7 @@ public final class StepTree {
       byPath.keySet().removeIf(path -> path.startsWith(loop.path + "."));
     }
     StepMemory remembered = memory.steps.get(loop.path);
-    int count = remembered == null ? 0 : remembered.items.map(List::size).orElse(0);
+    int count = remembered == null ? 0 : remembered.loop.items().map(List::size).orElse(0);
     for (int i = 0; i < count; i++) {
       loop.children.add(item(loop, i));
     }
@@ -413,7 +408,7 @@ public final class StepTree {
     return all;
   }
 
-  /** What one of {@link #guards} reads. */
+  /** Returns the definition of a node from {@link #guards}. */
   public GuardDefinition guard(Node guard) {
     int name = guard.path.indexOf('-', guard.path.lastIndexOf(GUARD)) + 1;
     return definition(guard.path.substring(name));

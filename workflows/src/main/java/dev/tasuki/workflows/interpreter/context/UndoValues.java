@@ -77,13 +77,13 @@ public final class UndoValues {
     if (!names.isEmpty() && output.keySet().containsAll(required)) {
       SortedMap<String, Object> values = new TreeMap<>(output);
       values.keySet().retainAll(names);
-      run.step(change).forUndo = Optional.of(values);
+      run.step(change).tries.keepForUndo(Optional.of(values));
     }
   }
 
   /** The inputs of an undo for which a responder has to be asked. */
   public List<String> unknown(Node undo) {
-    return undo.role == Node.Role.INVERSE && changeOf(undo).forUndo.isEmpty()
+    return undo.role == Node.Role.INVERSE && changeOf(undo).tries.forUndo().isEmpty()
         ? List.copyOf(run.tree.inverse(undo).fromOutput().keySet())
         : List.of();
   }
@@ -95,29 +95,33 @@ public final class UndoValues {
         .inverse(undo)
         .fromOutput()
         .forEach((input, output) -> values.compute(output, (_, _) -> inputs.get(input)));
-    changeOf(undo).forUndo = Optional.of(values);
+    changeOf(undo).tries.keepForUndo(Optional.of(values));
   }
 
   /** The inputs of an inverse, without the {@link #unknown} ones. */
   public SortedMap<String, Object> inputs(Node undo) {
     StepMemory change = changeOf(undo);
-    return run.tree.inverse(undo).inputs(change.input, change.forUndo.orElseGet(TreeMap::new));
+    return run.tree
+        .inverse(undo)
+        .inputs(change.input, change.tries.forUndo().orElseGet(TreeMap::new));
   }
 
-  /** A step is about to act anew. Its next output will not describe what it has changed so far. */
+  /** Call it before a step acts again, since its next output will not describe earlier changes. */
   public void beforeAnotherChange(Node change) {
     setResultAside(change);
     if (!outputs(change).isEmpty() || isResultRead(change)) {
-      run.step(change).keepForSeparateUndo();
+      run.step(change).tries.setAside(run.step(change).currentChange());
+    } else if (run.tree.changes(change)) {
+      run.step(change).tries.repeat();
     }
   }
 
-  /** Keeps the result of a try for its own undo, and from passing as that of the next try. */
+  /** Saves a try's result for its undo, so that it is not mistaken for that of the next try. */
   public void setResultAside(Node change) {
     if (isResultRead(change)
         || (!outputs(change).isEmpty() && run.memory.follows(RuleChange.UNDO_FITS_ITS_CHANGE))) {
       StepMemory step = run.step(change);
-      step.forCleanup = run.scope.results().forCleanup(change).map(Kept::write);
+      step.tries.keepForCleanup(run.scope.results().forCleanup(change).map(Kept::write));
       step.output = Optional.empty();
       step.value = Optional.empty();
     }
@@ -130,13 +134,15 @@ public final class UndoValues {
       return;
     }
     // Unless the tries are undone separately, only the first has seen the state before the step.
-    if (run.step(change).forCleanup.isEmpty()
+    if (run.step(change).tries.forCleanup(Optional.empty()).isEmpty()
         && (answer.kept() || change.action().keep().isEmpty())) {
-      run.step(change).forCleanup =
-          Optional.of(
-              answer.kept()
-                  ? answer.output()
-                  : Kept.write(Values.fromJson(answer.output(), run.facts(change).output())));
+      run.step(change)
+          .tries
+          .keepForCleanup(
+              Optional.of(
+                  answer.kept()
+                      ? answer.output()
+                      : Kept.write(Values.fromJson(answer.output(), run.facts(change).output()))));
       run.altered.answered(change, answer.alterations());
     }
   }
@@ -146,16 +152,18 @@ public final class UndoValues {
     return undoReadsResult(change) && run.scope.results().forCleanup(change).isEmpty();
   }
 
-  /** Notes a result that the target did not give, and that has only these fields. */
+  /** Records whether the undo reads more fields than a probe or a responder has supplied. */
   public void confirmedWith(Node change, Set<String> fields) {
     Pattern use =
         Pattern.compile(
             "\\bsteps\\." + Pattern.quote(change.step.name()) + "\\b(?:\\.\\??(\\w+))?");
-    run.step(change).resultLacking =
-        isResultRead(change)
-            && use.matcher(Json.write(change.action().undo()))
-                .results()
-                .anyMatch(it -> it.group(1) == null || !fields.contains(it.group(1)));
+    run.step(change)
+        .tries
+        .lacksResult(
+            isResultRead(change)
+                && use.matcher(Json.write(change.action().undo()))
+                    .results()
+                    .anyMatch(it -> it.group(1) == null || !fields.contains(it.group(1))));
   }
 
   private boolean isResultRead(Node change) {

@@ -25,7 +25,7 @@ public final class ValueText {
     return StartCommandLine.typed(json);
   }
 
-  /** An item of a loop in a label. A record is told by the field that names it, never as JSON. */
+  /** Names a loop item for a label. A record is shown by its naming field, never as JSON. */
   static String nameOf(Object item) {
     return switch (item) {
       case Map<?, ?> fields ->
@@ -44,7 +44,7 @@ public final class ValueText {
     };
   }
 
-  /** Such as {@code 2 members of @sre and @dba or @csirt}. */
+  /** Formats a quorum, such as {@code 2 members of @sre and @dba or @csirt}. */
   public static Text approvers(List<List<String>> approvals) {
     return approvals.stream()
         .distinct()
@@ -57,7 +57,7 @@ public final class ValueText {
     return number == 1 ? groups : Text.of("quorum.members", number, groups);
   }
 
-  /** Such as {@code @dba or @csirt}. */
+  /** Formats alternative groups, such as {@code @dba or @csirt}. */
   public static Text anyOf(List<String> groups) {
     return groups.stream()
         .map(Text::literal)
@@ -65,7 +65,7 @@ public final class ValueText {
         .orElse(Text.EMPTY);
   }
 
-  /** The paths whose memory is as wanted, each in quotes. */
+  /** Lists the paths whose memory matches, each in quotes. */
   public static <T> Text paths(SortedMap<String, T> memories, Predicate<T> wanted, Text none) {
     List<String> paths =
         memories.entrySet().stream()

@@ -20,8 +20,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code steps}, {@code state} and {@code vars} as a reader sees them, each name looked up when an
- * expression asks for it: a step of a long runbook reads few of those before it.
+ * The {@code steps}, {@code state} and {@code vars} that one step can see. Names are resolved
+ * lazily, because a step in a long runbook reads few of those before it.
  */
 final class VisibleSteps {
   private final Run run;
@@ -30,11 +30,7 @@ final class VisibleSteps {
   private final boolean cleanup;
   private final Function<PlacedStep, StepVisibility> visibility;
 
-  /**
-   * What one reader sees.
-   *
-   * @param frames innermost first; an outer one's value of a name stands
-   */
+  /** Takes the frames innermost first. If several define a name, the outermost one wins. */
   VisibleSteps(
       Run run,
       StepResults results,
@@ -76,7 +72,7 @@ final class VisibleSteps {
     return variables;
   }
 
-  /** No step is called {@code run}: that is how the run ends, for the runbook's {@code finally}. */
+  /** The reserved id {@code run} gives the run's outcome to the runbook's {@code finally}. */
   private Optional<Object> state(String id) {
     if (id.equals("run")) {
       return Optional.of(
@@ -85,7 +81,7 @@ final class VisibleSteps {
     return step(id).map(step -> step.state().word());
   }
 
-  /** Of what kind the last failure of a step was; empty text for one that had none. */
+  /** The category of a step's last failure, or an empty string if it has not failed. */
   private Optional<Object> failure(String id) {
     return step(id).map(VisibleSteps::failureOf);
   }
@@ -128,10 +124,7 @@ final class VisibleSteps {
         .reduce((_, later) -> later);
   }
 
-  /**
-   * Wraps a value that may be absent in a CEL optional. A value that is always present is not
-   * wrapped.
-   */
+  /** Wraps a value in a CEL optional, but only if it may be absent. */
   private Optional<Object> seen(Node node, Function<Node, Optional<Object>> value) {
     StepVisibility seen = visibility.apply(node.placed);
     if (!seen.visible()) {
@@ -141,7 +134,6 @@ final class VisibleSteps {
     return seen == StepVisibility.SURE ? there : Optional.of(there);
   }
 
-  /** A map whose values are found by name. */
   private static final class LazyMap extends AbstractMap<String, Object> {
     private final Supplier<SortedSet<String>> names;
     private final Function<String, Optional<Object>> values;

@@ -5,7 +5,7 @@ package dev.tasuki.workflows.interpreter.context;
  * finally}.
  */
 public interface Walk {
-  /** Goes on as far as is possible without a new event; whether the step is over. */
+  /** Advances the step as far as possible without an event, and returns whether it has ended. */
   boolean advance(Node node);
 
   /** Stops the step without starting new work, and returns whether it has stopped. */

@@ -49,10 +49,7 @@ final class WaysOn {
     return ways;
   }
 
-  /**
-   * Whether {@code done} is offered. For a step that is being stopped, it only confirms that the
-   * change happened.
-   */
+  /** Whether {@code done} is offered. While stopping, it only confirms that the change happened. */
   private boolean mayBeDone(Node node, Hold.Kind kind, boolean unknown, boolean leaving) {
     if (kind == Hold.Kind.DEBT || kind == Hold.Kind.UNDO_VALUES || kind == Hold.Kind.UNDO_MISFIT) {
       return true;
@@ -71,7 +68,7 @@ final class WaysOn {
     return by.frozen().filter(frozen -> !frozen.approvers().isEmpty()).isPresent();
   }
 
-  /** An action whose work may be left out, or be done by somebody else. */
+  /** Whether the step is an action that may be skipped or done manually. */
   private static boolean mayBeMissing(Node node, Hold.Kind kind) {
     return (kind == Hold.Kind.STEP || kind == Hold.Kind.FREEZE)
         && !node.aside()
@@ -79,7 +76,7 @@ final class WaysOn {
         && action.evidence().isEmpty();
   }
 
-  /** Whether approvers have passed the gate that covers it, if there is one. */
+  /** Whether the change's gate, if it has one, has ever been approved. */
   private boolean asked(Node node) {
     return !run.tree.changes(node)
         || node.gatekeeper().map(gate -> !run.gate(gate).passages.isEmpty()).orElse(true);

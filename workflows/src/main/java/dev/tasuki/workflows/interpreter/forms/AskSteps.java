@@ -32,7 +32,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The {@code ask} step: its form, and what the step gives of the answer. */
+/** Opens the form of an {@code ask} step, and turns the answer into the step's result. */
 final class AskSteps {
   private static final int TEXT = 2_000;
 
@@ -75,7 +75,7 @@ final class AskSteps {
     step.waitAtForm(Text.of("form.waiting", ValueText.anyOf(who(run, node)), form.text));
   }
 
-  /** Who may answer; {@code @owner} is the group that owns the place. */
+  /** Returns who may answer; {@code @owner} is the group that owns the target. */
   static List<String> who(Run run, Node node) {
     List<String> named = run.form(node).who;
     return (named.isEmpty() ? AskedApprovers.by(node.step) : named)
@@ -118,7 +118,6 @@ final class AskSteps {
     return parameter.withValues(preset, choices);
   }
 
-  /** Takes an answer that was checked. */
   void answered(Node node, AnswerRecord answer) {
     FormMemory form = run.form(node);
     Step.Ask ask = (Step.Ask) node.step;
@@ -128,7 +127,7 @@ final class AskSteps {
     SortedMap<String, Object> json = ParameterValues.check(form.fields, answer.fields()).values();
     form.answered = Optional.of(answer.at());
     form.answer = new TreeMap<>(json);
-    give(node, ask, json, form.by);
+    setResult(node, ask, json, form.by);
     run.over(node, StepState.DONE, Text.of("run.answered", answer.person().name()));
   }
 
@@ -136,7 +135,8 @@ final class AskSteps {
    * Sets the step's result to the form's fields, {@code by} and {@code at}. They are optionals if
    * the run may continue without an answer.
    */
-  private void give(Node node, Step.Ask ask, SortedMap<String, Object> json, Optional<String> by) {
+  private void setResult(
+      Node node, Step.Ask ask, SortedMap<String, Object> json, Optional<String> by) {
     boolean maybe = ask.onTimeout() == OnTimeout.CONTINUE;
     FormMemory form = run.form(node);
     SortedMap<String, Object> bound = ParameterValues.bind(form.fields, json);
@@ -169,7 +169,7 @@ final class AskSteps {
     run.step(node).alteredResult = Alterations.ofParts(altered);
   }
 
-  /** An altered default or choice does not become real because a responder has accepted it. */
+  /** A default or choice that Tasuki has altered stays altered when a responder accepts it. */
   private Alterations alterations(Node node, FormField field, Parameter shown, Object given) {
     Alterations altered = Alterations.NONE;
     if (field.preset().isPresent()
@@ -187,7 +187,7 @@ final class AskSteps {
     return altered.derived();
   }
 
-  /** Forms change line ends, and trim what is entered. */
+  /** Ignores whitespace, because forms change line endings and trim their input. */
   private static boolean looksSame(Object offered, Object given) {
     return offered.toString().replaceAll("\\s", "").equals(given.toString().replaceAll("\\s", ""));
   }
@@ -204,7 +204,7 @@ final class AskSteps {
       case CONTINUE -> {
         SortedMap<String, Object> presets = new TreeMap<>();
         form.fields.forEach(f -> f.defaultValue().ifPresent(v -> presets.put(f.name(), v)));
-        give(node, ask, presets, Optional.empty());
+        setResult(node, ask, presets, Optional.empty());
         run.over(node, StepState.TIMED_OUT, why);
       }
       case UNDO -> {
@@ -217,7 +217,6 @@ final class AskSteps {
     }
   }
 
-  /** No answer counts any more. */
   void close(Node node) {
     FormMemory form = run.form(node);
     form.timer.ifPresent(run::dropTimer);

@@ -47,7 +47,7 @@ public final class Forms {
     tasks.ask(node, left);
   }
 
-  /** No answer counts any more; a task is held, since somebody may be at it. */
+  /** Closes the form. A manual task is held, because a responder may be working on it. */
   public void stop(Node node) {
     if (node.task()) {
       tasks.stopped(node);
@@ -64,7 +64,7 @@ public final class Forms {
     }
   }
 
-  /** Changes nothing. */
+  /** Validates an answer, without side effects. */
   public void check(AnswerRecord answer, Instant now) {
     run.clicks.checkRun(answer.workflowId(), answer.firstRunId());
     if (run.clicks.told(answer.clickId(), answer.person()).isPresent()) {
@@ -126,11 +126,7 @@ public final class Forms {
         run.memory.forms, form -> form.state == FormMemory.State.OPEN, Text.of("value.none"));
   }
 
-  /**
-   * Takes an answer that was checked.
-   *
-   * @param taskDone goes on with a task, whose answer is that of an action
-   */
+  /** Applies a validated answer. A manual task's result is passed to {@code taskDone}. */
   public void take(Signed<AnswerRecord> signed, BiConsumer<Node, ActionAnswer> taskDone) {
     AnswerRecord answer = signed.body();
     if (run.clicks.told(answer.clickId(), answer.person()).isEmpty()) {

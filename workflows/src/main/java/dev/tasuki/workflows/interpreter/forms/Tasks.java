@@ -43,7 +43,7 @@ final class Tasks {
     this.forms = forms;
   }
 
-  /** Opens the form by which somebody says that it is done. */
+  /** Opens the form in which a responder confirms the task. */
   void ask(Node node, Duration left) {
     StepMemory step = run.step(node);
     FormMemory form = run.form(node);
@@ -57,8 +57,9 @@ final class Tasks {
     form.expires = Optional.of(run.now.plus(left));
     String summary = "the time for " + run.templates.label(node) + " is up";
     form.timer = Optional.of(run.timer(node.path, Purpose.FORM_EXPIRES, left, summary));
-    // From now on somebody may be at it.
-    step.began = true;
+    // A responder may start the task at any time from now on.
+    step.tries.send(run.now);
+    step.tries.act();
     step.waitAtForm(
         Text.of("task.waiting", ValueText.anyOf(AskSteps.who(run, node)), prompt(node)));
   }
@@ -107,7 +108,6 @@ final class Tasks {
         Optional.empty());
   }
 
-  /** Takes an answer that was checked: it is done. */
   ActionAnswer answered(Node node, AnswerRecord answer) {
     FormMemory form = run.form(node);
     forms.close(node);
@@ -125,7 +125,6 @@ final class Tasks {
     return new ActionAnswer(output, true);
   }
 
-  /** Nobody said that it is done in time. */
   void expired(Node node) {
     run.form(node).timer = Optional.empty();
     Text why = Text.of("task.expired", ValueText.anyOf(AskSteps.who(run, node)));

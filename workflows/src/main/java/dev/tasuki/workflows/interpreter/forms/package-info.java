@@ -1,6 +1,6 @@
 /**
- * Forms: values that users fill in, and tasks that only they can do. Enter by {@link
- * dev.tasuki.workflows.interpreter.forms.Forms}. Approvals belong to gates.
+ * Handles forms and manual tasks; approvals are in {@code gates}. Start with {@link
+ * dev.tasuki.workflows.interpreter.forms.Forms}.
  */
 @NullMarked
 package dev.tasuki.workflows.interpreter.forms;

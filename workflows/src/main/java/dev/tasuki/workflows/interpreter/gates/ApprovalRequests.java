@@ -54,9 +54,8 @@ final class ApprovalRequests {
   }
 
   /**
-   * Prepares the approval request of a gate: previews every change inside that is still to come,
-   * and asks policy who may answer. The waiting step is the gate's own, or one inside whose
-   * approval is void.
+   * Prepares an approval request: previews the gate's remaining changes, and looks up who may
+   * approve. The waiter is the gate's own step, or one inside it whose approval is no longer valid.
    */
   void ask(Node node, Node waiter, List<Text> differences) {
     GateMemory gate = run.gate(node);
@@ -78,7 +77,7 @@ final class ApprovalRequests {
     gate.awaited = new ArrayList<>();
     gate.policy = Optional.empty();
     if (guards.premiseCounts()) {
-      // First: what is gone cannot be looked at.
+      // Check the premise first, because an object that is gone cannot be previewed.
       gate.before = before;
       run.memory.premise.gates.add(node.path);
       run.readPremise();
@@ -87,7 +86,7 @@ final class ApprovalRequests {
     prepare(node, before);
   }
 
-  /** The premise has been read: the approval requests that waited for it are prepared. */
+  /** Prepares the approval requests that were waiting for the premise check. */
   void premiseRead() {
     List<String> waiting = List.copyOf(run.memory.premise.gates);
     run.memory.premise.gates.clear();
@@ -126,7 +125,7 @@ final class ApprovalRequests {
     }
   }
 
-  /** A place inside is known; the approval request is planned once all are. */
+  /** Records a step's target, and plans the approval request once all targets are known. */
   void placed(Receivers.Returned call, Target target) {
     Node node = call.node();
     GateMemory gate = run.gate(node);
@@ -185,9 +184,7 @@ final class ApprovalRequests {
         "who may pass the gate of " + run.templates.label(node));
   }
 
-  /**
-   * Holds the refused action itself where a responder can give it other inputs, and else the gate.
-   */
+  /** Holds the refused action if a responder can override its inputs, and otherwise the gate. */
   private boolean holdsForAlteredInput(Node node) {
     Optional<AlteredInputs.Refused> refused = new AlteredInputs(run).among(approvals.inside(node));
     if (refused.isEmpty()) {
@@ -204,7 +201,7 @@ final class ApprovalRequests {
     return true;
   }
 
-  /** The facts of a script are its place and identity, which do not depend on its variables. */
+  /** A script's preview shows where and as whom it runs, which does not depend on its variables. */
   private boolean canPreview(GateMemory.Part part) {
     Node node = run.tree.node(part.path());
     return run.tree.script(node)
@@ -228,7 +225,7 @@ final class ApprovalRequests {
     return switch (run.step(covered).phase()) {
       case StepPhase.Acting _, StepPhase.Resting _, StepPhase.Probing _, StepPhase.Sealing _ ->
           approved;
-      case StepPhase.Switched _ -> approved.filter(_ -> run.step(covered).began);
+      case StepPhase.Switched _ -> approved.filter(_ -> run.step(covered).tries.began());
       case StepPhase.Idle _,
           StepPhase.AtGate _,
           StepPhase.AtForm _,
@@ -246,7 +243,7 @@ final class ApprovalRequests {
   }
 
   void hold(Node node, RunbookError code, Text why) {
-    if (tests.isGateOfOne(node)) {
+    if (tests.isGateOfOptionalTest(node)) {
       run.ends.fail(node, code, why, StepState.FAILED);
       return;
     }
@@ -288,7 +285,7 @@ final class ApprovalRequests {
     open(node);
   }
 
-  /** What a step would do could not be previewed: the step itself is held, so that it is fixed. */
+  /** Handles a failed preview. Where possible it holds that step, so a responder can correct it. */
   void cannotLook(Receivers.Returned call, CallFailure failure) {
     Node node = call.node();
     Node seen = run.tree.node(call.subject());
@@ -323,7 +320,7 @@ final class ApprovalRequests {
     waiters.forEach(waiter -> ask(node, waiter, List.of()));
   }
 
-  /** The policy, a place or the premise could not be had. */
+  /** Handles a failed policy lookup, target lookup, preview or premise check. */
   void cannotAsk(Node node, CallFailure failure) {
     close(node);
     if (run.dryRun.on()) {
@@ -371,7 +368,7 @@ final class ApprovalRequests {
     run.sayOfWaiters(gate, Text.of("run.asks", gate.ask));
   }
 
-  /** The walk that follows this event lets the waiting steps in: {@code Walker.atGate}. */
+  /** Marks the gate as passed. {@code Walker.atGate} resumes the waiting steps in the next walk. */
   void pass(GateMemory gate) {
     gate.state = GateMemory.State.PASSED;
     gate.pass();
@@ -398,7 +395,7 @@ final class ApprovalRequests {
                 ValueText.approvers(gate.missing())));
   }
 
-  /** No answer counts any more; what is under way for the approval request is dropped. */
+  /** Closes the approval request, and cancels its timer and the calls that prepare it. */
   void close(Node node) {
     GateMemory gate = run.gate(node);
     timers.end(gate);

@@ -27,7 +27,7 @@ import java.util.SequencedSet;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What an approval is about, and whether it still covers what would run. */
+/** Computes what an approval covers, and whether that still matches what would run. */
 final class Approvals {
   private final Run run;
   private final StepsAhead ahead;
@@ -47,7 +47,6 @@ final class Approvals {
         .toList();
   }
 
-  /** Everything inside a gate that is still to come. */
   List<Node> inside(Node gate) {
     return ahead.inside(gate);
   }
@@ -58,7 +57,7 @@ final class Approvals {
     SortedMap<String, Object> shown = new TreeMap<>();
     SortedMap<String, Object> ready = new TreeMap<>();
     SortedMap<String, Object> with = new TreeMap<>(action.with());
-    with.keySet().removeAll(run.step(node).changed().keySet());
+    with.keySet().removeAll(run.step(node).replacedInputs().keySet());
     with.forEach(
         (name, tree) -> {
           Optional<String> later = ahead.waitsFor(gate, node, tree);
@@ -92,7 +91,7 @@ final class Approvals {
         .findFirst();
   }
 
-  /** Of a script's variables that were only partly known, those that were shown are approved. */
+  /** If only some of a script's variables were known, those that approvers saw must not change. */
   private static List<Text> changedVariables(GateMemory.Part part, Map<String, Object> input) {
     SortedMap<String, Object> then = new TreeMap<>();
     SortedMap<String, Object> now = new TreeMap<>();
@@ -132,7 +131,7 @@ final class Approvals {
 
   SortedMap<String, Object> approvalFacts(Node node, Look look) {
     SortedMap<String, Object> facts = new TreeMap<>(look.facts());
-    // A new version of a plug-in may rest on other facts than the pinned one.
+    // A new version of a plug-in may report other facts than the pinned one, so keep them all.
     if (!run.tree.declared(node)) {
       facts.keySet().retainAll(run.facts(node).approvalFacts());
     }
@@ -191,7 +190,7 @@ final class Approvals {
         .toList();
   }
 
-  /** Why the approval does not cover this step as it stands now; nothing if it does. */
+  /** Lists how the step now differs from what was approved; empty if the approval covers it. */
   List<Text> differences(
       Node gateNode, Node node, SortedMap<String, Object> input, Optional<Look> look) {
     GateMemory gate = run.gate(gateNode);
@@ -203,7 +202,7 @@ final class Approvals {
     SortedMap<String, Object> checked = new TreeMap<>(input);
     checked.keySet().removeAll(part.deferred().keySet());
     if (run.memory.follows(RuleChange.REPLACED_EXPRESSION_IS_APPROVED_AGAIN)) {
-      checked.putAll(run.step(node).changed());
+      checked.putAll(run.step(node).replacedInputs());
     }
     List<Text> differences = new ArrayList<>(compare(node.path, part.input(), checked));
     differences.addAll(changedVariables(part, input));
@@ -219,7 +218,7 @@ final class Approvals {
     return differences;
   }
 
-  /** Absent where the step's inputs were not known when approvers were asked. */
+  /** The facts that approvers saw; absent if the step's inputs were not known then. */
   Optional<SortedMap<String, Object>> approvedFacts(Node gateNode, Node node) {
     return run.gate(gateNode)
         .part(node.path)
@@ -227,7 +226,7 @@ final class Approvals {
         .map(GateMemory.Part::facts);
   }
 
-  /** Whether the last decision is older than it may be for a first attempt. */
+  /** Returns a message if the approval is too old for a first attempt. */
   Optional<Text> tooOld(Node node) {
     GateMemory gate = run.gate(node);
     Duration valid = gate.policy.orElseThrow().validFor();

@@ -82,10 +82,7 @@ final class CoveredCleanup {
     node.children.forEach(child -> collect(child, role, of, asides));
   }
 
-  /**
-   * Adds the steps of a loop in an undo or {@code finally} as they are written, since its items are
-   * not known yet.
-   */
+  /** Adds the unevaluated steps of an undo or {@code finally} loop, whose items are not known. */
   private void written(Node loop, String role, List<GateMemory.Aside> asides) {
     for (PlacedStep placed : run.tree.outline().placedSteps()) {
       if (placed != loop.placed && placed.within(loop.placed)) {
@@ -213,7 +210,7 @@ final class CoveredCleanup {
           ? Optional.of(Optional.ofNullable(rendered.get("value")))
           : Optional.empty();
     } catch (RunbookException e) {
-      // It has no value before something has run, so that approvers approve it as it is written.
+      // The input depends on a step that has not run, so it is approved as an expression.
       return Optional.empty();
     }
   }
@@ -221,12 +218,12 @@ final class CoveredCleanup {
   private boolean settled(
       Node node, Reference reference, Bindings seen, Optional<GateMemory.Part> of) {
     return switch (reference.root()) {
-      // A block's parameters are given by what may still run; the run's own are signed.
+      // A block's parameters may depend on steps yet to run; the run's own are signed.
       case "params" -> node.frame.withParameters().kind == Frame.Kind.WHOLE;
       case "run", "target" -> true;
       case "input" -> of.filter(part -> part.input().containsKey(reference.name())).isPresent();
       case "steps", "state", "failure", "vars", "now", "alert", "result" -> false;
-      // The item of a loop around it.
+      // Any other name is the item of an enclosing loop.
       default -> seen.variables().containsKey(reference.root());
     };
   }

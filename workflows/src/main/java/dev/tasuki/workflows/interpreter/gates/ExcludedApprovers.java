@@ -8,22 +8,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Finds the users who may not decide a run's approval requests, because their own input may have
- * shaped the request.
- */
+/** Finds the users who may not decide an approval request, since their input may have shaped it. */
 final class ExcludedApprovers {
   private ExcludedApprovers() {}
 
-  /** Everybody, each once for each reason. */
+  /** Lists each excluded user once per reason. */
   static List<ExcludedApprover> of(Run run) {
     return of(run, false);
   }
 
   /**
-   * Why this person may not decide.
+   * Returns why this user may not decide, if they are excluded.
    *
-   * @param anyForm whether an answer counts though nothing reads it
+   * @param anyForm whether answering a form excludes the user even if no step reads the answer
    */
   static Optional<ExcludedApprover> find(Run run, String person, boolean anyForm) {
     return of(run, anyForm).stream().filter(one -> one.person().equals(person)).findFirst();

@@ -25,7 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Where approvers' decisions come in: checked first, then counted. */
+/** Validates and counts approvers' decisions. */
 final class GateDecisions {
   private static final int DIFFERENCES = 10;
 
@@ -112,10 +112,7 @@ final class GateDecisions {
     }
   }
 
-  /**
-   * The text that an approver must type: the target's name for an irreversible change, otherwise
-   * empty.
-   */
+  /** What an approver must type: the target's name for an irreversible change, otherwise empty. */
   static String toType(Run run, Node node, GateMemory gate) {
     return gate.risk.equals(Risk.IRREVERSIBLE.word()) ? run.target(node).name() : "";
   }
@@ -217,14 +214,14 @@ final class GateDecisions {
     return switch (run.step(node).phase()) {
       case StepPhase.Idle _, StepPhase.Over _ -> false;
       case StepPhase.Inside _ -> node.children.stream().anyMatch(child -> isAtWork(child, waiters));
-      case StepPhase _ -> !waiters.contains(node) || run.step(node).unknown;
+      case StepPhase _ -> !waiters.contains(node) || run.step(node).tries.unknown();
     };
   }
 
   private void denied(Node node, DecisionRecord decision) {
     List<Node> waiters = run.gate(node).waiters.stream().map(run.tree::node).toList();
     Text said = Text.of("run.denied", decision.person().name(), decision.reason());
-    // A denied repeat does not say whether the lost attempt happened.
+    // Denying a retry does not resolve whether the lost attempt took effect.
     boolean doubt = waiters.stream().anyMatch(run::inDoubt);
     OnDenied written = node.gate().orElseThrow().onDenied();
     boolean leavesWork =

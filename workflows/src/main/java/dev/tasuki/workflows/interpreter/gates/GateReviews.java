@@ -17,10 +17,7 @@ import dev.tasuki.workflows.interpreter.state.GateMemory;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Gates that are passed without their approvals, by break-glass or as a containment. Another person
- * is paged and reviews it afterwards.
- */
+/** Pages reviewers and requests a review when break-glass or containment bypasses a gate. */
 final class GateReviews {
   private final Run run;
   private final GateTimers timers;
@@ -30,11 +27,7 @@ final class GateReviews {
     this.timers = timers;
   }
 
-  /**
-   * Whether a person may; changes nothing.
-   *
-   * @throws RunbookException saying why not
-   */
+  /** Throws unless the user may use break-glass. It has no side effects. */
   static void check(DecisionRecord decision, GateMemory gate) {
     if (decision.verdict() != Verdict.APPROVE) {
       throw refused(Text.of("break-glass.for-denial"));
@@ -64,10 +57,7 @@ final class GateReviews {
     ask(node, decision, review);
   }
 
-  /**
-   * Whether these parts of an approval request may begin without an answer, and are reviewed
-   * afterwards.
-   */
+  /** Whether {@code contain-first} lets these steps start unapproved, to be reviewed later. */
   boolean contains(GateMemory gate, List<GateMemory.Part> parts) {
     return !parts.isEmpty()
         && run.start.body().agent().isEmpty()
@@ -129,7 +119,7 @@ final class GateReviews {
     run.note(Text.of("run.review", "tasuki review " + run.reference.workflowId()));
   }
 
-  /** Temporal has tried for an hour, or it cannot be done at all: everybody is told. */
+  /** Notes that the review request failed permanently, or after an hour of retries. */
   void reviewFailed(Node node, CallFailure failure) {
     run.note(Text.of("break-glass.review-failed", node.path, failure.message()));
   }

@@ -24,7 +24,6 @@ final class GateTimers {
     this.run = run;
   }
 
-  /** The approval request has just been opened. */
   void begin(Node node) {
     GateMemory gate = run.gate(node);
     gate.reminders = 0;
@@ -39,7 +38,7 @@ final class GateTimers {
     start(node, Purpose.GATE_REMINDER, time.dividedBy(2), " is called to mind");
   }
 
-  /** One timer at a time: each is two events of the history. */
+  /** Only one timer runs at a time, because each adds two events to the history. */
   private void start(Node node, Purpose purpose, Duration time, String what) {
     run.gate(node).timer =
         Optional.of(
@@ -50,7 +49,7 @@ final class GateTimers {
                 "the approval request of " + run.templates.label(node) + what));
   }
 
-  /** The policy's, or the gate's own if that is shorter. */
+  /** The time to decide: the policy's limit, or the gate's own if that is shorter. */
   private Duration time(Node node) {
     Duration most = run.gate(node).policy.orElseThrow().expires();
     return node.gate()
@@ -66,7 +65,7 @@ final class GateTimers {
     start(node, Purpose.GATE_EXPIRES, left, " expires");
   }
 
-  /** Whether nobody is left to be asked. */
+  /** Escalates an expired request, or returns true if there is no group left to escalate to. */
   boolean exhausted(Node node) {
     GateMemory gate = run.gate(node);
     end(gate);
@@ -81,9 +80,9 @@ final class GateTimers {
     return false;
   }
 
-  /** Wakes approvers for the gate; once for each of its approval requests and reasons. */
+  /** Pages the groups, once per approval request and reason. */
   void page(Node node, String why, List<String> wanted, Text words) {
-    // The page names the run, and says what it asks.
+    // The page reveals the run and its request, so a restricted run pages only its own group.
     List<String> groups =
         run.start.body().occasion().flatMap(Occasion::restrictedTo).map(List::of).orElse(wanted);
     GateMemory gate = run.gate(node);
@@ -109,7 +108,7 @@ final class GateTimers {
         "pages " + String.join(", ", groups));
   }
 
-  /** Who could not be paged is told to everybody. */
+  /** Adds a note to the run about the recipients that could not be paged. */
   void paged(Paged paged) {
     if (!paged.without().isEmpty()) {
       run.note(Text.of("run.pager", String.join(", ", paged.without())));
@@ -117,7 +116,6 @@ final class GateTimers {
     paged.failed().forEach(failed -> run.note(failed.sentence()));
   }
 
-  /** Nothing is waited for any more. */
   void end(GateMemory gate) {
     gate.timer.ifPresent(run::dropTimer);
     gate.timer = Optional.empty();

@@ -11,6 +11,7 @@ import dev.tasuki.runs.view.parts.ExcludedApprover;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.changes.Try;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Receivers;
 import dev.tasuki.workflows.interpreter.context.Run;
@@ -28,7 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** Asks approvers, counts what they say, and sees that what runs is what they approved. */
+/** Requests approvals, counts decisions, and ensures that what runs is what was approved. */
 public final class Gatekeeper {
   private static final int KEPT_EFFECTS = 6;
   private static final int LONGEST_EFFECT = 300;
@@ -63,19 +64,12 @@ public final class Gatekeeper {
     on.call(Purpose.REVIEW, Object.class, (_, _) -> reviews.reviewAsked(), reviews::reviewFailed);
   }
 
-  /**
-   * Asks the approval request of a gate.
-   *
-   * @param waiter the gate's own step, or one inside whose approval is void
-   */
+  /** Requests approval for the gate's own step, or for one inside whose approval is invalid. */
   public void ask(Node gate, Node waiter, List<Text> differences) {
     requests.ask(gate, waiter, differences);
   }
 
-  /**
-   * Asks again for a step that waits at a closed gate, unless a held step keeps that gate from
-   * asking.
-   */
+  /** Requests approval again for a step at a closed gate, unless a held step blocks that gate. */
   public void reopenIfClosed(Node waiter) {
     Optional<Node> gate =
         waiter.gatekeeper().filter(it -> run.gate(it).state == GateMemory.State.CLOSED);
@@ -94,15 +88,13 @@ public final class Gatekeeper {
     requests.askAgain(held);
   }
 
-  /** Whether approvers are asked at this path, in this revision. */
+  /** Whether this revision of the gate's approval request is open. */
   public boolean asks(String path, int revision) {
     GateMemory gate = run.memory.gates.get(path);
     return gate != null && gate.state == GateMemory.State.OPEN && gate.revision == revision;
   }
 
-  /**
-   * Replaces an open approval request by one under today's policy; approvals so far are dropped.
-   */
+  /** Reissues an open approval request under the current policy, and discards its approvals. */
   public void askByCurrentPolicy(Node gate, Person person) {
     ask(
         gate,
@@ -126,9 +118,7 @@ public final class Gatekeeper {
     decisions.decided(decision);
   }
 
-  /**
-   * Whether a valid approval covers the step with its present inputs; if not, approvers are asked.
-   */
+  /** Whether a valid approval covers the step's current inputs. If not, requests a new one. */
   public boolean confirmInputs(Node node) {
     Node gate = node.gatekeeper().orElseThrow();
     if (run.gate(gate).state != GateMemory.State.PASSED) {
@@ -145,7 +135,7 @@ public final class Gatekeeper {
     return true;
   }
 
-  /** The same for what its last preview saw; from then on the step runs under that approval. */
+  /** Like {@link #confirmInputs}, for a preview's facts. A match binds the step to the approval. */
   public boolean confirmFacts(Node node, Look look) {
     StepMemory step = run.step(node);
     Node gate = node.gatekeeper().orElseThrow();
@@ -167,9 +157,9 @@ public final class Gatekeeper {
   }
 
   /**
-   * The step runs on the facts that approvers saw, for its handler to compare.
+   * Gives the step the facts that approvers saw, for its handler to compare.
    *
-   * @return false where they saw none, since its inputs were not known yet
+   * @return false if they saw none, because its inputs were not known yet
    */
   public boolean useApprovedFacts(Node node) {
     Node gate = node.gatekeeper().orElseThrow();
@@ -188,12 +178,12 @@ public final class Gatekeeper {
         ShortList.ofTexts(effects, KEPT_EFFECTS).stream()
             .map(it -> it.cut(LONGEST_EFFECT))
             .toList();
-    step.approval = Optional.of(new StepMemory.Approval(gate.path, run.gate(gate).revision));
+    step.tries.approve(new Try.Approval(gate.path, run.gate(gate).revision));
   }
 
   /**
-   * The alert that the run answers to is over: the premise is read anew, and what approvers are
-   * asked says so. Who answers an older approval request has to look again.
+   * Checks the premise again, and reissues open approval requests with a notice that the alert has
+   * resolved. A decision on an earlier revision is then refused.
    */
   public void alertResolved(Instant at) {
     if (!run.memory.follows(RuleChange.RESOLVED_ALERT_IS_HEARD)

@@ -12,10 +12,7 @@ import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.context.StepBindings;
 import java.util.List;
 
-/**
- * Finds a loop under a gate that is certain to fail, because its list is longer than its {@code
- * max}.
- */
+/** Finds a loop under a gate that is certain to fail, because its list exceeds its {@code max}. */
 record LoopLengths(Run run) {
   /**
    * Checks the steps that are still to come, and their cleanups.
@@ -26,7 +23,7 @@ record LoopLengths(Run run) {
     for (Node node : ahead) {
       if (node.step instanceof Step.Loop loop
           && !run.step(node).entered
-          && (run.step(node).items.isPresent() || isKnown(node, loop))) {
+          && (run.step(node).loop.items().isPresent() || isKnown(node, loop))) {
         checkList(node, loop);
       }
       node.undo.forEach(this::checkCleanup);
@@ -34,12 +31,12 @@ record LoopLengths(Run run) {
     }
   }
 
-  /** Checks the loops that a request under older rules has left out. This changes nothing. */
+  /** Checks, without side effects, the loops that a request under older rules has left out. */
   void checkLeftOutOf(Node gate) {
     for (Node node :
         run.tree.inOrder(
             run.memory.steps,
-            step -> !step.over() && step.items.filter(List::isEmpty).isPresent())) {
+            step -> !step.over() && step.loop.items().filter(List::isEmpty).isPresent())) {
       if (node.inside(gate) && node.step instanceof Step.Loop loop) {
         checkList(node, loop);
       }
@@ -54,10 +51,7 @@ record LoopLengths(Run run) {
     }
   }
 
-  /**
-   * A loop in a cleanup has no items yet, so the loops inside it are judged only by lists that read
-   * nothing.
-   */
+  /** A loop in a cleanup has no items yet, so only constant lists inside it can be checked. */
   private void checkWithoutItems(Node outer, PlacedStep placed) {
     if (placed.step() instanceof Step.Loop loop && StepBindings.read(loop.in()).isEmpty()) {
       checkList(outer, loop);

@@ -16,8 +16,8 @@ record OptionalTests(Run run) {
   /**
    * Whether the gate was added for an optional test, of which no attempt has an unknown outcome.
    */
-  boolean isGateOfOne(Node gate) {
-    return isOptional(gate) && gate.step.gate().isEmpty() && !run.step(gate).unknown;
+  boolean isGateOfOptionalTest(Node gate) {
+    return isOptional(gate) && gate.step.gate().isEmpty() && !run.step(gate).tries.unknown();
   }
 
   /** Whether it is an optional test that the run has not reached yet. */
@@ -32,7 +32,7 @@ record OptionalTests(Run run) {
     run.ends.fail(test, failure);
   }
 
-  /** Skips the tests if they are all that a containment would have to wait for approvers for. */
+  /** Skips the tests if they are the only reason that a containment would need approval. */
   void skipBeforeContainment(GateMemory gate, GateReviews reviews) {
     List<GateMemory.Part> tests =
         gate.parts.stream().filter(part -> isAhead(run.tree.node(part.path()))).toList();

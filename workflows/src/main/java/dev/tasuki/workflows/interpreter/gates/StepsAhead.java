@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 
-/** What is known, when a gate is asked, of the steps inside it that have not run. */
+/** Predicts, for an approval request, which steps will run and which of their inputs are known. */
 final class StepsAhead {
   private final Run run;
 
@@ -22,7 +22,7 @@ final class StepsAhead {
     this.run = run;
   }
 
-  /** The step inside the gate, not yet over, that a template tree or expression waits for. */
+  /** Returns an unfinished step inside the gate that a template tree or expression depends on. */
   Optional<String> waitsFor(Node gate, Node reader, Object tree) {
     return waitsFor(gate, reader, StepBindings.read(tree));
   }
@@ -56,7 +56,7 @@ final class StepsAhead {
         : waitsFor(gate, block, given);
   }
 
-  /** Everything that stands inside the gate, with the items of loops whose lists are known. */
+  /** The gate's steps that may still run, including the items of loops whose lists are known. */
   List<Node> inside(Node gate) {
     List<Node> all = new ArrayList<>();
     collect(gate, gate, all);
@@ -64,7 +64,7 @@ final class StepsAhead {
   }
 
   private void collect(Node gate, Node node, List<Node> all) {
-    if (run.step(node).over() || !comesAbout(gate, node)) {
+    if (run.step(node).over() || !mayRun(gate, node)) {
       return;
     }
     all.add(node);
@@ -83,7 +83,7 @@ final class StepsAhead {
   }
 
   /** Whether the step may run: its {@code when} is absent, true, or cannot be evaluated yet. */
-  private boolean comesAbout(Node gate, Node node) {
+  private boolean mayRun(Node gate, Node node) {
     Optional<Expression> when = node.step.head().when();
     return node == gate
         || when.isEmpty()
@@ -93,7 +93,7 @@ final class StepsAhead {
 
   private Optional<Integer> chosen(Node gate, Node node, Step.Choose choose) {
     if (run.step(node).entered) {
-      return Optional.of(run.step(node).chosen);
+      return Optional.of(run.step(node).inside.chosen());
     }
     for (int i = 0; i < choose.cases().size(); i++) {
       Expression when = choose.cases().get(i).when();

@@ -1,6 +1,6 @@
 /**
- * Approval requests to users before a change, their decisions, and what an approval covers. Enter
- * by {@link dev.tasuki.workflows.interpreter.gates.Gatekeeper}. Nothing here begins a step.
+ * Handles approval requests, their decisions, and what an approval covers. It starts no steps.
+ * Start with {@link dev.tasuki.workflows.interpreter.gates.Gatekeeper}.
  */
 @NullMarked
 package dev.tasuki.workflows.interpreter.gates;

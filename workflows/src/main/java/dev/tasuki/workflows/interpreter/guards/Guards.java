@@ -20,8 +20,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads the guards around a step afresh, directly before it begins. In one run only one step at a
- * time does so, up to its first attempt; between runs the lock sees to it.
+ * Checks a step's guards just before it starts. Within a run, only one step at a time is between
+ * this check and its first attempt. Between runs, locks provide that exclusion.
  */
 public final class Guards {
   private final Run run;
@@ -34,16 +34,16 @@ public final class Guards {
     this.watch = new PremiseWatch(run, this, premise);
   }
 
-  /** What the reading of all guards around a step has come to. */
+  /** The result of checking all of a step's guards. */
   sealed interface Reading {
     record UnderWay() implements Reading {}
 
     record Passes() implements Reading {}
 
     /**
-     * One of them does not hold, or cannot be read.
+     * A guard is false or could not be checked.
      *
-     * @param guard its id; empty where it could not be given what it takes
+     * @param guard its id; empty if its parameters could not be evaluated
      */
     record Fails(RunbookError code, String guard, Text detail) implements Reading {
       Text inWords() {
@@ -52,15 +52,12 @@ public final class Guards {
     }
   }
 
-  /** Whether something is read before this step begins. */
+  /** Whether the premise or any guard must be checked before this step. */
   public boolean wanted(Node node) {
     return premise.wanted(node) || guarded(node);
   }
 
-  /**
-   * Whether guards are checked before this step: a disruptive action, a child run, or a group or
-   * block with a gate.
-   */
+  /** Guards apply before a disruptive action, a child run, and a group or block with a gate. */
   private boolean guarded(Node node) {
     if (node.aside()
         || run.start.body().mode() == Mode.DIAGNOSE
@@ -75,7 +72,7 @@ public final class Guards {
     };
   }
 
-  /** What was read before is forgotten. */
+  /** Starts a new check, and discards the results of earlier ones. */
   public void begin(Node node) {
     forget(node);
     StepMemory step = run.step(node);
@@ -145,7 +142,7 @@ public final class Guards {
     for (int i = 0; i < guards.size(); i++) {
       Node guard = guards.get(i);
       try {
-        give(guard, covers.get(i));
+        bindParameters(guard, covers.get(i));
       } catch (RunbookException e) {
         return new Reading.Fails(e.error(), "", e.text());
       }
@@ -163,7 +160,7 @@ public final class Guards {
     return new Reading.Passes();
   }
 
-  private void give(Node guard, Node cover) {
+  private void bindParameters(Node guard, Node cover) {
     StepMemory step = run.step(guard);
     if (step.entered) {
       return;
@@ -180,7 +177,7 @@ public final class Guards {
     step.entered = true;
   }
 
-  /** For each guard the step that names it. */
+  /** Returns, for each guard, the step that declares it. */
   private List<Node> covers(Node node) {
     List<Node> covers = new ArrayList<>();
     for (Node cover : node.outwards().reversed()) {
@@ -189,20 +186,19 @@ public final class Guards {
     return covers;
   }
 
-  /** Others may read theirs. */
   void release() {
     run.memory.guarding = Optional.empty();
     run.again = true;
   }
 
-  /** Whether the run still rests on its premise. */
+  /** Whether the premise still applies. */
   public boolean premiseCounts() {
     return premise.counts();
   }
 
-  /** Whether a reading of the premise has come to its end. */
+  /** Advances the premise check, and returns whether one has just completed. */
   public boolean advancePremise(Walk walk) {
-    // The watch makes way for a reading that is asked for, and goes on when that is over.
+    // The periodic watch yields to a requested check, and resumes after it.
     watch.advance(walk);
     boolean read = premise.advance(walk);
     if (read && run.memory.ending.isEmpty()) {
@@ -211,7 +207,7 @@ public final class Guards {
     return read;
   }
 
-  /** Why nobody knows whether the premise holds. */
+  /** The reason why the premise could not be checked, if any. */
   public Optional<PremiseMemory.Failure> premiseProblem() {
     return premise.problem();
   }

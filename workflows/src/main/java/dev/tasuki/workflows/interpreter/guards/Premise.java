@@ -31,7 +31,6 @@ final class Premise {
     this.guards = guards;
   }
 
-  /** Whether the run still rests on it. */
   boolean counts() {
     return run.hasPremise()
         && run.start.body().mode() == Mode.EXECUTE
@@ -39,12 +38,12 @@ final class Premise {
         && !changed(Risk.DISRUPTIVE);
   }
 
-  /** Whether a reading is asked for or under way. */
+  /** Whether a check is requested or in progress. */
   boolean awaited() {
     return counts() && run.memory.premise.asked > run.memory.premise.read;
   }
 
-  /** Whether it is read before this step begins. */
+  /** Whether the premise must be checked before this step. */
   boolean wanted(Node node) {
     if (node.aside() || !counts()) {
       return false;
@@ -77,13 +76,13 @@ final class Premise {
   }
 
   private static boolean mayHaveChanged(StepMemory step) {
-    return step.unknown
+    return step.tries.unknown()
         || step.mayHaveChanged()
         || step.phase() instanceof StepPhase.Acting
         || step.phase() instanceof StepPhase.Probing;
   }
 
-  /** Reads on, as far as it goes without a new event; whether a reading has come to its end. */
+  /** Advances the check as far as possible, and returns whether one has just completed. */
   boolean advance(Walk walk) {
     PremiseMemory memory = run.memory.premise;
     if (memory.asked == memory.read) {
@@ -122,7 +121,7 @@ final class Premise {
     return true;
   }
 
-  /** An assert says so, or what the run is about is gone. */
+  /** The premise is false if an assertion fails, or the object that it reads is gone. */
   static boolean untrue(RunbookError code) {
     return code == RunbookError.ASSERT_FAILED || code == RunbookError.TARGET_NOT_FOUND;
   }
@@ -148,12 +147,11 @@ final class Premise {
     return !counts() || run.memory.premise.read >= asked;
   }
 
-  /** Why nobody knows whether it holds; empty where it does, or counts no more. */
+  /** The reason why the last check was inconclusive; empty if the premise no longer applies. */
   Optional<PremiseMemory.Failure> problem() {
     return run.memory.premise.trouble.filter(_ -> counts());
   }
 
-  /** Drops a reading that is under way. */
   void drop(Walk walk) {
     if (run.memory.premise.reading > 0) {
       run.tree.guards(run.tree.premise().orElseThrow()).forEach(walk::cancel);

@@ -21,7 +21,7 @@ import java.util.Optional;
  * fault back.
  */
 final class PremiseWatch {
-  /** The pauses before the readings; the last repeats. */
+  /** The delays between checks. The last one repeats. */
   private static final List<Duration> PAUSES =
       List.of(
           Duration.ofMinutes(3),
@@ -42,7 +42,7 @@ final class PremiseWatch {
         Purpose.PREMISE_WATCH, _ -> run.memory.premise.watch.orElseThrow().due = true);
   }
 
-  /** Begins or ends the watch, and reads on as far as it goes without a new event. */
+  /** Starts or stops the watch, and advances its check as far as possible. */
   void advance(Walk walk) {
     if (!wanted()) {
       drop(walk);
@@ -54,7 +54,7 @@ final class PremiseWatch {
     }
     WatchMemory watch = run.memory.premise.watch.orElseThrow();
     if (premise.awaited()) {
-      // Both use the same steps, and the reading that may end the run goes first.
+      // Both checks use the same steps, and the one that can end the run has priority.
       stopReading(watch, walk);
     } else if (watch.due) {
       read(watch, walk);
@@ -97,12 +97,12 @@ final class PremiseWatch {
     pause(watch);
   }
 
-  /** A reading that gives no answer says nothing about the fault. */
+  /** An inconclusive check says nothing about the fault. */
   private Optional<WatchMemory.Untrue> untrue(WatchMemory watch, Guards.Reading.Fails fails) {
     if (!Premise.untrue(fails.code())) {
       return Optional.empty();
     }
-    // An object that has vanished is not a fault that was removed.
+    // A missing object does not mean that the fault was fixed.
     boolean gone =
         fails.code() == RunbookError.ASSERT_FAILED
             && (watch.heldAfter.equals(Optional.of(attempts())) || premise.counts())
@@ -115,7 +115,7 @@ final class PremiseWatch {
 
   private int attempts() {
     return run.memory.stack.stream()
-        .mapToInt(entry -> run.step(run.tree.node(entry.path)).attempts)
+        .mapToInt(entry -> run.step(run.tree.node(entry.path)).calls.total())
         .sum();
   }
 
@@ -126,7 +126,7 @@ final class PremiseWatch {
     }
   }
 
-  /** What was seen counts no more once the run goes on or ends. */
+  /** Discards the watch's findings, which are stale once the run resumes or ends. */
   void drop(Walk walk) {
     if (run.memory.premise.watch.isPresent()) {
       stopReading(run.memory.premise.watch.get(), walk);

@@ -1,6 +1,6 @@
 /**
- * What is read afresh before a step begins: its guards, and the premise of the run. Enter by {@link
- * dev.tasuki.workflows.interpreter.guards.Guards}. Nothing here asks users.
+ * Checks guards and the run's premise before a step starts, without asking users. Start with {@link
+ * dev.tasuki.workflows.interpreter.guards.Guards}.
  */
 @NullMarked
 package dev.tasuki.workflows.interpreter.guards;

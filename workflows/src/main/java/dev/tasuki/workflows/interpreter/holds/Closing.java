@@ -22,7 +22,7 @@ final class Closing {
     this.run = run;
   }
 
-  /** Changes nothing. */
+  /** Throws unless the run may be closed. It has no side effects. */
   void check() {
     if (run.memory.ending.isPresent()) {
       throw new RunbookException(RunbookError.NOT_HELD, Text.of("close.ending"));
@@ -38,7 +38,8 @@ final class Closing {
   }
 
   private Text waitsFor(Node change) {
-    return Text.of(run.step(change).unknown ? "close.unknown" : "close.under-way", change.path);
+    return Text.of(
+        run.step(change).tries.unknown() ? "close.unknown" : "close.under-way", change.path);
   }
 
   Text carryOut(CommandRecord command) {
@@ -54,7 +55,7 @@ final class Closing {
     return untrue().filter(WatchMemory.Untrue::faultIsGone).isPresent() && obstacle().isEmpty();
   }
 
-  /** What the run says before the reason of a hold, once its premise no longer holds. */
+  /** The advice that precedes the reason for a hold once the premise is false. */
   Optional<Text> advice() {
     return untrue()
         .map(

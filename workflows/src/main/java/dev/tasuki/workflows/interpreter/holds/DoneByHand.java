@@ -36,7 +36,7 @@ final class DoneByHand {
     this.unwinder = unwinder;
   }
 
-  /** Changes nothing. */
+  /** Validates the command's proof and fields, without side effects. */
   void check(Node node, Hold hold, CommandRecord command) {
     if (command.proof().length() > CommandRecord.LONGEST_PROOF) {
       throw new RunbookException(
@@ -83,14 +83,16 @@ final class DoneByHand {
     StepMemory step = run.step(node);
     Hold hold = step.hold.orElseThrow();
     boolean rollbackFailed = hold.kind() == Hold.Kind.DEBT;
-    if (step.attempts == 0
+    if (step.calls.total() == 0
         && !node.undo.isEmpty()
         && run.memory.follows(RuleChange.UNDO_FITS_ITS_CHANGE)) {
       computeInputs(node, step);
     }
-    step.unknown = false;
-    step.began = true;
-    step.changed = true;
+    if (!hold.unknown() && !rollbackFailed) {
+      step.tries.repeat();
+      step.tries.send(run.now);
+    }
+    step.tries.succeed(true);
     step.code = Optional.empty();
     String proof = command.proof().isBlank() ? "" : " (" + command.proof() + ")";
     String said = command.person().name() + ": " + command.reason() + proof;
@@ -147,7 +149,7 @@ final class DoneByHand {
       filled.putAll(answer.typed(command.fields()));
       run.undoValues.entered(node, filled);
       if (!command.fields().isEmpty()) {
-        // The note counts fields by position, so it does not fit the changed answer.
+        // This marker lists absent fields by position, so it does not fit the changed result.
         filled.remove(AbsentFields.KEY);
       }
       step.output = Optional.of(filled);

@@ -16,7 +16,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** What a person may change in a held step, or has to fill in for it. */
+/** Determines which inputs of a held step a responder may override, and which results to enter. */
 final class HeldInputs {
   /** The other inputs of a script are constant, since they decide what code runs and as whom. */
   private static final List<String> OPEN_IN_SCRIPTS =
@@ -44,7 +44,8 @@ final class HeldInputs {
       case UNKNOWN ->
           switch (run.facts(node).repeat()) {
             case PROBE, ASK -> Optional.empty();
-            case ATTACH -> run.step(node).execution.map(_ -> Text.of("execution.inputs-fixed"));
+            case ATTACH ->
+                run.step(node).detached.execution().map(_ -> Text.of("execution.inputs-fixed"));
             case SAFE, TOKEN -> Optional.of(Text.of("retry.may-have-happened"));
           };
       case GATE ->
@@ -72,18 +73,18 @@ final class HeldInputs {
     return List.copyOf(names);
   }
 
-  /** With which a step ran, or would run, as far as it is known. */
+  /** The inputs that the step ran with or would run with, as far as they are known. */
   SortedMap<String, Object> input(Node node) {
     SortedMap<String, Object> input = new TreeMap<>();
     if (node.step instanceof Step.Action action && node.role != Node.Role.INVERSE) {
       input.putAll(action.with());
     }
     input.putAll(run.step(node).input);
-    input.putAll(run.step(node).changed());
+    input.putAll(run.step(node).replacedInputs());
     return input;
   }
 
-  /** What a person who has done its work fills in. */
+  /** The result fields that a responder can enter after doing the step manually. */
   FilledAnswer answer(Node node) {
     ValueType output = run.facts(node).output();
     Step.Action action = node.action();
@@ -92,7 +93,7 @@ final class HeldInputs {
         : FilledAnswer.kept(action.keep(), output);
   }
 
-  /** The fields of its answer that later steps read as surely there. */
+  /** The result fields that later steps require. */
   List<String> needed(Node node, Hold hold) {
     if (node.aside() || !(node.step instanceof Step.Action) || !hold.ways().contains(WayOn.DONE)) {
       return List.of();
@@ -107,10 +108,7 @@ final class HeldInputs {
         .toList();
   }
 
-  /**
-   * Whether {@code done} needs proof, such as a ticket. Manual work does; confirming an unknown
-   * outcome does not.
-   */
+  /** Manual work needs proof, such as a ticket. Confirming an unknown outcome does not. */
   static boolean proofNeeded(Hold hold) {
     return !hold.unknown() && hold.ways().contains(WayOn.DONE);
   }

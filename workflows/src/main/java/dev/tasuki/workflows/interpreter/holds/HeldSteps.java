@@ -14,6 +14,7 @@ import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.StepState;
+import dev.tasuki.runs.view.UndoState;
 import dev.tasuki.runs.view.parts.GivenAnswer;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.values.message.ShortText;
@@ -24,6 +25,7 @@ import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.context.ValueText;
 import dev.tasuki.workflows.interpreter.gates.Gatekeeper;
 import dev.tasuki.workflows.interpreter.state.Hold;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.RunMemory;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import dev.tasuki.workflows.interpreter.undo.Unwinder;
@@ -32,7 +34,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Where responders' orders about held steps come in: checked first, then carried out. */
+/** Validates and carries out responders' commands for held steps. */
 public final class HeldSteps {
   private static final int MOST_ORDERS = 20;
 
@@ -54,7 +56,7 @@ public final class HeldSteps {
     this.closing = new Closing(run);
   }
 
-  /** Changes nothing. */
+  /** Validates a command, without side effects. */
   public void check(CommandRecord command) {
     run.clicks.checkRun(command.workflowId(), command.firstRunId());
     if (run.clicks.told(command.clickId(), command.person()).isPresent()) {
@@ -85,7 +87,7 @@ public final class HeldSteps {
     }
   }
 
-  /** A retry of an open approval request, whose groups may be gone from tasuki.yml. */
+  /** Whether the command reissues an open approval request, whose groups may no longer exist. */
   private boolean asksAgain(CommandRecord command) {
     return command.wayOn() == WayOn.RETRY
         && command.fields().isEmpty()
@@ -94,7 +96,7 @@ public final class HeldSteps {
   }
 
   private boolean unknownAt(String path) {
-    return run.tree.find(path).map(n -> run.step(n).unknown && !n.aside()).orElse(false);
+    return run.tree.find(path).map(n -> run.step(n).tries.unknown() && !n.aside()).orElse(false);
   }
 
   private void checkHeld(CommandRecord command) {
@@ -150,7 +152,7 @@ public final class HeldSteps {
     }
   }
 
-  /** Changes nothing. */
+  /** Validates a retry's overridden inputs against the action's contract, without side effects. */
   public void checkInputs(CommandRecord command) {
     Optional<Node> node = run.tree.find(command.step());
     boolean counted = run.clicks.told(command.clickId(), command.person()).isPresent();
@@ -262,23 +264,26 @@ public final class HeldSteps {
   private Text skip(Node node, CommandRecord command) {
     StepMemory step = run.step(node);
     String said = command.person().name() + ": " + command.reason();
-    if (step.unknown) {
-      step.ruleOutLostAttempt();
+    if (step.tries.unknown()) {
+      step.tries.ruleOut(step.calls.total() == 1);
       run.ends.stopped(node, Text.of("order.did-not-happen", said));
       return Text.of("answer.not");
     }
+    step.skippedBy = Optional.of(command.person().name());
     run.over(node, StepState.SKIPPED, Text.of("order.skipped", said));
     return Text.of("answer.skipped");
   }
 
-  /**
-   * Rolls the run back. First, responders must resolve unknown outcomes and parallel steps must
-   * finish.
-   */
+  /** Rolls the run back, once unknown outcomes are resolved and parallel steps have finished. */
   private Text undo(CommandRecord command) {
     Text message = Text.of("run.undone", command.person().name(), command.reason());
+    if (run.memory.ending.isEmpty()
+        && run.memory.follows(RuleChange.RESULT_COMES_FROM_THE_CHANGES)) {
+      run.memory.onceUndone = Optional.of(message);
+      message = Text.of("result.rollback-ordered", command.person().name(), command.reason());
+    }
     run.end(RunState.FAILED, message, true);
-    return Text.of("answer.undone");
+    return rollbackAnswer("answer.undone");
   }
 
   private Text abort(CommandRecord command) {
@@ -287,9 +292,14 @@ public final class HeldSteps {
     run.stop(RunState.ABORTED, message, undo);
     run.tree
         .find(command.step())
-        .filter(n -> run.step(n).unknown && !n.aside() && !n.root())
+        .filter(n -> run.step(n).tries.unknown() && !n.aside() && !n.root())
         .ifPresent(n -> run.ends.stopped(n, Text.of("order.assumed-happened")));
-    return Text.of(undo ? "answer.undo" : "answer.left");
+    return undo ? rollbackAnswer("answer.undo") : Text.of("answer.left");
+  }
+
+  private Text rollbackAnswer(String ifComplete) {
+    long staying = run.changes.all().stream().filter(it -> it.undo() == UndoState.NONE).count();
+    return staying == 0 ? Text.of(ifComplete) : Text.of("result.will-remain", staying);
   }
 
   public List<HeldStep> shown() {
@@ -301,7 +311,7 @@ public final class HeldSteps {
   private HeldStep held(Node node, Hold hold) {
     boolean action = node.step instanceof Step.Action;
     Optional<Text> warned =
-        retries
+        new RetryPreviews(run, attempts)
             .secondEffect(node)
             .map(change -> Text.of("retry.repeats", hold.whyText(), change.path))
             .or(() -> new OlderRules(run).warning(node, hold));
@@ -327,6 +337,9 @@ public final class HeldSteps {
         hold.ways().contains(WayOn.RETRY) ? heldInputs.changeable(node, hold) : List.of(),
         heldInputs.needed(node, hold),
         HeldInputs.proofNeeded(hold),
-        why.orElse(hold.whyText()));
+        why.orElse(hold.whyText()),
+        ways.contains(WayOn.RETRY)
+            ? Optional.of(new RetryPreviews(run, attempts).of(node, hold))
+            : Optional.empty());
   }
 }

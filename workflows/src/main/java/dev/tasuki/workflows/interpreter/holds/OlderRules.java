@@ -31,6 +31,12 @@ record OlderRules(Run run) {
           .ifPresent(done -> refuse(Text.of("older-rules.rollback", done.path)));
     }
 
+    if (!command.fields().isEmpty()
+        && node.step instanceof Step.Action action
+        && action.probe().isPresent()
+        && !run.memory.follows(RuleChange.PROBE_FITS_ITS_CHANGE)) {
+      refuse(Text.of("older-rules.probe"));
+    }
     if (!node.undo.isEmpty() && !run.memory.follows(RuleChange.UNDO_FITS_ITS_CHANGE)) {
       List<String> kept = new ReplacedInputs(run, node).notFollowed(command.fields().keySet());
       if (!kept.isEmpty()) {
@@ -39,12 +45,12 @@ record OlderRules(Run run) {
     }
   }
 
-  /** Adds to the reason of a hold that a rollback would guess a value. */
+  /** Adds a warning to the hold's reason if a rollback would have to guess a value. */
   Optional<Text> warning(Node node, Hold hold) {
     boolean guesses =
         !run.memory.follows(RuleChange.UNDO_FITS_ITS_CHANGE)
             && !node.undo.isEmpty()
-            && run.step(node).began
+            && run.step(node).tries.began()
             && run.undoValues.isResultMissing(node);
     return guesses ? Optional.of(Text.of("older-rules.result", hold.whyText())) : Optional.empty();
   }

@@ -1,11 +1,9 @@
 package dev.tasuki.workflows.interpreter.holds;
 
 import dev.tasuki.catalogue.ContractSchema;
-import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.definition.Step;
-import dev.tasuki.runbook.expression.Reference;
 import dev.tasuki.runs.signed.CommandRecord;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.values.message.Text;
@@ -13,7 +11,6 @@ import dev.tasuki.workflows.interpreter.attempts.Attempts;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.ReplacedInputs;
 import dev.tasuki.workflows.interpreter.context.Run;
-import dev.tasuki.workflows.interpreter.context.StepBindings;
 import dev.tasuki.workflows.interpreter.context.ValueText;
 import dev.tasuki.workflows.interpreter.gates.Gatekeeper;
 import dev.tasuki.workflows.interpreter.state.GateMemory;
@@ -23,16 +20,14 @@ import dev.tasuki.workflows.interpreter.state.StepMemory;
 import dev.tasuki.workflows.interpreter.undo.Unwinder;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Tries held steps again, as they were or with other inputs. */
+/** Retries held steps, with the same or overridden inputs. */
 final class Retries {
   private final Run run;
   private final HeldInputs heldInputs;
@@ -48,7 +43,7 @@ final class Retries {
     this.unwinder = unwinder;
   }
 
-  /** Changes nothing. Whether values fit the action is for the catalogue to say. */
+  /** Validates a retry, without side effects. {@link HeldSteps#checkInputs} checks the values. */
   void check(Node node, Hold hold, CommandRecord command) {
     if (hold.kind() == Hold.Kind.UNDO_VALUES) {
       checkUndoValues(node, command.fields().keySet());
@@ -113,21 +108,19 @@ final class Retries {
 
   private void changed(Node node, StepMemory step, Signed<CommandRecord> order) {
     CommandRecord command = order.body();
-    if (step.unknown) {
-      // To try it with other inputs says, too, that the last attempt did not happen.
-      step.unknown = false;
-      step.began = step.began && step.attempts > 1 && !step.untouchedBefore;
+    if (step.tries.unknown()) {
+      // A retry with other inputs also asserts that the last attempt had no effect.
+      step.tries.ruleOut(step.calls.total() <= 1);
     }
     if (run.memory.follows(RuleChange.UNDO_FITS_ITS_CHANGE)) {
-      // The responder has answered for the reset too.
-      step.reset.ifPresent(reset -> step.cleared.add(reset));
-      step.reset = Optional.empty();
+      // The responder's retry also clears the reset.
+      step.resets.clear();
     }
     run.undoValues.setResultAside(node);
-    step.change(order, step.began && run.tree.changes(node));
+    step.replaceInputs(order, run.tree.changes(node));
     run.memory.changers.add(command.person().name());
     noteInputs(node, command);
-    fresh(node, step);
+    restart(node, step);
   }
 
   private void noteInputs(Node node, CommandRecord command) {
@@ -140,10 +133,7 @@ final class Retries {
             ValueText.of(command.fields())));
   }
 
-  /**
-   * Notes that list the unfinished steps that use the same expression as an overridden input, and
-   * keep the old value.
-   */
+  /** Warns of unfinished steps that share an overridden input's template and keep the old value. */
   private List<Text> unchanged(Node node, CommandRecord command) {
     SortedMap<String, Object> with = node.action().with();
     List<Text> notes = new ArrayList<>();
@@ -155,7 +145,9 @@ final class Retries {
       List<String> keep =
           Stream.concat(run.tree.body().stream(), finallyAround(node))
               .filter(other -> other != node && !run.step(other).over())
-              .filter(other -> other.step instanceof Step.Action action && gives(action, written))
+              .filter(
+                  other ->
+                      other.step instanceof Step.Action action && usesTemplate(action, written))
               .map(other -> other.path)
               .toList();
       if (!keep.isEmpty()) {
@@ -172,11 +164,8 @@ final class Retries {
     return notes;
   }
 
-  /**
-   * Whether the action has an input with the same template. Equal constants may be a coincidence,
-   * and do not count.
-   */
-  private static boolean gives(Step.Action action, @Nullable Object written) {
+  /** Whether the action has an input with the same template. Equal constants may be coincidence. */
+  private static boolean usesTemplate(Step.Action action, @Nullable Object written) {
     return written instanceof String text
         && text.contains("${")
         && action.with().containsValue(text);
@@ -184,12 +173,10 @@ final class Retries {
 
   private Stream<Node> finallyAround(Node node) {
     return run.memory.follows(RuleChange.UNDO_FITS_ITS_CHANGE)
-        ? node.outwards().stream().flatMap(it -> it.lastly.stream()).flatMap(Retries::withInner)
+        ? node.outwards().stream()
+            .flatMap(it -> it.lastly.stream())
+            .flatMap(RetryPreviews::withInner)
         : Stream.empty();
-  }
-
-  private static Stream<Node> withInner(Node node) {
-    return Stream.concat(Stream.of(node), node.children.stream().flatMap(Retries::withInner));
   }
 
   private void again(Node node, StepMemory step, Hold hold) {
@@ -198,7 +185,7 @@ final class Retries {
       case RESET -> attempts.acknowledgeReset(node);
       case GATE -> gates.askAgain(node);
       case GROUP -> {
-        step.late = false;
+        step.inside.resumeAt(step.inside.cursor());
         step.enter();
       }
       case MAX_DURATION -> {
@@ -212,16 +199,16 @@ final class Retries {
       case DEBT -> unwinder.retry(node);
       case STEP -> {
         if (hold.code() == RunbookError.EVIDENCE_LOST && run.tree.changes(node)) {
-          // It has acted; only what it was answered is still to be stored.
+          // The change has been made; only its evidence remains to be stored.
           attempts.sealAgain(node);
         } else {
-          fresh(node, step);
+          restart(node, step);
         }
       }
     }
   }
 
-  private void fresh(Node node, StepMemory step) {
+  private void restart(Node node, StepMemory step) {
     if (run.inDoubt(node)) {
       // A new token could make the change a second time.
       step.deadline = Optional.empty();
@@ -229,27 +216,22 @@ final class Retries {
       run.undoValues.beforeAnotherChange(node);
       step.newGroup();
     }
-    step.holdsSince = Optional.empty();
+
     step.backToStart();
-    if (step.gaveUp) {
-      step.gaveUp = false;
-      attempts.changeToRepeat(node).ifPresent(change -> anew(step, change));
+    if (step.until.restart()) {
+      attempts.changeToRepeat(node).ifPresent(change -> restartChange(step, change));
     }
-    if (node.step instanceof Step.Assert assertion) {
-      latestOf(node, StepBindings.read(assertion.condition()))
-          .ifPresent(
-              read -> {
-                fresh(read, run.step(read));
-                step.reread = Optional.of(read.path);
-              });
-    }
+    new RetryPreviews(run, attempts)
+        .checkedBy(node)
+        .ifPresent(
+            read -> {
+              restart(read, run.step(read));
+              step.reread = Optional.of(read.path);
+            });
   }
 
-  /**
-   * Restarts a change that the target accepted but failed to complete. Its gate must be approved
-   * again.
-   */
-  private void anew(StepMemory step, Node change) {
+  /** Restarts a change that the target accepted but did not complete. It needs a new approval. */
+  private void restartChange(StepMemory step, Node change) {
     change
         .gatekeeper()
         .map(run::gate)
@@ -261,29 +243,7 @@ final class Retries {
             });
     StepMemory begun = run.step(change);
     begun.hint = Optional.empty();
-    fresh(change, begun);
+    restart(change, begun);
     step.reread = Optional.of(change.path);
-  }
-
-  /**
-   * The change that the retry of a held {@code assert} makes a second time. A plug-in's settings
-   * may point elsewhere by then.
-   */
-  Optional<Node> secondEffect(Node node) {
-    return node.step instanceof Step.Assert check && !node.aside()
-        ? latestOf(node, StepBindings.read(check.condition()))
-            .filter(
-                it ->
-                    run.tree.changes(it)
-                        && (run.facts(it).repeat() != Repeat.SAFE || run.tree.declared(it)))
-        : Optional.empty();
-  }
-
-  private Optional<Node> latestOf(Node node, SortedSet<Reference> used) {
-    return used.stream()
-        .flatMap(reference -> run.scope.meant(node, reference).stream())
-        .filter(n -> n.step instanceof Step.Action)
-        .filter(n -> run.step(n).over())
-        .max(Comparator.comparingInt(Node::order));
   }
 }

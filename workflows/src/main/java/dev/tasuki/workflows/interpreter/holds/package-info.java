@@ -1,7 +1,7 @@
 /**
- * What responders order for a held step: retry, skip, done, pass, undo or abort. Enter by {@link
- * dev.tasuki.workflows.interpreter.holds.HeldSteps}. Any subject may hold a step, by {@code
- * run.ends}.
+ * Handles responders' commands for a held step: retry, skip, done, pass, undo, abort or close.
+ * Start with {@link dev.tasuki.workflows.interpreter.holds.HeldSteps}. Any package can hold a step
+ * through {@code run.ends}.
  */
 @NullMarked
 package dev.tasuki.workflows.interpreter.holds;

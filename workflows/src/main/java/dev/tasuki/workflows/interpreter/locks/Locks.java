@@ -50,13 +50,13 @@ public final class Locks {
     this.run = run;
     this.takeovers = new Takeovers(run, gates, this);
     Receivers on = run.receivers;
-    // The answer only says that the request has arrived; the lock speaks by an event of its own.
+    // The result only acknowledges the request. The lock reports its state in a separate event.
     on.callAbout(
         Purpose.LOCK, Object.class, (_, _) -> {}, (call, why) -> failed(call.subject(), why));
     on.timerAbout(Purpose.LOCK_LATE, timer -> late(timer.subject()));
   }
 
-  /** Whether the run has every lock that covers the step; otherwise the next one is asked for. */
+  /** Whether the run holds every lock that the step needs. If not, requests the next one. */
   public boolean ready(Node node) {
     if (run.start.body().mode() != Mode.EXECUTE) {
       return true;
@@ -88,7 +88,7 @@ public final class Locks {
     }
   }
 
-  /** Key → path of the outermost step that names it. */
+  /** Maps each lock key to the path of the outermost step that declares it. */
   private SortedMap<String, String> wanted(Node node) {
     SortedMap<String, String> keys = new TreeMap<>();
     for (Node cover : node.outwards().reversed()) {
@@ -127,10 +127,7 @@ public final class Locks {
     run.timer(owner, Purpose.LOCK_LATE, key, LONGEST, "the lock " + key + " is waited for");
   }
 
-  /**
-   * The longest time for which a change of this run or its children may still take effect after the
-   * run is gone.
-   */
+  /** How long a change of this run or its children may still take effect after the run is gone. */
   private Duration settle() {
     return run.runbook.actions().values().stream()
         .filter(facts -> facts.risk().changes())
@@ -139,13 +136,13 @@ public final class Locks {
         .orElse(Duration.ZERO);
   }
 
-  /** Whether a step has to wait for a lock; then it is parked, and the next one is asked for. */
+  /** Whether the step lacks a lock. If so, parks the step and requests the lock. */
   public boolean missing(Node node) {
     if (ready(node)) {
       return false;
     }
     StepMemory step = run.step(node);
-    // It is held if the lock has no name.
+    // The step is already held if the lock's name could not be evaluated.
     if (step.hold.isEmpty()) {
       step.waitForLock(waiting());
     }
@@ -168,10 +165,10 @@ public final class Locks {
         : Text.of("lock.queue-position", key, lock.place, holder);
   }
 
-  /** What a lock says. */
+  /** Handles an update from a lock's workflow. */
   public void told(LockUpdate update) {
     if (!update.firstRunId().equals(run.reference.firstRunId())) {
-      // It was meant for an earlier run of this id; the lock finds out that it is gone.
+      // The update is for an earlier run with this id. The lock detects that that run is gone.
       return;
     }
     LockMemory lock = run.memory.locks.get(update.key());
@@ -233,7 +230,7 @@ public final class Locks {
     }
     for (Node node : run.tree.body()) {
       if (run.step(node).phase() instanceof StepPhase.Locking && wants(node, key)) {
-        boolean unknown = run.step(node).unknown;
+        boolean unknown = run.step(node).tries.unknown();
         Hold.Kind kind = unknown ? Hold.Kind.UNKNOWN : Hold.Kind.STEP;
         run.ends.hold(node, kind, RunbookError.LOCK_BUSY, why, unknown);
       }
@@ -244,8 +241,7 @@ public final class Locks {
     try {
       return wanted(node).containsKey(key);
     } catch (RunbookException e) {
-      // The lock's name can no longer be evaluated. That is reported when the step requests it
-      // again.
+      // The step reports this error in the lock's name when it requests the lock again.
       return true;
     }
   }
@@ -254,7 +250,6 @@ public final class Locks {
     late(key, Text.of("run.lock.long", key, ValueText.of(LONGEST)));
   }
 
-  /** The request itself did not come through. */
   private void failed(String key, CallFailure failure) {
     late(key, Text.of("lock.request-failed", key, failure.message()));
   }
@@ -265,7 +260,7 @@ public final class Locks {
         .ifPresent(lock -> run.orders.add(new RunOrder.ReleaseLock(key, lock.asked)));
   }
 
-  /** Gives back each lock of which all steps that rely on it are over. */
+  /** Releases each lock whose steps have all ended. */
   public void sweep() {
     for (var lock : new TreeMap<>(run.memory.locks).entrySet()) {
       List<String> left =
@@ -281,11 +276,15 @@ public final class Locks {
   /** As {@link #ready}, for an undo whose step has already released its lock. */
   public boolean readyToUndo(Node node) {
     try {
-      return wanted(node).keySet().stream()
+      boolean held =
+          wanted(node).keySet().stream()
               .allMatch(
                   key ->
-                      Optional.ofNullable(run.memory.locks.get(key)).map(l -> l.held).orElse(false))
-          || ready(node);
+                      Optional.ofNullable(run.memory.locks.get(key))
+                          .map(l -> l.held)
+                          .orElse(false));
+      // A lock that is held for another step would be released with that step.
+      return (held && !run.memory.follows(RuleChange.CLEANUP_KEEPS_TO_ITS_LOCKS)) || ready(node);
     } catch (RunbookException e) {
       run.note(Text.of("lock.name-lost", node.path, e.text()));
       return true;
@@ -303,7 +302,7 @@ public final class Locks {
     return waits;
   }
 
-  /** The step no longer wants those that it waits for, unless another one does. */
+  /** Withdraws the pending lock requests, unless another step is also waiting for a lock. */
   public void giveUp() {
     boolean others =
         run.tree.body().stream()

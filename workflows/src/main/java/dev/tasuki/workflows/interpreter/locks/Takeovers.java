@@ -30,7 +30,7 @@ final class Takeovers {
     this.locks = locks;
   }
 
-  /** Changes nothing. */
+  /** Validates a takeover, without side effects. */
   void check(TakeRecord take) {
     run.clicks.checkRun(take.workflowId(), take.firstRunId());
     if (run.clicks.told(take.clickId(), take.person()).isPresent()) {
@@ -90,7 +90,7 @@ final class Takeovers {
             .anyMatch(node -> node.aside() || node.inside(owner));
   }
 
-  /** What was asked, or approved, under the lock counts no more. */
+  /** Releases the lock, and invalidates the approval requests and approvals made under it. */
   void carryOut(TakeRecord take) {
     Text by =
         Text.of("takeover.done", take.key(), take.person().name(), Run.cut(take.reason(), 200));
@@ -129,7 +129,7 @@ final class Takeovers {
   /** Re-enters the step, so that it requests the lock again. */
   private static void again(StepMemory step) {
     step.say(Text.EMPTY);
-    if (step.attempts == 0) {
+    if (step.calls.total() == 0) {
       step.backToStart();
     } else {
       step.enter();

@@ -1,6 +1,6 @@
 /**
- * The locks that a run has or waits for. Enter by {@link
- * dev.tasuki.workflows.interpreter.locks.Locks}. The lock itself is a workflow of its own.
+ * Tracks the locks that a run holds or waits for. Each lock is a separate workflow. Start with
+ * {@link dev.tasuki.workflows.interpreter.locks.Locks}.
  */
 @NullMarked
 package dev.tasuki.workflows.interpreter.locks;

@@ -28,7 +28,7 @@ public record CallFailure(
     Optional<String> reset,
     Optional<Standstill> standstill,
     boolean untouched) {
-  /** A failure that no reset and no switch has to do with. */
+  /** Creates a failure that involves no reset, pause or freeze. */
   public CallFailure(
       RunbookError code,
       Text message,
@@ -76,7 +76,7 @@ public record CallFailure(
     return Text.join(" ", code.id(), message);
   }
 
-  /** Whether nobody knows what the attempt did. */
+  /** Whether the attempt's outcome is unknown. */
   public boolean unknown() {
     return !neverStarted && (lost || !code.category().definite());
   }

@@ -14,14 +14,14 @@ import dev.tasuki.protocol.notice.Paged;
 import dev.tasuki.protocol.pause.SwitchWaits;
 import dev.tasuki.record.Target;
 
-/** Kinds of calls: what may be repeated by Temporal, and what answers them. */
+/** The kind of a call, which determines its result type and whether Temporal may retry it. */
 public enum CallKind {
   READ(ActionAnswer.class),
   CHANGE(ActionAnswer.class),
   LOOK(Look.class),
   PROBE(ProbeAnswer.class),
   RESERVE(Execution.Reserved.class),
-  /** Starts a read that goes on without a worker. A change starts by {@link #CHANGE}. */
+  /** Starts a read that keeps running without a worker. A change uses {@link #CHANGE}. */
   START_READ(ActionAnswer.class),
   FOLLOW(ExecutionReport.class),
   RELEASE(Boolean.class),

@@ -12,42 +12,39 @@ import dev.tasuki.values.altered.Alterations;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 
-/** What can happen to a run. */
+/** An input to the interpreter. */
 public sealed interface Event {
   /**
-   * The run begins.
+   * The run starts.
    *
-   * @param semantics which rules it keeps to for its whole life, at most {@code RuleChange.LATEST}
+   * @param semantics the rules version for the whole run, at most {@code RuleChange.LATEST}
    */
   record Started(int semantics) implements Event {}
 
-  /** The run goes on in a new execution, from what it remembers. */
+  /** The run resumes from its memory after continue-as-new. */
   record Continued() implements Event {}
 
-  /**
-   * A call came to a good end.
-   *
-   * @param answer of the type that {@link CallKind#answer} names
-   */
+  /** A call has succeeded, with a result of the type {@link CallKind#answer}. */
   record Answered(String id, Object answer) implements Event {}
 
   record Failed(String id, CallFailure failure) implements Event {}
 
   record TimerFired(String id) implements Event {}
 
-  /** A decision that {@code Interpreter.check} let pass. */
+  /** A decision that {@code Interpreter.check} has accepted. */
   record Decided(Signed<DecisionRecord> decision) implements Event {}
 
-  /** A command that {@code Interpreter.check} let pass. */
+  /** A command that {@code Interpreter.check} has accepted. */
   record Commanded(Signed<CommandRecord> command) implements Event {}
 
-  /** An answer that {@code Interpreter.check} let pass. */
+  /** An answer that {@code Interpreter.check} has accepted. */
   record FormAnswered(Signed<AnswerRecord> answer) implements Event {}
 
   /**
-   * A child has ended; of one that is not awaited: has started, whatever the outcome says.
+   * A child run has ended. If it is not awaited, it has only started, and the outcome is ignored.
    *
    * @param outputs as in {@link RunOrder.Finish}
    * @param left as in {@link RunOrder.Finish}
@@ -59,25 +56,37 @@ public sealed interface Event {
       Text message,
       SortedMap<String, Object> outputs,
       List<String> left,
-      Alterations alteredOutputs)
-      implements Event {}
+      Alterations alteredOutputs,
+      Optional<String> caveat)
+      implements Event {
+    public ChildEnded(
+        String id,
+        String runId,
+        RunState outcome,
+        Text message,
+        SortedMap<String, Object> outputs,
+        List<String> left,
+        Alterations alteredOutputs) {
+      this(id, runId, outcome, message, outputs, left, alteredOutputs, Optional.empty());
+    }
+  }
 
-  /** A lock tells how the run's request stands. */
+  /** A lock reports the state of the run's request. */
   record LockTold(LockUpdate news) implements Event {}
 
-  /** A takeover that {@code Interpreter.check} let pass. */
+  /** A takeover that {@code Interpreter.check} has accepted. */
   record LockTaken(Signed<TakeRecord> take) implements Event {}
 
-  /** Something that was paused goes on; a hint. */
+  /** A pause or freeze may have been lifted. This is only a hint; handlers check again. */
   record SwitchLifted() implements Event {}
 
-  /** An order about this run that {@code Interpreter.check} let pass. */
+  /** A command to pause or resume this run that {@code Interpreter.check} has accepted. */
   record Switched(Signed<SwitchRecord> order) implements Event {}
 
-  /** The alert that the run answers to is over. */
+  /** The run's alert has resolved. */
   record AlertResolved(Instant at) implements Event {}
 
-  /** The run that started this one shall leave everything as it is. */
+  /** The run must end without a rollback, as when its parent is aborted with {@code --leave}. */
   record LeaveRequested(String reason) implements Event {}
 
   /** Somebody cancelled the workflow in Temporal itself. */

@@ -13,21 +13,18 @@ import dev.tasuki.values.type.Kept;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 
-/**
- * An instruction from the interpreter to its workflow, such as to call an activity or start a
- * timer.
- */
+/** An instruction from the interpreter to its workflow, such as to call an activity. */
 public sealed interface RunOrder {
   /**
-   * Calls an activity; answered by {@link Event.Answered} or {@link Event.Failed}.
+   * Calls an activity, which results in {@link Event.Answered} or {@link Event.Failed}.
    *
    * @param id unique in the run
-   * @param attempt longest time of one attempt
-   * @param heartbeat longest silence; zero for none
-   * @param total all of Temporal's own attempts together; for a change, of which there is one, as
-   *     {@code attempt}
+   * @param attempt the timeout of one attempt
+   * @param heartbeat the heartbeat timeout; zero for none
+   * @param total the timeout including Temporal's retries; equals {@code attempt} for a change
    * @param summary one line for users
    */
   record Call(
@@ -64,24 +61,16 @@ public sealed interface RunOrder {
       Alterations alteredParameters)
       implements RunOrder {}
 
-  /**
-   * Tells a child that everything shall stay as it is, so that it ends without unwinding.
-   *
-   * @param id of its call
-   */
+  /** Tells the child run of the call {@code id} to end without a rollback. */
   record LeaveChild(String id, String workflowId) implements RunOrder {}
 
-  /** Tells a child that the run that started it was paused or resumed; nothing answers. */
+  /** Tells a child run that its parent was paused or resumed. No event follows. */
   record SwitchChild(String workflowId, Signed<SwitchRecord> order) implements RunOrder {}
 
-  /** Tells a child that the alert which it answers to is over; nothing answers. */
+  /** Tells a child run that its alert has resolved. No event follows. */
   record TellAlertOver(String workflowId, Instant at) implements RunOrder {}
 
-  /**
-   * Gives a lock back, or no longer wants it; nothing answers.
-   *
-   * @param asked when the run asked for it
-   */
+  /** Releases a lock, or withdraws the request made at {@code asked}. No event follows. */
   record ReleaseLock(String key, Instant asked) implements RunOrder {
     public LockRequest requestOf(RunReference run) {
       return new LockRequest(key, run, true, asked, Duration.ZERO, List.of());
@@ -89,16 +78,17 @@ public sealed interface RunOrder {
   }
 
   /**
-   * The run is over; nothing follows.
+   * Ends the run. This is its last order.
    *
-   * @param outputs as {@link Kept} writes them; empty unless the body reached its end
-   * @param left paths of the changes that could be taken back and were not
+   * @param outputs encoded by {@link Kept}; empty unless the body reached its end
+   * @param left the paths of the changes that have an undo but were not undone
    */
   record Finish(
       RunState outcome,
       Text message,
       SortedMap<String, Object> outputs,
       List<String> left,
-      Alterations alteredOutputs)
+      Alterations alteredOutputs,
+      Optional<String> caveat)
       implements RunOrder {}
 }

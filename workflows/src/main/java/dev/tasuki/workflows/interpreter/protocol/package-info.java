@@ -1,6 +1,6 @@
 /**
- * What the interpreter and its workflow say to each other. Begin with {@link
- * dev.tasuki.workflows.interpreter.protocol.Event}, which comes in; orders go out. Data only.
+ * The data that the interpreter exchanges with its workflow: events come in, and orders go out.
+ * Start with {@link dev.tasuki.workflows.interpreter.protocol.Event}.
  */
 @NullMarked
 package dev.tasuki.workflows.interpreter.protocol;

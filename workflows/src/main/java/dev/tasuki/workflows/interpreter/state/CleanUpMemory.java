@@ -10,7 +10,7 @@ import dev.tasuki.protocol.activity.LeftOpen;
  * @param call the attempt's own, because a responder may change the step's inputs afterwards
  */
 public record CleanUpMemory(String action, ActionCall call, LeftOpen open, Stage stage) {
-  /** Which call was made last. */
+  /** The latest cleanup call that was made. */
   public enum Stage {
     @JsonProperty("none")
     NONE,

@@ -1,14 +1,13 @@
 package dev.tasuki.workflows.interpreter.state;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.tasuki.protocol.activity.Execution;
 import dev.tasuki.workflows.interpreter.protocol.CallFailure;
+import dev.tasuki.workflows.interpreter.protocol.JsonFields;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
 /** What the run remembers of an {@link Execution}, from its reservation until its release. */
-@JsonInclude(JsonInclude.Include.NON_DEFAULT)
 @JsonFields
 public final class ExecutionMemory {
   public int number;
@@ -19,7 +18,7 @@ public final class ExecutionMemory {
 
   public Optional<Instant> deadline = Optional.empty();
 
-  /** How the start failed. This counts only if it turns out that nothing began. */
+  /** The failure of the start call. It matters if nothing began, or if it reports a reset. */
   public Optional<CallFailure> startFailure = Optional.empty();
 
   public boolean startConfirmed;

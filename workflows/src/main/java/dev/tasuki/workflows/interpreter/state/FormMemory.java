@@ -1,8 +1,8 @@
 package dev.tasuki.workflows.interpreter.state;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.tasuki.runbook.definition.Parameter;
+import dev.tasuki.workflows.interpreter.protocol.JsonFields;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,8 +10,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What the run remembers of one form. */
-@JsonInclude(JsonInclude.Include.NON_DEFAULT)
 @JsonFields
 public final class FormMemory {
   public enum State {
@@ -27,10 +25,10 @@ public final class FormMemory {
   public int revision;
   public String text = "";
 
-  /** Who may answer, where templates say so; else as it is written. */
+  /** The evaluated {@code who}. If it is empty, the runbook's literal list applies. */
   public List<String> who = List.of();
 
-  /** With defaults and choices as they were shown. */
+  /** The fields, with the defaults and choices that users saw. */
   public List<Parameter> fields = new ArrayList<>();
 
   public List<String> checklist = new ArrayList<>();
@@ -38,11 +36,10 @@ public final class FormMemory {
   public Optional<Instant> expires = Optional.empty();
   public Optional<String> timer = Optional.empty();
 
-  /** Who answered. */
   public Optional<String> by = Optional.empty();
 
   public Optional<Instant> answered = Optional.empty();
 
-  /** What was answered, as JSON; with defaults. */
+  /** The submitted values as JSON, including defaults. */
   public SortedMap<String, Object> answer = new TreeMap<>();
 }

@@ -1,6 +1,5 @@
 package dev.tasuki.workflows.interpreter.state;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.protocol.approval.ApprovalRequest;
@@ -19,6 +18,7 @@ import dev.tasuki.runs.view.parts.ExcludedApprover;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.protocol.JsonFields;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,8 +27,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What the run remembers of one gate. */
-@JsonInclude(JsonInclude.Include.NON_DEFAULT)
 @JsonFields
 public final class GateMemory {
   public static final Text RESET = Text.of("approval.void-after-reset");
@@ -58,57 +56,50 @@ public final class GateMemory {
   /** Steps whose previews are still awaited. */
   public List<String> awaited = new ArrayList<>();
 
-  /** Path → what is asked about it, in the order of the steps. */
+  /** The steps that the approval request covers, in order. */
   public List<Part> parts = new ArrayList<>();
 
-  /**
-   * The steps of the previous approval request, kept while the next one waits for the premise
-   * check.
-   */
+  /** The steps of the previous request, kept while the next one waits for the premise check. */
   public List<Part> before = new ArrayList<>();
 
   /** The undo and {@code finally} steps that the request also covers; set once it is open. */
   public List<Aside> asides = new ArrayList<>();
 
-  /** Revision → lines of what was asked, to tell users what changed since. */
+  /** The lines of each revision of the request, kept to show approvers what has changed. */
   public SortedMap<Integer, List<String>> asked = new TreeMap<>();
 
-  /** Those of the lines that are sentences, by their English. The others are data. */
+  /** The translatable lines of {@link #asked}, keyed by their English text. */
   public SortedMap<String, Text> askedTexts = new TreeMap<>();
 
-  /** Revision → its digest. */
+  /** The digest of each revision. */
   public SortedMap<Integer, String> digests = new TreeMap<>();
 
-  /** Revision → how it was passed; kept, since what ran under it may still be taken back. */
+  /** The approvals of each passed revision, which a later rollback still needs as proof. */
   public SortedMap<Integer, Passage> passages = new TreeMap<>();
 
-  /** What the open approval request covers, as its digest has it. */
+  /** The steps that the digest of the open approval request covers. */
   public List<Covered> covered = new ArrayList<>();
 
-  /** Revision → the tree over what it covered, made when it is asked for. */
+  /** Caches the Merkle tree of each revision. */
   private transient SortedMap<Integer, DigestTree> trees = new TreeMap<>();
 
   /**
    * One step that an approval request covers.
    *
    * @param leaf see {@link GateStep#leaf}
-   * @param deferred what was not known of its input: name → as it is digested
+   * @param deferred the expressions of the inputs that were not known yet, by name
    */
   public record Covered(
       boolean aside, String path, String leaf, SortedMap<String, String> deferred) {}
 
-  /**
-   * An answered approval request.
-   *
-   * @param decisions those that approved
-   */
+  /** An approval request that has passed, with the decisions that approved it. */
   public record Passage(
       ApprovalRequest question, List<Covered> covered, List<Signed<DecisionRecord>> decisions) {}
 
   /** The steps that wait for the answer. */
   public List<String> waiters = new ArrayList<>();
 
-  /** Its approvals were given before the run was reset, and count no more. */
+  /** Whether a reset of the run has invalidated the approvals. */
   public boolean resetSince;
 
   /** The reason, other than a reset, why earlier approvals are no longer valid. */
@@ -125,7 +116,7 @@ public final class GateMemory {
   public Optional<String> timer = Optional.empty();
   public int reminders;
 
-  /** Its time was up once; the groups behind the approvers were paged. */
+  /** Whether the first deadline has passed, and the escalation groups were paged. */
   public boolean escalated;
 
   /**
@@ -158,7 +149,7 @@ public final class GateMemory {
       SortedMap<String, Object> input,
       SortedMap<String, String> deferred) {}
 
-  /** The approval request of this revision was answered by enough of the right approvers. */
+  /** Records that the current revision has passed. */
   public void pass() {
     passages.put(
         revision,
@@ -170,8 +161,8 @@ public final class GateMemory {
   }
 
   /**
-   * A later request leaves out the {@code finally} of a step that is over, which can still be
-   * retried.
+   * Finds the latest passed revision that covers a cleanup step. Later requests omit the {@code
+   * finally} of a step that has ended, although it can still be retried.
    */
   public int lastPassageOfCleanup(String step) {
     List<String> paths = GateStep.askedAs(step);
@@ -257,20 +248,19 @@ public final class GateMemory {
     return state == State.PREPARING || state == State.OPEN;
   }
 
-  /** Why a gate that had been passed is asked anew. */
+  /** The reason why the gate's earlier approvals are no longer valid, if any. */
   public List<Text> whyAskedAnew() {
     return resetSince
         ? List.of(RESET)
         : voided.map(why -> Text.beside(why, voidedText)).stream().toList();
   }
 
-  /** Approvals from before count no more. */
   public void voidApprovals(Text why) {
     voided = Optional.of(why.english());
     voidedText = why;
   }
 
-  /** What has changed since it was last asked. */
+  /** The differences from the previous approval request. */
   public List<Text> differences() {
     return Text.beside(differences, differenceTexts);
   }
@@ -283,7 +273,7 @@ public final class GateMemory {
     voidedText = Text.EMPTY;
   }
 
-  /** A line of what was asked, for any language. */
+  /** Returns a line of {@link #asked} in translatable form. */
   public Text askedText(String line) {
     return askedTexts.getOrDefault(line, Text.literal(line));
   }

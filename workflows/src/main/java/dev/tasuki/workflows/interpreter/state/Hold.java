@@ -8,7 +8,7 @@ import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.List;
 
-/** Why a step waits for a person's order, and which orders it takes. */
+/** The reason why a step waits for a responder, and the commands that it accepts. */
 public record Hold(
     int revision,
     Kind kind,
@@ -24,34 +24,34 @@ public record Hold(
   }
 
   public enum Kind {
-    /** It failed, or ran late. */
+    /** The step failed or timed out. */
     @JsonProperty("step")
     STEP,
-    /** Its gate could not be asked, expired, or was denied. */
+    /** The approval request could not be prepared, expired, or was denied. */
     @JsonProperty("gate")
     GATE,
-    /** A group ran late. */
+    /** A group timed out. */
     @JsonProperty("group")
     GROUP,
-    /** The run has used up its time. */
+    /** The run exceeded its {@code max-duration}. */
     @JsonProperty("max-duration")
     MAX_DURATION,
-    /** Nobody knows whether the last attempt happened. */
+    /** The outcome of the last attempt is unknown. */
     @JsonProperty("unknown")
     UNKNOWN,
-    /** The run was reset, and nobody has said yet that it may repeat what it did before. */
+    /** The run was reset, and no responder has allowed it to repeat its changes yet. */
     @JsonProperty("reset")
     RESET,
-    /** A freeze forbids changes there now; it goes on by itself when that ends. */
+    /** A freeze blocks the change. The step resumes automatically when the freeze ends. */
     @JsonProperty("freeze")
     FREEZE,
-    /** The catalogue wants a person to order its undo. */
+    /** The undo may itself do harm, so a responder must confirm it. */
     @JsonProperty("undo-asked")
     UNDO_ASKED,
     /** An undo needs an output of its change, which is not known. */
     @JsonProperty("undo-values")
     UNDO_VALUES,
-    /** The steps of an undo would miss the place or the values of their change. */
+    /** The undo steps would use another target or other values than their change did. */
     @JsonProperty("undo-misfit")
     UNDO_MISFIT,
     /** An undo failed. */

@@ -1,34 +1,32 @@
 package dev.tasuki.workflows.interpreter.state;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.tasuki.workflows.interpreter.protocol.JsonFields;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What the run remembers of one lock that it has or wants. */
-@JsonInclude(JsonInclude.Include.NON_DEFAULT)
 @JsonFields
 public final class LockMemory {
-  /** Path of the step that names it; empty for the whole body. */
+  /** The path of the step that declares the lock; empty for the whole body. */
   public String owner = "";
 
-  /** Paths of other steps that name it too and rely on it; it is kept until the last is over. */
+  /** The paths of other steps that need the lock. It is kept until the last one has ended. */
   public List<String> sharers = List.of();
 
   public boolean held;
   public Instant since = Instant.EPOCH;
 
-  /** When the run asked for it; what the lock says of an earlier request counts no more. */
+  /** The time of the request. Updates about earlier requests are ignored. */
   public Instant asked = Instant.EPOCH;
 
-  /** It was held, and whether it still is, only the lock knows: it is asked for anew. */
+  /** Whether a reset has made it uncertain who holds the lock, so it must be requested again. */
   public boolean lost;
 
-  /** In the queue, from 1, when it was asked for; 0 if that is not known. */
+  /** The reported position in the queue, from 1; 0 if it is unknown. */
   public int place;
 
-  /** Another run that has it: this one waits for that, or shares what that has. */
+  /** Another run that holds the lock. This run waits for it, or shares the lock with it. */
   public Optional<String> holder = Optional.empty();
 
   /** Paths of all steps that rely on it, the owner first. */
@@ -36,7 +34,7 @@ public final class LockMemory {
     return Stream.concat(Stream.of(owner), sharers.stream());
   }
 
-  /** It is for these steps from now on; at least one. */
+  /** Replaces the steps that need the lock. The list must not be empty. */
   public void usedBy(List<String> paths) {
     owner = paths.getFirst();
     sharers = List.copyOf(paths.subList(1, paths.size()));

@@ -1,36 +1,34 @@
 package dev.tasuki.workflows.interpreter.state;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.protocol.JsonFields;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What the run remembers of the readings of its premise. */
-@JsonInclude(JsonInclude.Include.NON_DEFAULT)
+/** The state of a run's premise checks. */
 @JsonFields
 public final class PremiseMemory {
-  /** How often a new reading was asked for. */
+  /** The number of checks requested so far. */
   public int asked;
 
-  /** What {@link #asked} was when the reading began that is under way; 0 if none is. */
+  /** The value of {@link #asked} when the current check started; 0 if none is running. */
   public int reading;
 
-  /** The same of the last reading that has come to its end. */
+  /** The value of {@link #asked} when the last completed check started. */
   public int read;
 
-  /** Why that one does not say whether the premise holds; absent where it holds. */
+  /** The reason why the last check was inconclusive, if it was. */
   public Optional<Failure> trouble = Optional.empty();
 
-  /** Paths of gates whose approval requests are prepared once it is known. */
+  /** The paths of the gates whose approval requests wait for the check. */
   public List<String> gates = new ArrayList<>();
 
-  /** What the run has seen since it was held; absent while it is not. */
+  /** The periodic checks of a held run; absent while the run is not held. */
   public Optional<WatchMemory> watch = Optional.empty();
 
-  /** Why a reading gave no answer. */
   public record Failure(RunbookError code, String why, @Beside Text whyText) {
     public Failure {
       whyText = Text.beside(why, whyText);

@@ -86,7 +86,7 @@ public enum Purpose {
     this.meanwhile = meanwhile;
   }
 
-  /** Whether the run does not end before it. */
+  /** Whether the run must wait for this call before it ends. */
   public boolean outlives() {
     return this == PAGE
         || this == REVIEW
@@ -96,7 +96,7 @@ public enum Purpose {
         || this == STOP_AND_RELEASE;
   }
 
-  /** Whether the run works meanwhile; otherwise it waits for a time, or for users. */
+  /** Whether this counts as active work, as opposed to waiting for a time or for users. */
   public boolean works() {
     return meanwhile == Meanwhile.WORKS;
   }

@@ -3,38 +3,37 @@ package dev.tasuki.workflows.interpreter.state;
 import java.util.Arrays;
 
 /**
- * Every change of the interpreter's rules, with the number of the first rules that have it. A run
- * keeps the number that it began with, and code asks {@link RunMemory#follows}. Only the numbers
- * are stored.
+ * Lists each change of the interpreter's rules, with the version that introduced it. A run stores
+ * only the version that it started with, and keeps it; code asks {@link RunMemory#follows}.
  */
 public enum RuleChange {
   PREMISE_IS_READ(2),
   RESOLVED_ALERT_IS_HEARD(2),
   /** A change that the target refused is neither undone nor listed as left behind. */
   REFUSED_CHANGE_HAS_NOT_BEGUN(2),
-  /** Before, whoever had answered any form was excluded from a decision left as a signal. */
+  /** Before, a user who had answered any form could not send a decision as a signal. */
   LATE_DECISIONS_HAVE_THE_SAME_EXCLUSIONS(2),
-  /** Before, it counted against the gate that covers the step. */
+  /** Before, a failed preview held the gate instead of the step. */
   FAILED_PREVIEW_BELONGS_TO_ITS_STEP(2),
   INPUTS_CHANGE_AT_A_HELD_GATE(2),
   /** A retry with changed inputs says which later steps keep the old value. */
   RETRY_NAMES_UNCHANGED_STEPS(2),
   /** A read that the run can go on without gets the time of one attempt. */
   OPTIONAL_READS_GIVE_UP_EARLY(3),
-  /** A chosen runbook that was not checked with the run no longer holds it. */
+  /** A runbook that is chosen at run time and not pinned is proposed instead of holding the run. */
   UNCHECKED_RUNBOOK_IS_PROPOSED(3),
   /** A history of 20 MiB is full, however few its events. */
   LARGE_HISTORY_IS_FULL(3),
-  /** Where its repeat is refused: also in an undo, and whatever {@code on-failure} says. */
+  /** A lost attempt whose retry fails is held, even in an undo and despite {@code on-failure}. */
   LOST_ATTEMPT_IS_ALWAYS_ASKED_ABOUT(4),
-  /** Also, an absent one in a message does not fail the step. */
+  /** An optional counts as its value, and an absent one in a message does not fail the step. */
   OPTIONALS_COUNT_AS_VALUES(4),
   /** A lock that several steps name is kept until the last of them that has begun is over. */
   SHARED_LOCK_IS_KEPT(5),
   QUICK_READS_SHARE_AN_ACTIVITY(6),
   /** A new approval request, form or hold, and the end, skip the pause between announcements. */
   REQUESTS_ARE_ANNOUNCED_AT_ONCE(6),
-  /** A step that has changed something still has, if its retry finds nothing left to do. */
+  /** A step still counts as a change if its retry finds nothing left to do. */
   RETRY_KEEPS_THE_CHANGE(7),
   /** A last note says that others were left out. */
   SAYS_NOTES_ARE_CUT(7),
@@ -62,9 +61,9 @@ public enum RuleChange {
   UNKNOWN_NOTIFICATION_HOLDS_NOTHING(9),
   /** The diagnosis of an alert repeats a read that has timed out, and gives it more time. */
   SLOW_READS_ARE_REPEATED_WHILE_THE_ALERT_FIRES(9),
-  /** A waiting run with a lock or a temporary measure keeps its line for lists in its memo. */
+  /** A waiting run with a lock or a temporary measure keeps its run-list entry in its memo. */
   MEMO_HAS_THE_LINE_FOR_LISTS(9),
-  /** Before, a manual task was given out again after a reset or a restore, without a question. */
+  /** Before, a manual task was silently assigned again after a reset or a restore. */
   TASK_IS_HELD_AFTER_A_RESET(9),
   /** No change or loop takes a value that Tasuki has masked, shortened or re-encoded. */
   ALTERED_VALUES_ARE_REFUSED(10),
@@ -74,7 +73,7 @@ public enum RuleChange {
   ROLLBACK_RESUMES_WHERE_IT_FAILED(10),
   /** The steps under {@code undo} get the inputs and the result of each try, or the run asks. */
   UNDO_FITS_ITS_CHANGE(10),
-  /** Before, such a loop was left out of the approval request, and failed when its turn came. */
+  /** Before, a loop over its {@code max} was left out of the approval request, and failed later. */
   GATE_REFUSES_A_LIST_THAT_IS_TOO_LONG(10),
   /** Before, a script waited for an unreachable place until its whole timeout was over. */
   UNREACHABLE_PLACE_FAILS_EARLY(10),
@@ -83,24 +82,27 @@ public enum RuleChange {
   /** Before, a change in an undo or {@code finally} ignored the timeout of its group. */
   CLEANUP_STOPS_AT_ITS_TIMEOUT(10),
 
-  /**
-   * Before, a rollback lost what a failed or retried child had left, or waited for it without
-   * asking.
-   */
+  /** Before, a rollback lost a failed or retried child's changes, or silently waited for it. */
   ROLLBACK_ASKS_ABOUT_EVERY_CHILD(10),
   /** Before, a step waited for ever at a gate that a reset or another step had closed. */
   CLOSED_GATE_ASKS_AGAIN(10),
-  /** Before, a later cancellation began a rollback, although the run had dropped its questions. */
+  /** Before, a cancellation after {@code --leave} began a rollback despite the dropped holds. */
   LEAVING_IS_FINAL(10),
   /** Before, {@code on-denied: continue} left a group while its other branches were at work. */
   DENIAL_LEAVES_NO_BRANCH_BEHIND(10),
-  /**
-   * Before, a cleanup was repeated after its lock had been taken, and waited for one without
-   * asking.
-   */
+  /** Before, a cleanup was retried after its lock was taken over, and waited for locks silently. */
   CLEANUP_KEEPS_TO_ITS_LOCKS(10),
   /** Before, a child stayed paused for ever if a reset had made its parent forget it. */
-  PAUSED_CHILD_WATCHES_THE_SWITCHES(10);
+  PAUSED_CHILD_WATCHES_THE_SWITCHES(10),
+
+  /** Before, the runbook's probe was believed although a responder had replaced an input. */
+  PROBE_FITS_ITS_CHANGE(10),
+
+  /** Before, a result hid skipped steps and remaining changes. */
+  RESULT_COMES_FROM_THE_CHANGES(10),
+
+  /** Before, a read or a preview did not say why Temporal was repeating it. */
+  FAILING_CALLS_SAY_WHY(10);
 
   /** The rules of the first release, which have none of these changes. */
   public static final int FIRST = 1;
@@ -115,7 +117,7 @@ public enum RuleChange {
     this.since = since;
   }
 
-  /** The number of the rules that a run began with. */
+  /** The rules version that a run started with. */
   public static int rulesOf(RunMemory memory) {
     return memory.semantics;
   }

@@ -13,6 +13,7 @@ import dev.tasuki.values.altered.Alterations;
 import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.Kept;
+import dev.tasuki.workflows.interpreter.protocol.JsonFields;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -24,10 +25,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Everything that a run remembers; data only, so that it can be carried on elsewhere as JSON. */
+/** The whole state of a run. It is plain data, so that continue-as-new can carry it as JSON. */
+@JsonInclude(JsonInclude.Include.NON_ABSENT)
 @JsonFields
 public final class RunMemory {
-  /** The number of the rules that the run began with; see {@link RuleChange}. */
+  /** The rules version that the run started with; see {@link RuleChange}. */
   public int semantics;
 
   public Optional<Instant> started = Optional.empty();
@@ -37,7 +39,7 @@ public final class RunMemory {
   public SortedMap<String, FormMemory> forms = new TreeMap<>();
   public SortedMap<String, LockMemory> locks = new TreeMap<>();
 
-  /** When a lock was asked for last; no two requests have the same time. */
+  /** The time of the latest lock request. No two requests have the same time. */
   public Instant lastAsked = Instant.EPOCH;
 
   public List<StoredEvidence> evidence = new ArrayList<>();
@@ -46,16 +48,16 @@ public final class RunMemory {
   /** Whether any altered value has entered the run. Until then, none has to be traced. */
   public boolean hasAltered;
 
-  /** What the run gives, as {@link Kept} writes it. */
+  /** The run's outputs, encoded by {@link Kept}. */
   public Optional<Object> outputs = Optional.empty();
 
-  /** In order of registration; unwound from its end. */
+  /** The undo stack, in order of registration. A rollback starts from its end. */
   public List<Undoable> stack = new ArrayList<>();
 
   @JsonInclude(JsonInclude.Include.NON_EMPTY)
   public SortedMap<String, CleanUpMemory> cleanUps = new TreeMap<>();
 
-  /** Warnings about what could not be closed or stopped. Those of cleanups have their keys. */
+  /** Warnings about what could not be closed or stopped. They share keys with {@link #cleanUps}. */
   @JsonInclude(JsonInclude.Include.NON_EMPTY)
   public SortedMap<String, Text> leftOpen = new TreeMap<>();
 
@@ -64,10 +66,10 @@ public final class RunMemory {
 
   public int sequence;
 
-  /** The time that names the latest attempt at a change; see {@link SentAttempts}. */
+  /** The timestamp that identifies the latest attempt at a change; see {@link SentAttempts}. */
   public long lastSent;
 
-  /** The time of the attempt at which it last learned of a reset or a loss of history. */
+  /** The timestamp of the attempt that revealed the latest reset or history loss. */
   public long lossFound;
 
   /** The next steps of the cleanups that wait for a lock. */
@@ -81,39 +83,45 @@ public final class RunMemory {
   public Optional<Ending> ending = Optional.empty();
   public boolean unwinding;
 
-  /** What the {@code finish} that ended an execution said; absent if it said nothing. */
+  /** The result to report if a responder's rollback undoes every change. */
+  public Optional<Text> onceUndone = Optional.empty();
+
+  /** See {@link RunState#shown}. */
+  public Optional<String> caveat = Optional.empty();
+
+  /** The value of {@code verified} in the {@code finish} that ended the run, if it has one. */
   public Optional<Boolean> verified = Optional.empty();
 
   /** The title of the fix that the {@code finish} has named. */
   public Optional<String> fix = Optional.empty();
 
-  /** What the {@code finish} that has ended the run with a finding says beyond it. */
+  /** The text that the run's {@code finish} adds to its finding. */
   public Optional<Text> remark = Optional.empty();
 
-  /** What its diagnosis has found. It is only shown. */
+  /** The finding of the run's diagnoses. */
   public Optional<RunFinding> finding = Optional.empty();
 
   public Optional<RunState> outcome = Optional.empty();
   private String message = "";
   @Beside private Text messageText = Text.EMPTY;
 
-  /** Click and person → what they were told; kept so that a click sent again counts once. */
+  /** The reply to each click, keyed by click and user, so that a resent click counts once. */
   public SortedMap<String, String> clicks = new TreeMap<>();
 
-  /** The same answers for any language. Earlier releases kept only the English. */
+  /** The translatable form of {@link #clicks}. Earlier releases kept only the English. */
   @JsonInclude(JsonInclude.Include.NON_EMPTY)
   public SortedMap<String, Text> clickTexts = new TreeMap<>();
 
-  /** The newest orders of users; only shown. */
+  /** The latest commands of responders, for display only. */
   public List<GivenAnswer> orders = new ArrayList<>();
 
-  /** How many earlier ones are no longer among {@link #orders}. */
+  /** The number of older commands dropped from {@link #orders}. */
   public int ordersLeftOut;
 
   private List<String> notes = List.of();
   @Beside private List<Text> noteTexts = List.of();
 
-  /** Names of those who changed an input of a step: who does so approves nothing after it. */
+  /** The users who have overridden an input, and so are excluded from later approvals. */
   public SortedSet<String> changers = new TreeSet<>();
 
   /** The step whose guards are being read; others wait for it. */
@@ -121,19 +129,18 @@ public final class RunMemory {
 
   public PremiseMemory premise = new PremiseMemory();
 
-  /** When the run was told that its alert is over. */
+  /** When the run's alert resolved. */
   public Optional<Instant> alertResolved = Optional.empty();
 
   /** The resets that handlers have seen. */
   public SortedSet<String> resets = new TreeSet<>();
 
-  /** The resets that a person has acknowledged: what may be repeated goes on after them. */
+  /** The resets that a responder has acknowledged. They no longer block repeatable steps. */
   public SortedSet<String> acknowledged = new TreeSet<>();
 
-  /** A person has paused the run. */
   public Optional<Pause> pause = Optional.empty();
 
-  /** When the last order to pause or resume it was given. */
+  /** The time of the latest command to pause or resume the run. */
   public Optional<Instant> switchedAt = Optional.empty();
 
   /** Time spent waiting for users, which max-duration does not count. */
@@ -141,10 +148,9 @@ public final class RunMemory {
 
   public Optional<Instant> idleSince = Optional.empty();
 
-  /** From when max-duration counts. */
+  /** The time from which max-duration is measured. */
   public Optional<Instant> durationFrom = Optional.empty();
 
-  /** How it ended. */
   public Text message() {
     return Text.beside(message, messageText);
   }
@@ -183,8 +189,8 @@ public final class RunMemory {
   /**
    * How the run is going to end.
    *
-   * @param undo whether what was done is undone first
-   * @param stop whether a person wants it: what runs is asked to stop; otherwise it is awaited
+   * @param undo whether its changes are rolled back first
+   * @param stop whether a user stopped the run, so that running work is cancelled, not just awaited
    */
   public record Ending(
       RunState outcome, String message, boolean undo, boolean stop, @Beside Text messageText) {
@@ -196,18 +202,13 @@ public final class RunMemory {
       this(outcome, message.english(), undo, stop, message);
     }
 
-    /** Everything stays as it is; not even a {@code finally} runs. */
+    /** Whether the run ends without any undo or {@code finally} step. */
     public boolean leave() {
       return stop && !undo;
     }
   }
 
-  /**
-   * Something under way.
-   *
-   * @param due of a timer: when it fires
-   * @param summary of a timer: one line for users
-   */
+  /** A pending call, child run or timer. Only a timer has {@code due} and {@code summary}. */
   public record Pending(
       String path, Purpose purpose, String subject, Optional<Instant> due, String summary) {}
 
@@ -224,7 +225,7 @@ public final class RunMemory {
     return finding.filter(it -> !it.causes().isEmpty()).isPresent();
   }
 
-  /** One entry of the stack. */
+  @JsonInclude(JsonInclude.Include.NON_ABSENT)
   @JsonFields
   public static final class Undoable {
     public enum Kind {
@@ -240,20 +241,18 @@ public final class RunMemory {
     public String path = "";
     public UndoState state = UndoState.REGISTERED;
 
-    /** Its step that is next. */
+    /** The index of the next undo or {@code finally} step. */
     public int cursor;
 
     /** Unwinding has passed this entry. */
     public boolean settled;
 
-    /** Its retry has been ordered, and has not begun. */
+    /** Whether a responder has resumed this failed rollback, and it is waiting for its turn. */
     @JsonInclude(JsonInclude.Include.NON_DEFAULT)
     public boolean queued;
   }
 
-  /**
-   * The memory of a new child run. Its parameters are the inputs of its root, whose path is empty.
-   */
+  /** Creates a child run's memory. Its parameters are the inputs of the root, at the empty path. */
   public static RunMemory withAlteredParameters(Alterations parameters) {
     RunMemory memory = new RunMemory();
     memory.steps.computeIfAbsent("", _ -> new StepMemory()).alteredInput = parameters;

@@ -6,7 +6,7 @@ import dev.tasuki.runs.view.StepState;
 import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
 
-/** Where a step stands within its life; what it waits for. */
+/** The stage of a step's life cycle, which says what the step is waiting for. */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "phase")
 @JsonSubTypes({
   @JsonSubTypes.Type(value = StepPhase.Idle.class, name = "idle"),
@@ -31,43 +31,41 @@ public sealed interface StepPhase {
   /** Nothing has begun; {@code when} comes next. */
   record Idle() implements StepPhase {}
 
-  /** The place that it works on is looked up. */
+  /** The step's target is being looked up. */
   record Placing(String call) implements StepPhase {}
 
-  /** Waits for locks. */
   record Locking() implements StepPhase {}
 
-  /** The gate around it is open, or being prepared. */
+  /** The step's approval request is open or being prepared. */
   record AtGate() implements StepPhase {}
 
-  /** Its form is open. */
   record AtForm() implements StepPhase {}
 
-  /** Let in by {@code when} and its gate: inputs, preview and attempt come next. */
+  /** The step has passed {@code when} and its gate. Inputs, preview and attempt come next. */
   record Entering() implements StepPhase {}
 
-  /** Looked at again, just before its first attempt. */
+  /** The step waits for a preview or a reset check. */
   record Looking(String call) implements StepPhase {}
 
-  /** Its guards are read; then it begins. */
+  /** The step's guards or the premise are being checked. */
   record Guarding() implements StepPhase {}
 
   record Acting(String call) implements StepPhase {}
 
-  /** Between two attempts or tries, settling after a lost one, or waiting for its time. */
+  /** The step waits for a timer: a backoff, a poll, a lost attempt's settle time or a wait. */
   record Resting(String timer, Purpose purpose) implements StepPhase {}
 
   record Probing(String call) implements StepPhase {}
 
-  /** Its input and answer are being stored. */
+  /** The step's evidence is being stored. */
   record Sealing(String call) implements StepPhase {}
 
-  /** A group whose steps run. */
+  /** The steps inside this one are running. */
   record Inside() implements StepPhase {}
 
   record Holding() implements StepPhase {}
 
-  /** Its end is known; what comes finally runs before it is over. */
+  /** The step's outcome is known, and its {@code finally} runs before it ends. */
   record Leaving(StepState state, String detail, @Beside Text detailText) implements StepPhase {
     public Leaving {
       detailText = Text.beside(detail, detailText);

@@ -1,37 +1,33 @@
 package dev.tasuki.workflows.interpreter.state;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.protocol.JsonFields;
 import java.time.Instant;
 import java.util.Optional;
 
-/** What a held run remembers of the readings of its premise since it was held. */
-@JsonInclude(JsonInclude.Include.NON_DEFAULT)
+/** The state of the periodic premise checks since the run was held. */
 @JsonFields
 public final class WatchMemory {
-  /** How many pauses have begun; each is longer than the one before. */
+  /** The number of delays started so far, which selects the length of the next one. */
   public int pauses;
 
-  /** The last pause is over, and the next reading has not come to its end. */
+  /** Whether the delay has elapsed and the next check has not completed. */
   public boolean due;
 
-  /** That reading is under way. */
+  /** Whether a check is in progress. */
   public boolean reading;
 
-  /**
-   * How many attempts to change something the run had made when the premise last held. Those
-   * attempts did not make it untrue.
-   */
+  /** The count of change attempts when the premise was last true. They did not make it false. */
   public Optional<Integer> heldAfter = Optional.empty();
 
   /** What the last reading found, if the premise did not hold. */
   public Optional<Untrue> untrue = Optional.empty();
 
   /**
-   * A premise that no longer holds.
+   * A premise that has become false.
    *
-   * @param since the first of the readings in a row that found it so
+   * @param since the time of the first consecutive check that found it false
    * @param faultIsGone false where the run's own changes may be the reason
    */
   public record Untrue(Instant since, boolean faultIsGone, String why, @Beside Text whyText) {

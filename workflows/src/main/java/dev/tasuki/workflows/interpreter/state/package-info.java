@@ -1,7 +1,6 @@
 /**
- * What a run remembers. Begin with {@link dev.tasuki.workflows.interpreter.state.RunMemory}. Its
- * JSON is carried into the next execution, so the names of fields stay. Nothing here gives an
- * order.
+ * The state of a run; start with {@link dev.tasuki.workflows.interpreter.state.RunMemory}. It
+ * issues no orders. Continue-as-new carries it as JSON, so field names must not change.
  */
 @NullMarked
 package dev.tasuki.workflows.interpreter.state;

@@ -1,6 +1,5 @@
 package dev.tasuki.workflows.interpreter.undo;
 
-import dev.tasuki.runbook.definition.OnFailure;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.workflows.interpreter.context.Node;
@@ -12,22 +11,24 @@ import java.util.Optional;
 
 /** Prepares the steps of an undo or a {@code finally} to run again. */
 record Restarts(Run run) {
-  /** All of it runs again, to undo an earlier try of the change. */
+  /** Rewinds a step and all steps inside it, for example to undo an earlier try of the change. */
   void fromTheBeginning(Node node) {
     StepMemory step = rewind(node);
     if (run.memory.follows(RuleChange.ROLLBACK_RESUMES_WHERE_IT_FAILED)) {
       step.entered = false;
-      step.parked = false;
-      step.began = false;
+      step.loop.park(false);
+      if (step.tries.began()) {
+        step.resets.askAgain();
+      }
+      step.tries.forget();
       step.hint = Optional.empty();
     }
     node.children.forEach(this::fromTheBeginning);
   }
 
   /**
-   * Resumes a list whose step at this index has failed, and returns where it goes on. No change
-   * that has succeeded runs again. The reads since the last one do, because a failed check rests on
-   * them.
+   * Rewinds a list after a failure, and returns the index to resume at. No successful change runs
+   * again. The reads since the last change do, because a failed check depends on them.
    */
   int resume(List<Node> steps, int failed) {
     if (!run.memory.follows(RuleChange.ROLLBACK_RESUMES_WHERE_IT_FAILED)) {
@@ -51,13 +52,13 @@ record Restarts(Run run) {
 
     List<Node> inside =
         node.children.stream()
-            .filter(it -> !(node.step instanceof Step.Choose) || it.part == step.chosen)
+            .filter(it -> !(node.step instanceof Step.Choose) || it.part == step.inside.chosen())
             .toList();
-    List<Node> open = inside.stream().filter(it -> !isSettled(it)).toList();
+    List<Node> open = inside.stream().filter(it -> !run.isSettled(it)).toList();
     if (node.step instanceof Step.Loop || node.step instanceof Step.Parallel) {
       open.forEach(this::resumeBranch);
     } else if (!open.isEmpty()) {
-      step.cursor = resume(inside, inside.indexOf(open.getFirst()));
+      step.inside.resumeAt(resume(inside, inside.indexOf(open.getFirst())));
     }
   }
 
@@ -67,22 +68,14 @@ record Restarts(Run run) {
     boolean begunItem = branch.item() && step.entered;
     resume(branch);
     step.entered |= begunItem;
-    step.parked = begunItem;
-  }
-
-  private boolean isSettled(Node node) {
-    StepMemory step = run.step(node);
-    boolean mayFail =
-        node.step.head().onFailure() == OnFailure.CONTINUE && step.state() != StepState.NOT_RUN;
-    return step.over()
-        && (step.state() == StepState.DONE || step.state() == StepState.SKIPPED || mayFail);
+    step.loop.park(begunItem);
   }
 
   /** Whether the step, or one inside it, has made a change, run a child or asked a user. */
   private boolean hasActed(Node node) {
     StepMemory step = run.step(node);
-    return (run.tree.changes(node) && step.began)
-        || (node.step instanceof Step.Run && step.attempts > 0)
+    return (run.tree.changes(node) && step.tries.began())
+        || (node.step instanceof Step.Run && step.calls.total() > 0)
         || (node.step instanceof Step.Ask && step.state() == StepState.DONE)
         || node.children.stream().anyMatch(this::hasActed);
   }
@@ -92,10 +85,10 @@ record Restarts(Run run) {
     step.backToStart();
     step.code = Optional.empty();
     step.hold = Optional.empty();
-    step.cursor = 0;
-    step.badItems = 0;
+    step.inside.resumeAt(0);
+    step.loop.restart();
     step.newGroup();
-    step.late = false;
+
     return step;
   }
 }

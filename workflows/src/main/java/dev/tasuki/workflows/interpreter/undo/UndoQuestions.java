@@ -14,12 +14,11 @@ import dev.tasuki.workflows.interpreter.state.StepMemory;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
-/**
- * Holds an undo that must not begin without a responder. Each method returns whether it is held.
- */
+/** Holds an undo that needs a responder first. Each method returns whether the undo is held. */
 record UndoQuestions(Run run) {
-  /** An action's own undo that may itself do harm has to be ordered. */
+  /** A catalogue inverse that may itself do harm needs a responder's confirmation. */
   boolean asksForOrder(Node undo) {
     StepMemory step = run.step(undo);
     boolean asked =
@@ -39,7 +38,7 @@ record UndoQuestions(Run run) {
     return asked;
   }
 
-  /** An action's own undo needs an output that its change never gave. */
+  /** A responder must supply any output that an inverse needs and its change never returned. */
   boolean asksForValues(Node undo) {
     StepMemory step = run.step(undo);
     List<String> unknown = run.undoValues.unknown(undo);
@@ -60,7 +59,7 @@ record UndoQuestions(Run run) {
   }
 
   /**
-   * The steps that a runbook gives as the undo would miss the place or the values of the change.
+   * Holds a runbook's undo steps if they would not fit their change, or it may still be running.
    */
   boolean asksAboutMisfit(Node first) {
     StepMemory step = run.step(first);
@@ -70,12 +69,21 @@ record UndoQuestions(Run run) {
         || !run.memory.follows(RuleChange.UNDO_FITS_ITS_CHANGE)) {
       return false;
     }
-    Optional<Text> why = misfit(first);
+    Optional<Text> why =
+        Stream.concat(mayStillRun(first).stream(), misfit(first).stream())
+            .reduce((one, other) -> Text.join(" ", one, other));
     if (why.isPresent() && step.hold.isEmpty()) {
       run.ends.hold(
           first, Hold.Kind.UNDO_MISFIT, RunbookError.UNDO_VALUES_UNKNOWN, why.get(), false);
     }
     return why.isPresent();
+  }
+
+  private Optional<Text> mayStillRun(Node first) {
+    return first
+        .origin
+        .filter(it -> run.memory.leftOpen.containsKey(it.path))
+        .map(_ -> Text.of("undo.change-may-run", change(first)));
   }
 
   private Optional<Text> misfit(Node first) {

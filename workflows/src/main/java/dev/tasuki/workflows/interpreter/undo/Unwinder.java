@@ -15,13 +15,10 @@ import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.RunMemory;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import dev.tasuki.workflows.interpreter.state.StepPhase;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Rolls back a run's changes in reverse order. A change whose undo fails becomes a failed rollback.
- */
+/** Rolls back a run's changes in reverse order, and holds each undo that fails. */
 public final class Unwinder {
   private final Run run;
   private final Locks locks;
@@ -38,9 +35,9 @@ public final class Unwinder {
   }
 
   /**
-   * Whether everything is off the stack.
+   * Unwinds the stack, and returns whether it has finished with no failed rollback.
    *
-   * @param undo whether changes are taken back; what comes {@code finally} runs in any case
+   * @param undo whether changes are undone; {@code finally} steps run either way
    */
   public boolean advance(boolean undo) {
     List<RunMemory.Undoable> stack = run.memory.stack;
@@ -68,7 +65,7 @@ public final class Unwinder {
     return clear;
   }
 
-  /** Whether the entry is dealt with. */
+  /** Advances one entry, and returns whether it has finished, successfully or not. */
   private boolean unwind(RunMemory.Undoable undo) {
     Node node = run.tree.node(undo.path);
     if (undo.kind == RunMemory.Undoable.Kind.CHILD) {
@@ -78,7 +75,7 @@ public final class Unwinder {
     }
     List<Node> steps = steps(undo);
     boolean change = undo.kind == RunMemory.Undoable.Kind.UNDO;
-    if (steps.isEmpty() || (change && !run.step(node).mayHaveChanged())) {
+    if (steps.isEmpty() || (change && !run.changes.hasChanged(undo))) {
       undo.settled = true;
       if (undo.state == UndoState.REGISTERED) {
         undo.state = UndoState.NONE;
@@ -91,7 +88,7 @@ public final class Unwinder {
       return false;
     }
     if (change && !run.step(node).happened()) {
-      run.step(node).goBack();
+      run.step(node).turnToEarlierTry();
     }
     if (questions.asksForValues(steps.getFirst()) || questions.asksAboutMisfit(steps.getFirst())) {
       return false;
@@ -110,9 +107,9 @@ public final class Unwinder {
       }
       undo.cursor++;
     }
-    if (change && !run.step(node).earlier.isEmpty()) {
+    if (change && !run.step(node).tries.earlier().isEmpty()) {
       // Each set of inputs that the step ran with is undone separately.
-      run.step(node).goBack();
+      run.step(node).turnToEarlierTry();
       steps.forEach(restarts::fromTheBeginning);
       run.step(steps.getFirst()).ordered &= steps.getFirst().role == Node.Role.INVERSE;
       undo.cursor = 0;
@@ -123,7 +120,7 @@ public final class Unwinder {
     return true;
   }
 
-  /** A person has ordered an undo that is asked for. */
+  /** Resumes a held undo that a responder has confirmed. */
   public void ordered(Node undo) {
     StepMemory step = run.step(undo);
     step.ordered = true;
@@ -136,26 +133,9 @@ public final class Unwinder {
     return !run.dryRun.on() && !mayFail && state != StepState.DONE && state != StepState.SKIPPED;
   }
 
-  /** The steps of an entry, in order. */
   private List<Node> steps(RunMemory.Undoable entry) {
     Node node = run.tree.node(entry.path);
     return entry.kind == RunMemory.Undoable.Kind.FINALLY ? node.lastly : node.undo;
-  }
-
-  /** Paths of what could be taken back and was not. */
-  public List<String> left() {
-    return run.memory.stack.stream()
-        .filter(
-            entry ->
-                entry.kind != RunMemory.Undoable.Kind.UNDO
-                    || run.step(run.tree.node(entry.path)).mayHaveChanged())
-        .filter(entry -> entry.state == UndoState.REGISTERED || entry.state == UndoState.DEBT)
-        .filter(
-            entry ->
-                entry.kind != RunMemory.Undoable.Kind.CHILD
-                    || !run.step(run.tree.node(entry.path)).left.isEmpty())
-        .map(entry -> entry.path)
-        .toList();
   }
 
   private void holdFailedRollback(RunMemory.Undoable undo) {
@@ -194,7 +174,6 @@ public final class Unwinder {
         : steps(undo).get(undo.cursor);
   }
 
-  /** A failed rollback is tried once more. */
   public void retry(Node node) {
     for (RunMemory.Undoable undo : run.memory.stack) {
       if (undo.state == UndoState.DEBT && failing(undo) == node) {
@@ -206,7 +185,7 @@ public final class Unwinder {
     }
   }
 
-  /** A person has done by hand what a failed step was to do. */
+  /** Resumes a failed rollback after a responder has done its failed step manually. */
   public void doneByHand(Node node) {
     for (RunMemory.Undoable undo : run.memory.stack) {
       if (undo.state == UndoState.DEBT && failing(undo) == node) {
@@ -218,7 +197,7 @@ public final class Unwinder {
     }
   }
 
-  /** Cancels an undo in progress, because a person chose to leave things as they are. */
+  /** Cancels a running undo after {@code abort --leave}, and returns whether it has stopped. */
   public boolean cancel() {
     for (RunMemory.Undoable undo : run.memory.stack) {
       if (undo.state == UndoState.RUNNING) {
@@ -232,14 +211,14 @@ public final class Unwinder {
     return true;
   }
 
-  /** Pushed when a step is entered; a diagnosis has nothing to tidy up. */
+  /** Registers a step's {@code finally} on entry. A diagnosis has nothing to clean up. */
   public void pushFinally(Node node) {
     if (!node.lastly.isEmpty() && run.start.body().mode() != Mode.DIAGNOSE) {
       run.memory.push(RunMemory.Undoable.Kind.FINALLY, node.path, UndoState.REGISTERED);
     }
   }
 
-  /** Runs the {@code finally} of a step that is left in the ordinary way; whether it is over. */
+  /** Runs a step's {@code finally} outside a rollback, and returns whether the step has ended. */
   public boolean advanceFinally(Node node) {
     StepMemory step = run.step(node);
     if (!(step.phase() instanceof StepPhase.Leaving left)) {
@@ -262,23 +241,5 @@ public final class Unwinder {
   public boolean cancelFinally(Node node) {
     boolean leave = run.memory.leaves();
     return leave ? cancel() && advanceFinally(node) : advanceFinally(node);
-  }
-
-  /** Paths of what was changed, in children too. */
-  public List<String> changed() {
-    List<String> changed = new ArrayList<>();
-    for (RunMemory.Undoable entry : run.memory.stack) {
-      StepMemory step = run.step(run.tree.node(entry.path));
-      switch (entry.kind) {
-        case UNDO -> {
-          if (step.mayHaveChanged()) {
-            changed.add(entry.path);
-          }
-        }
-        case CHILD -> step.left.forEach(path -> changed.add(entry.path + "/" + path));
-        case FINALLY -> {}
-      }
-    }
-    return changed;
   }
 }

@@ -1,6 +1,6 @@
 /**
- * The stack of a run: undo, {@code finally} and failed rollbacks. Enter by {@link
- * dev.tasuki.workflows.interpreter.undo.Unwinder}. The walker runs their steps like any others.
+ * Manages the undo stack: undo steps, {@code finally} steps and failed rollbacks. The walker runs
+ * these steps like any others. Start with {@link dev.tasuki.workflows.interpreter.undo.Unwinder}.
  */
 @NullMarked
 package dev.tasuki.workflows.interpreter.undo;

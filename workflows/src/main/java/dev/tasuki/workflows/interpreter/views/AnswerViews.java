@@ -13,7 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 
-/** What users said at gates and in forms and what they ordered, as it is shown. */
+/** Adds users' decisions, form answers and commands to a run's view. */
 final class AnswerViews {
   /** The maximum number of answers to show. If a run asks in a loop, the newest are enough. */
   private static final int MOST = 50;
@@ -32,7 +32,6 @@ final class AnswerViews {
     return view.withAnswers(all.subList(from, all.size())).withNotes(notes);
   }
 
-  /** In the order of time. */
   private static List<GivenAnswer> of(RunMemory memory) {
     List<GivenAnswer> answers = new ArrayList<>(memory.orders);
     memory.gates.forEach(

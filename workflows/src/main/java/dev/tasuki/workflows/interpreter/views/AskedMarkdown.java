@@ -41,7 +41,7 @@ record AskedMarkdown(RunView view, Locale language, ZoneId zone) {
         .collect(Collectors.joining());
   }
 
-  /** The commands stand before the changes, since a page that is too long is cut at its end. */
+  /** The commands come before the changes, because a long page is truncated at its end. */
   private List<String> request(OpenApproval approval) {
     ApprovalCard card = ApprovalCard.of(view, approval, language, this::local);
     List<String> changes = new ArrayList<>();
@@ -90,7 +90,14 @@ record AskedMarkdown(RunView view, Locale language, ZoneId zone) {
     HeldCard card = HeldCard.of(view, held, language, this::local);
     String ways =
         card.ways().stream()
-            .map(way -> item(0) + code(command(held, way.word())) + ' ' + way.meaning())
+            .map(
+                way ->
+                    item(0)
+                        + code(command(held, way.word()))
+                        + ' '
+                        + (way.word().equals("abort")
+                            ? way.meaning()
+                            : escape(way.meaningWithPreview())))
             .collect(Collectors.joining("\n"));
     return List.of(
         Text.of("temporal-ui.run.held", escape(card.headline())).in(language),
@@ -121,7 +128,7 @@ record AskedMarkdown(RunView view, Locale language, ZoneId zone) {
             .collect(Collectors.joining("\n"));
   }
 
-  /** A paragraph for each place that has rows. */
+  /** Renders one paragraph for each section of the card that has rows. */
   private static String rows(AskedCard card) {
     return Stream.of(CardRow.Place.values())
         .map(place -> inOneLine(card.rows(place)))

@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Finds the step of a {@code finally} that ends a change. The language does not link the two, so it
- * is the change that has the same action, kind of object or service of AWS as the change or its
- * undo. Of equal calls in one group only the first is meant.
+ * Finds the {@code finally} step that reverts a change. The language does not link the two, so this
+ * looks for a step with the same action, object kind or AWS service as the change or its undo. If a
+ * group makes the same call several times, only the first one matches.
  */
 final class CleanUps {
   private final Run run;

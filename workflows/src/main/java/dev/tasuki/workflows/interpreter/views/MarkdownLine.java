@@ -27,7 +27,7 @@ final class MarkdownLine {
 
   private MarkdownLine() {}
 
-  /** Text from outside cannot become links, emphasis, lists or markup, and stays on its line. */
+  /** Escapes untrusted text, so that it stays on one line and cannot become a link or markup. */
   static String escape(String text) {
     StringBuilder escaped = new StringBuilder(text.length() + 8);
     boolean onlyDigits = true;
@@ -49,27 +49,25 @@ final class MarkdownLine {
     return escaped.toString();
   }
 
-  /** The same of several, with commas. */
   static String escape(List<String> texts) {
     return escape(String.join(", ", texts));
   }
 
-  /** As it is typed; a name has no backtick, whatever somebody would like. */
+  /** Formats inline code. Backticks and newlines are replaced, so the text cannot break out. */
   static String code(String text) {
     return "`" + text.replace('`', '\'').replace('\n', ' ') + "`";
   }
 
-  /** A line of a list, so deep in a tree. */
+  /** Returns the prefix of a list item at this depth. */
   static String item(int depth) {
     return "- " + "\u2003".repeat(Math.max(0, depth));
   }
 
-  /** To the minute, with the name of the zone. */
   static String moment(Instant at, ZoneId zone) {
     return MINUTES.format(LocalTimes.at(at, zone));
   }
 
-  /** Names and values, of at most so many characters before they are escaped. */
+  /** Formats {@code name=value} pairs. The length limit applies before escaping. */
   static String values(SortedMap<String, Object> values, int characters) {
     List<String> written =
         values.entrySet().stream().map(e -> e.getKey() + "=" + e.getValue()).toList();

@@ -22,8 +22,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Finds the steps that responders need not see, for one look at a run. It decides nothing: the run
- * evaluates each condition again when it reaches the step.
+ * Finds the steps that one view of a run can hide from responders. This does not affect the run,
+ * which evaluates each condition again when it reaches the step.
  */
 final class Omissions {
   /** A view is made within a workflow task, so a very long runbook is not evaluated to its end. */
@@ -35,7 +35,7 @@ final class Omissions {
   private Optional<Set<String>> covered = Optional.empty();
   private int evaluationsLeft;
 
-  /** Unless it looks ahead, it evaluates no condition of a step that has not been reached. */
+  /** Conditions of steps that are not reached yet are evaluated only with {@code looksAhead}. */
   Omissions(Run run, boolean looksAhead) {
     this.run = run;
     this.evaluationsLeft = looksAhead ? MOST_EVALUATIONS : 0;

@@ -30,9 +30,9 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A run as Markdown for the Temporal Web UI: what is wrong, what was changed, what it does now or
- * whom it waits for and how to answer, then the steps. A few KB at most; outside text is escaped,
- * and nothing is said twice: whoever reads it has just been woken.
+ * Renders a run as Markdown for the Temporal Web UI: the problem, the changes, the current work or
+ * open requests, and then the steps. Untrusted text is escaped. The page is a few KB at most and
+ * repeats nothing, because its reader may have just been paged.
  */
 public final class RunMarkdown {
   private static final int STEPS = 90;
@@ -93,7 +93,11 @@ public final class RunMarkdown {
       text.append(Text.of("temporal-ui.run.now", escape(now(view, card))).in(language))
           .append("\n\n");
     }
-    text.append(new AskedMarkdown(view, language, zone).text());
+    // A rollback cannot be previewed from a part of the changes.
+    text.append(
+        new AskedMarkdown(
+                excerpt.earlierChanges() ? view.withChanges(List.of()) : view, language, zone)
+            .text());
     text.append(Text.of("temporal-ui.run.steps").in(language)).append("\n\n");
     if (excerpt.before() > 0) {
       text.append("- ")
@@ -125,7 +129,7 @@ public final class RunMarkdown {
     text.append('\n');
   }
 
-  /** What a step that runs waits for may be an expression of many lines. */
+  /** Truncates the status of a running step, which may contain a long expression. */
   private static String now(RunView view, RunCard card) {
     return view.state() == RunState.RUNNING ? Run.cut(card.now(), NOW) : card.now();
   }

@@ -2,7 +2,6 @@ package dev.tasuki.workflows.interpreter.views;
 
 import dev.tasuki.protocol.pause.Standstill;
 import dev.tasuki.record.Mode;
-import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.signed.AlertOrigin;
 import dev.tasuki.runs.signed.FixOrigin;
@@ -10,9 +9,7 @@ import dev.tasuki.runs.signed.Occasion;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
-import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.StepView;
-import dev.tasuki.runs.view.UndoState;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.parts.OpenForm;
@@ -45,9 +42,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Shows a run to users, from what it remembers. */
+/** Builds the views of a run from its memory. */
 public final class RunViews {
-  private static final int GLANCE_CHANGES = 20;
 
   private static final Comparator<Node> UNDOING_FIRST =
       Comparator.comparing((Node node) -> !node.unwinding())
@@ -59,7 +55,7 @@ public final class RunViews {
   private final Forms forms;
   private final HeldSteps heldSteps;
   private final StepViews steps;
-  private final CleanUps cleanUps;
+  private final ChangeViews changes;
 
   public RunViews(Run run, Gatekeeper gates, Forms forms, HeldSteps heldSteps) {
     this.run = run;
@@ -67,7 +63,7 @@ public final class RunViews {
     this.forms = forms;
     this.heldSteps = heldSteps;
     this.steps = new StepViews(run);
-    this.cleanUps = new CleanUps(run);
+    this.changes = new ChangeViews(run);
   }
 
   private RunState state() {
@@ -94,7 +90,7 @@ public final class RunViews {
     return asks || (!works && !memory.pending.isEmpty()) ? RunState.WAITING : RunState.RUNNING;
   }
 
-  /** A step that a pause keeps from acting. */
+  /** Returns a step that a pause blocks. */
   private Optional<StepMemory> stopped() {
     return run.memory.steps.values().stream()
         .filter(step -> step.phase() instanceof StepPhase.Switched)
@@ -119,10 +115,10 @@ public final class RunViews {
     return run.memory.pending.isEmpty();
   }
 
-  /** What users are asked, found once for each look at the run. */
+  /** The items that wait for users, computed once per view. */
   private record Open(
       List<HeldStep> holds, List<OpenApproval> approvalRequests, List<OpenForm> forms) {
-    /** Where users look first. */
+    /** The path of the step that most needs attention. */
     Optional<String> first() {
       return holds.stream()
           .map(HeldStep::path)
@@ -145,20 +141,21 @@ public final class RunViews {
   }
 
   public RunView view() {
-    return AnswerViews.addTo(view(open(), changes(), steps.all()), run.memory);
+    return AnswerViews.addTo(view(open(), changes.of(run.changes.all()), steps.all()), run.memory);
   }
 
-  /** What a person sees at one glance, at a cost that does not grow with the run. */
+  /** Builds a partial view, at a cost that does not grow with the run. */
   public RunExcerpt excerpt() {
-    int from = Math.max(0, run.memory.stack.size() - GLANCE_CHANGES);
+    int from = Math.max(0, run.memory.stack.size() - ChangeViews.AT_A_GLANCE);
     Open open = open();
-    // Where users look first: what is held or asked, else what runs.
     StepViews.Window window =
         steps.around(
             open.first().flatMap(run.tree::find).or(this::active), open.first().isPresent());
     RunView view =
         view(
-            open, changes(run.memory.stack.subList(from, run.memory.stack.size())), window.steps());
+            open,
+            changes.of(run.changes.among(run.memory.stack.subList(from, run.memory.stack.size()))),
+            window.steps());
     return new RunExcerpt(view, window.before(), window.after(), from > 0);
   }
 
@@ -189,42 +186,13 @@ public final class RunViews {
     run.alertOver().ifPresent(wrong::add);
     open.holds().forEach(hold -> wrong.add(Text.join(": ", hold.path(), hold.whyText())));
     if (run.memory.ending.isPresent() && !run.memory.ending.get().outcome().good()) {
-      wrong.add(run.memory.ending.get().messageText());
+      wrong.add(
+          run.memory
+              .onceUndone
+              .filter(run.memory.message()::equals)
+              .orElse(run.memory.ending.get().messageText()));
     }
     return Run.cut(Text.join(" · ", wrong), 1000);
-  }
-
-  private List<RunChange> changes() {
-    return changes(run.memory.stack);
-  }
-
-  private List<RunChange> changes(List<RunMemory.Undoable> entries) {
-    List<RunChange> changes = new ArrayList<>();
-    for (RunMemory.Undoable undo : entries) {
-      Node node = run.tree.node(undo.path);
-      StepMemory step = run.step(node);
-      if (undo.kind == RunMemory.Undoable.Kind.FINALLY || !step.mayHaveChanged()) {
-        continue;
-      }
-      boolean undone = !node.undo.isEmpty() || undo.kind == RunMemory.Undoable.Kind.CHILD;
-      changes.add(
-          new RunChange(
-              node.path,
-              node.step instanceof Step.Action action ? action.action() : "run",
-              changeLabel(node),
-              step.state() == StepState.DONE,
-              undone ? undo.state : UndoState.NONE,
-              run.decisions(node).stream().map(d -> d.body().person().name()).distinct().toList(),
-              step.ended.or(() -> step.started).orElse(run.now),
-              cleanUps.of(node),
-              Text.inEnglish(step.effects),
-              step.effects));
-    }
-    // Each announcement stores the view, so only the latest changes keep their effects.
-    changes
-        .subList(0, Math.max(0, changes.size() - GLANCE_CHANGES))
-        .replaceAll(RunChange::withoutEffects);
-    return changes;
   }
 
   private Text now(Open open, RunState state) {
@@ -275,7 +243,9 @@ public final class RunViews {
     StepMemory step = run.step(node);
     String label = run.templates.label(node);
     Text doing =
-        step.attempts > 1 ? Text.of("attempt.numbered", label, step.attempts) : Text.literal(label);
+        step.calls.total() > 1
+            ? Text.of("attempt.numbered", label, step.calls.total())
+            : Text.literal(label);
     return step.detail().isEmpty() ? doing : Text.join(" · ", doing, step.detail());
   }
 
@@ -295,13 +265,6 @@ public final class RunViews {
             locks.add(
                 new RunLock(key, lock.held, lock.owner, lock.since, lock.holder, lock.place)));
     return locks;
-  }
-
-  private String changeLabel(Node node) {
-    String label = run.templates.label(node);
-    return node.step instanceof Step.Action action && action.head().title().isEmpty()
-        ? action.awsOperation().map(operation -> operation + ": " + label).orElse(label)
-        : label;
   }
 
   private StartDetails details(StartRecord start) {
@@ -331,6 +294,7 @@ public final class RunViews {
         run.memory.fix,
         state == RunState.DONE && start.mode() != Mode.EXECUTE && run.runbook.onlyReads()
             ? List.of(UnavailableFix.onlyReads(run.runbook.definition().id()))
-            : List.of());
+            : List.of(),
+        run.memory.caveat);
   }
 }

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** The step tree of a run, a line each. */
+/** Builds one view entry for each step of a run. */
 final class StepViews {
   /** The number of steps shown at once. {@code BEFORE} of them precede the step in focus. */
   private static final int WINDOW = 60;
@@ -23,19 +23,14 @@ final class StepViews {
 
   private final Run run;
 
-  /** Titles of the ended steps of the last window, by path: a title is an expression, and costs. */
+  /** Caches the ended steps of the last window by path, since titles are costly to evaluate. */
   private Map<String, StepView> ended = new TreeMap<>();
 
   StepViews(Run run) {
     this.run = run;
   }
 
-  /**
-   * Some of the steps, in order.
-   *
-   * @param before steps of the body that are left out before these
-   * @param after the same, behind
-   */
+  /** A range of steps, with the number of body steps omitted before and after it. */
   record Window(List<StepView> steps, int before, int after) {}
 
   List<StepView> all() {
@@ -68,7 +63,7 @@ final class StepViews {
         .toList();
   }
 
-  /** Without what {@link StepView#folded} would leave out. */
+  /** Drops the steps that {@link StepView#folded} would hide. */
   private List<Node> unfolded(List<Node> nodes) {
     List<Node> shown = new ArrayList<>();
     int deepest = Integer.MAX_VALUE;
@@ -88,7 +83,7 @@ final class StepViews {
     return last != null && last.ended().equals(run.step(node).ended) ? last.title() : label(node);
   }
 
-  /** One call of AWS is told from another by its operation. */
+  /** Adds the operation to the label of an AWS call, to tell such calls apart. */
   private String label(Node node) {
     String label = run.templates.label(node);
     if (!(node.step instanceof Step.Action action) || !(label + " ").startsWith(node.path + " ")) {
@@ -100,10 +95,7 @@ final class StepViews {
         .orElse(label);
   }
 
-  /**
-   * The step's position. A step outside the body, such as an undo, is shown after the step that it
-   * belongs to.
-   */
+  /** A step outside the body, such as an undo, takes the position of the step that owns it. */
   private int position(Node node) {
     Node at = node;
     while (at.aside()) {
@@ -123,8 +115,8 @@ final class StepViews {
   }
 
   /**
-   * The runbook's {@code finally}, where a team's own steps stand too. Older runs show it only with
-   * settings: a change of the view orders an activity, which their histories do not have.
+   * Adds the runbook's {@code finally}, which includes a team's own steps. Older runs show it only
+   * with settings, because a changed view schedules an activity that their histories lack.
    */
   private void addOwnEnd(List<StepView> steps) {
     if (run.memory.follows(RuleChange.OWN_FINALLY_IS_SHOWN) || !run.runbook.settings().isEmpty()) {
@@ -150,11 +142,11 @@ final class StepViews {
         node.step instanceof Step.Action action ? action.action() : "",
         step.state(),
         step.detail().english(),
-        step.attempts,
+        step.calls.total(),
         step.started,
         step.ended,
         step.detail(),
-        step.link,
+        step.detached.link(),
         Optional.empty());
   }
 }

@@ -1,7 +1,6 @@
 /**
- * A run as users see it. Enter by {@link dev.tasuki.workflows.interpreter.views.RunViews}; the
- * workflow writes the {@code RunExcerpt} that it gives as {@code RunMarkdown}. Nothing here decides
- * anything or gives an order.
+ * Builds the views of a run, without deciding anything or issuing orders. Start with {@link
+ * dev.tasuki.workflows.interpreter.views.RunViews}, whose excerpts {@code RunMarkdown} renders.
  */
 @NullMarked
 package dev.tasuki.workflows.interpreter.views;

@@ -10,7 +10,7 @@ import dev.tasuki.workflows.interpreter.context.StepBindings;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** Building blocks: parameters on the way in, outputs on the way out. */
+/** Evaluates a block's parameters on entry, and its outputs on exit. */
 final class Blocks {
   private final Run run;
 
@@ -28,7 +28,7 @@ final class Blocks {
     }
   }
 
-  /** Whether its outputs have values; else it has failed. */
+  /** Evaluates the outputs. If that fails, fails the step and returns false. */
   boolean leave(Node node, Step.Block block) {
     try {
       Frame inside = node.children.isEmpty() ? Frame.block(node) : node.children.getFirst().frame;

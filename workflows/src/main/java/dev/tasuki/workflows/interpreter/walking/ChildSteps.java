@@ -50,8 +50,7 @@ final class ChildSteps {
     StepMemory memory = run.step(node);
     try {
       String id = run.templates.text(node, step.runbook());
-      // A runbook chosen at run time was not validated with this run, so it is only proposed to
-      // users.
+      // A runbook chosen at run time was not validated with this run, so it is only proposed.
       boolean unchecked =
           run.memory.follows(RuleChange.UNCHECKED_RUNBOOK_IS_PROPOSED)
               && step.mode().filter(m -> m == ChildMode.DIAGNOSE).isPresent()
@@ -82,8 +81,9 @@ final class ChildSteps {
   }
 
   private void start(Node node, Step.Run step, StepMemory memory, PinnedRunbook child) {
-    memory.attempts++;
-    String again = memory.attempts > 1 ? "." + memory.attempts : "";
+    memory.calls.begin(run.now);
+    memory.tries.send(run.now);
+    String again = memory.calls.total() > 1 ? "." + memory.calls.total() : "";
     String parent = run.start.body().workflowId();
     String name = node.path.replace('/', '.') + again;
     String id =
@@ -142,9 +142,16 @@ final class ChildSteps {
             ? Stream.concat(memory.left.stream(), end.left().stream()).distinct().toList()
             : end.left();
     run.altered.answered(node, end.alteredOutputs());
-    memory.began = !memory.left.isEmpty();
-    memory.changed = memory.began;
+    if (memory.left.isEmpty()) {
+      memory.tries.forget();
+    } else if (end.outcome().good()) {
+      memory.tries.succeed(true);
+    } else {
+      memory.tries.act();
+      memory.tries.fail();
+    }
     memory.value = Optional.of(Kept.write(value(step, end.outcome().word(), end.outputs())));
+    memory.childIncomplete = end.caveat().equals(Optional.of(RunState.INCOMPLETE));
     Text said = ending(end);
     if (end.outcome().good()) {
       run.over(node, StepState.DONE, said);
@@ -177,7 +184,7 @@ final class ChildSteps {
     return child != null && end.outputs().keySet().containsAll(child.outputs().keySet());
   }
 
-  /** Outputs and outcome; optionals where the child may not have come to the end of its body. */
+  /** Builds the step's result. Outputs are optionals if the child may end before its last step. */
   private SortedMap<String, Object> value(
       Step.Run step, String outcome, SortedMap<String, Object> given) {
     SortedMap<String, Object> value = new TreeMap<>();
@@ -196,7 +203,7 @@ final class ChildSteps {
     return value;
   }
 
-  /** It never came to run. */
+  /** Handles a child run that could not be started. */
   void failed(Node node, CallFailure failure) {
     ended(
         node,

@@ -10,7 +10,7 @@ import dev.tasuki.workflows.interpreter.context.Walk;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import java.util.List;
 
-/** Takes the first case that holds. */
+/** Runs the first case of a {@code choose} whose condition is true. */
 final class Choices {
   private final Run run;
   private final StepLists lists;
@@ -20,17 +20,17 @@ final class Choices {
     this.lists = lists;
   }
 
-  /** Decides once; a choice that is gone on with stays at its case. */
+  /** Chooses only once, so a resumed step stays in its case. */
   void enter(Node node, Step.Choose choose) {
     StepMemory step = run.step(node);
     if (step.entered) {
       return;
     }
     try {
-      step.chosen = first(node, choose);
-      step.say(inWords(node, choose, step.chosen));
+      step.inside.choose(first(node, choose));
+      step.say(inWords(node, choose, step.inside.chosen()));
       for (Node child : node.children) {
-        if (child.part != step.chosen) {
+        if (child.part != step.inside.chosen()) {
           run.leave(child);
         }
       }
@@ -58,9 +58,9 @@ final class Choices {
         .orElseGet(() -> Text.of("choice.because", Run.cut(one.when().text(), 200)));
   }
 
-  /** Whether the chosen case has come to its end. */
+  /** Advances the chosen case, and returns whether it has ended. */
   boolean advance(Node node, Walk walk) {
-    int chosen = run.step(node).chosen;
+    int chosen = run.step(node).inside.chosen();
     return lists.advance(node, ofCase(node, chosen), walk);
   }
 

@@ -127,9 +127,7 @@ final class ExpressionSteps {
     return text.in(Locale.of(finish.finding().orElseThrow().language()));
   }
 
-  /**
-   * Only a run in mode {@code execute} has changed anything. Whatever is not true is unverified.
-   */
+  /** Only mode {@code execute} has changes to verify. Any value but true means unverified. */
   private Optional<Boolean> verified(Node node, Step.Finish finish) {
     return finish
         .verified()

@@ -29,7 +29,7 @@ final class FinishFindings {
     this.run = run;
   }
 
-  /** The message of the run, after the finding and the remark have been kept. */
+  /** Stores the finding and the remark, and returns the run's final message. */
   Text ending(Node node, FinishFinding finding, String message) {
     boolean counts = run.memory.ending.isEmpty();
     return switch (finding) {
@@ -50,7 +50,7 @@ final class FinishFindings {
     };
   }
 
-  /** The remark may name the place to edit, so it is the paragraphs that are cut for room. */
+  /** Truncates the paragraphs rather than the remark, which may say what to edit. */
   private String afterParagraphs(String message, Locale language) {
     String space = space(language);
     String remark = message.strip();

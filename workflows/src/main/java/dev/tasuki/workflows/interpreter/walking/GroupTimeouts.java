@@ -16,7 +16,7 @@ import dev.tasuki.workflows.interpreter.state.StepPhase;
 import java.time.Duration;
 import java.util.Optional;
 
-/** The time of groups, loops, parallels and choices as a whole. */
+/** Enforces the overall timeout of a group, loop, parallel or choice. */
 final class GroupTimeouts {
   private final Run run;
   private final Stopping stopping;
@@ -31,14 +31,14 @@ final class GroupTimeouts {
     if (!(node.step instanceof Step.Composite group)
         || group.timeout().isEmpty()
         || node.role == Node.Role.ITEM
-        || step.lateTimer.isPresent()) {
+        || step.inside.lateTimer().isPresent()) {
       return;
     }
     try {
       Duration timeout = run.templates.duration(node, group.timeout().get());
       step.deadline = Optional.of(run.now.plus(timeout));
       String summary = "time for " + run.templates.label(node) + " is up";
-      step.lateTimer = Optional.of(run.timer(node.path, Purpose.GROUP_LATE, timeout, summary));
+      step.inside.startTimer(run.timer(node.path, Purpose.GROUP_LATE, timeout, summary));
     } catch (RunbookException e) {
       run.ends.fail(node, e);
     }
@@ -46,11 +46,10 @@ final class GroupTimeouts {
 
   void up(Node node) {
     StepMemory step = run.step(node);
-    step.lateTimer = Optional.empty();
-    step.late = step.phase() instanceof StepPhase.Inside;
+    step.inside.timerFired(step.phase() instanceof StepPhase.Inside);
   }
 
-  /** What runs in it is cancelled and looked up; then its {@code on-timeout}. */
+  /** Stops the steps of a timed-out group, awaits them, and applies {@code on-timeout}. */
   void advance(Node node) {
     if (!stopping.inside(node)) {
       return;

@@ -15,10 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Runs a loop's steps for each item, with limited concurrency. No more items start after too many
- * have failed.
- */
+/** Runs a loop's items with limited concurrency, and starts no more after too many have failed. */
 final class Loops {
   private final Run run;
   private final StepLists lists;
@@ -55,26 +52,26 @@ final class Loops {
     }
   }
 
-  /** Whether every item that was begun has come to its end, and no other will be. */
+  /** Advances the items, and returns whether all have ended without failing the loop. */
   boolean advance(Node node, Walk walk) {
     Step.Loop loop = (Step.Loop) node.step;
-    // Once more for those before an item that has just come to its end and left its place.
+    // The second pass lets earlier items take a slot that a later one has just freed.
     for (int pass = 0; pass < 2; pass++) {
-      pass(node);
-      for (int i = run.step(node).cursor; i < node.children.size(); i++) {
+      skipEndedItems(node);
+      for (int i = run.step(node).inside.cursor(); i < node.children.size(); i++) {
         Node item = node.children.get(i);
         turn(node, loop, item, walk);
         if (run.step(node).over() || !run.goesOn(node)) {
           return false;
         }
         if (!run.step(item).entered) {
-          // Whatever kept it from beginning keeps those behind it too.
+          // Whatever blocks this item also blocks the later ones.
           break;
         }
       }
     }
-    pass(node);
-    int over = run.step(node).cursor;
+    skipEndedItems(node);
+    int over = run.step(node).inside.cursor();
     if (over == node.children.size()) {
       return lists.survives(node);
     }
@@ -82,14 +79,15 @@ final class Loops {
     return begunOver && bad(node) >= loop.stopAfter() && stopped(node);
   }
 
-  /** Items that are over, from the first on, are not looked at again. */
-  private void pass(Node node) {
+  /** Moves the cursor past the leading items that have ended, and counts their failures. */
+  private void skipEndedItems(Node node) {
     StepMemory step = run.step(node);
-    while (step.cursor < node.children.size() && run.step(node.children.get(step.cursor)).over()) {
-      if (wentWrong(node.children.get(step.cursor))) {
-        step.badItems++;
+    while (step.inside.cursor() < node.children.size()
+        && run.step(node.children.get(step.inside.cursor())).over()) {
+      if (wentWrong(node.children.get(step.inside.cursor()))) {
+        step.loop.countBadItem();
       }
-      step.cursor++;
+      step.inside.advance();
     }
   }
 
@@ -106,22 +104,22 @@ final class Loops {
     if (step.over()) {
       return;
     }
-    if (!step.entered || (step.parked && !run.held(item))) {
+    if (!step.entered || (step.loop.parked() && !run.held(item))) {
       boolean free = working(node) < loop.atMost();
       if (!free || (!step.entered && bad(node) >= loop.stopAfter())) {
         return;
       }
       step.entered = true;
-      step.parked = false;
+      step.loop.park(false);
     }
     walk.advance(item);
-    step.parked = !step.over() && run.held(item) && !run.busy(item) && !run.turns.keepsTurn(item);
+    step.loop.park(!step.over() && run.held(item) && !run.busy(item) && !run.turns.keepsTurn(item));
   }
 
-  /** Those of the items that have begun and may not be over. */
+  /** Returns the started items from the cursor on, some of which may have ended. */
   private List<Node> open(Node node) {
     List<Node> open = new ArrayList<>();
-    for (int i = run.step(node).cursor; i < node.children.size(); i++) {
+    for (int i = run.step(node).inside.cursor(); i < node.children.size(); i++) {
       Node item = node.children.get(i);
       if (!run.step(item).entered) {
         break;
@@ -131,14 +129,17 @@ final class Loops {
     return open;
   }
 
-  /** Items that are under way; one that waits for a person's order leaves its place to others. */
+  /** Counts the items that occupy a slot. A parked item leaves its slot to others. */
   private long working(Node node) {
-    return open(node).stream().map(run::step).filter(item -> !item.over() && !item.parked).count();
+    return open(node).stream()
+        .map(run::step)
+        .filter(item -> !item.over() && !item.loop.parked())
+        .count();
   }
 
-  /** Items that failed or are held. */
+  /** Counts the items that have failed or are held. */
   private long bad(Node node) {
-    return run.step(node).badItems + open(node).stream().filter(this::wentWrong).count();
+    return run.step(node).loop.badItems() + open(node).stream().filter(this::wentWrong).count();
   }
 
   private boolean wentWrong(Node item) {

@@ -7,7 +7,7 @@ import dev.tasuki.workflows.interpreter.context.Walk;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import java.util.List;
 
-/** The children of a step, in order or at the same time. */
+/** Runs the children of a step, in sequence or in parallel. */
 final class StepLists {
   private final Run run;
 
@@ -21,8 +21,8 @@ final class StepLists {
    */
   boolean advance(Node node, List<Node> steps, Walk walk) {
     StepMemory step = run.step(node);
-    while (step.cursor < steps.size()) {
-      Node child = steps.get(step.cursor);
+    while (step.inside.cursor() < steps.size()) {
+      Node child = steps.get(step.inside.cursor());
       boolean over = walk.advance(child);
       if (step.over()) {
         return false;
@@ -33,12 +33,12 @@ final class StepLists {
       if (failsWith(node, child)) {
         return false;
       }
-      step.cursor++;
+      step.inside.advance();
     }
     return true;
   }
 
-  /** Branches at the same time; all are awaited, and a held one does not stop those beside it. */
+  /** Advances all branches, and returns whether all have ended. A held one stops no other. */
   boolean advanceTogether(Node node, Walk walk) {
     boolean all = true;
     for (Node branch : node.children) {
@@ -50,7 +50,7 @@ final class StepLists {
     return all && survives(node);
   }
 
-  /** Whether none of its children ends the step; the first that does has ended it. */
+  /** Returns true, unless a child's failure propagates; then it ends the step with that failure. */
   boolean survives(Node node) {
     for (Node child : node.children) {
       if (failsWith(node, child)) {
@@ -70,7 +70,7 @@ final class StepLists {
     return true;
   }
 
-  /** Whether this is the failure of a step in an undo, a finally or a guard that ends it. */
+  /** Whether this step's failure ends the undo, {@code finally} or guard that contains it. */
   private boolean failsAside(Node child) {
     if (!child.aside() || child.step.head().onFailure() == OnFailure.CONTINUE) {
       return false;

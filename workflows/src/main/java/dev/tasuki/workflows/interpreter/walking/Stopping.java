@@ -59,7 +59,7 @@ final class Stopping {
       case StepPhase.Entering _, StepPhase.Over _ -> true;
       case StepPhase.AtGate _ -> {
         node.gatekeeper().ifPresent(gates::close);
-        // One inside may be held, since the approval request could not be prepared for it.
+        // A step inside may be held because it blocked the preparation of the approval request.
         yield inside(node) && rested(step);
       }
       case StepPhase.AtForm _ -> {
@@ -68,7 +68,7 @@ final class Stopping {
       }
       case StepPhase.Locking _ -> {
         locks.giveUp();
-        if (step.unknown) {
+        if (step.tries.unknown()) {
           run.ends.holdUnknown(node, Text.of("stopping.attempt-lost"));
           yield held(node, step);
         }
@@ -139,7 +139,7 @@ final class Stopping {
     }
   }
 
-  /** Only a change whose outcome nobody knows keeps the run from going on. */
+  /** A held step delays the stop only if its outcome is unknown and more changes may follow. */
   private boolean held(Node node, StepMemory step) {
     if (step.over()) {
       return true;
@@ -148,7 +148,7 @@ final class Stopping {
         run.memory.follows(RuleChange.NO_CHANGE_BESIDE_AN_UNKNOWN_OUTCOME)
             ? !run.memory.leaves()
             : run.memory.ending.map(RunMemory.Ending::undo).orElse(true);
-    if (!step.unknown || !changesFollow) {
+    if (!step.tries.unknown() || !changesFollow) {
       step.hold = Optional.empty();
       if (run.memory.ending.isEmpty()) {
         step.backToStart();
@@ -166,7 +166,7 @@ final class Stopping {
     return true;
   }
 
-  /** All that runs in there, not only the first. */
+  /** Asks every child to stop, even if an earlier one is still busy. Returns whether all have. */
   boolean inside(Node node) {
     boolean stopped = true;
     for (Node child : node.children) {

@@ -16,7 +16,7 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
 
-/** Waits for a time to pass. */
+/** Runs {@code wait} steps. */
 final class WaitSteps {
   private static final Duration LONGEST = Duration.ofDays(400);
 
@@ -26,7 +26,7 @@ final class WaitSteps {
     this.run = run;
   }
 
-  /** One that was cut short goes on to the same moment. */
+  /** An interrupted wait keeps its original deadline. */
   void enter(Node node, Step.Wait wait) {
     StepMemory step = run.step(node);
     try {

@@ -28,7 +28,7 @@ import dev.tasuki.workflows.interpreter.state.StepPhase;
 import dev.tasuki.workflows.interpreter.undo.Unwinder;
 import java.util.Optional;
 
-/** Leads every step through its life; what a kind of step does is for the class of its kind. */
+/** Moves each step through its phases, and delegates its work to the class for its kind. */
 public final class Walker implements Walk {
   private final Run run;
   private final Gatekeeper gates;
@@ -90,7 +90,7 @@ public final class Walker implements Walk {
       switch (before) {
         case StepPhase.Idle _ -> begin(node);
         case StepPhase.Locking _ -> {
-          if (step.attempts == 0) {
+          if (step.calls.total() == 0) {
             begin(node);
           } else if (locks.ready(node)) {
             // The step has already begun, so re-enter it without evaluating `when` again.
@@ -124,7 +124,7 @@ public final class Walker implements Walk {
     return stopping.cancel(node);
   }
 
-  /** It runs its steps by this walker, which in turn needs it for {@code finally}. */
+  /** The walker creates the unwinder, because each of them needs the other. */
   public Unwinder unwinder() {
     return unwinder;
   }
@@ -175,7 +175,7 @@ public final class Walker implements Walk {
     step.enter();
   }
 
-  /** The step goes on from its beginning once the target is known. */
+  /** The step starts again from the beginning once its target is known. */
   private void lookUpTarget(Node node) {
     try {
       run.step(node).lookUpTarget(run.calls.lookUpTarget(ServiceCall.PLACE, node.path, node));
@@ -204,10 +204,7 @@ public final class Walker implements Walk {
         && ConnectionTests.is(node.step);
   }
 
-  /**
-   * Continues the step once its gate is approved. An action's guards are checked after it is
-   * entered.
-   */
+  /** Continues the step once its gate is approved. An action checks its guards after entry. */
   private void atGate(Node node) {
     gates.reopenIfClosed(node);
     if (node.gatekeeper().filter(g -> run.gate(g).state == GateMemory.State.PASSED).isEmpty()) {
@@ -273,7 +270,7 @@ public final class Walker implements Walk {
 
   private void inside(Node node) {
     StepMemory step = run.step(node);
-    if (step.late) {
+    if (step.inside.late()) {
       timeouts.advance(node);
       return;
     }

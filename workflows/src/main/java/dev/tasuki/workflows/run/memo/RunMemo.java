@@ -53,6 +53,9 @@ public final class RunMemo {
    */
   public static final String VERIFIED = "verified";
 
+  /** What the last state of a run alone would hide, such as {@code incomplete}. */
+  public static final String CAVEAT = "caveat";
+
   /**
    * What users have to do, a list of {@link Waiting}. It holds while the run waits or is held;
    * absent in a run that an earlier release began.

@@ -3,7 +3,11 @@ package dev.tasuki.runs.view.asked;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepHeading;
 import dev.tasuki.runs.view.parts.HeldStep;
+import dev.tasuki.runs.view.parts.RetryPreview;
+import dev.tasuki.runs.view.run.ChangeLine;
+import dev.tasuki.runs.view.run.RollbackPreview;
 import dev.tasuki.runs.view.run.StepTitles;
+import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Locale;
@@ -26,12 +30,42 @@ public record HeldCard(String headline, String why, List<Way> ways, List<CardRow
    * @param word the command's name
    * @param label the button's label
    * @param meaning a sentence that explains it
+   * @param preview what it will do to the changes of this run
    */
-  public record Way(String word, String label, String meaning) {
-    public static Way of(HeldStep held, String word, Locale language) {
+  public record Way(String word, String label, String meaning, List<String> preview) {
+    public static Way of(RunView run, HeldStep held, String word, Locale language) {
       String key = (held.unknown() && ANSWERS.contains(word) ? "way.unknown." : "way.") + word;
       return new Way(
-          word, Text.of("asked.button." + key).in(language), Text.of("asked." + key).in(language));
+          word,
+          Text.of("asked.button." + key).in(language),
+          Text.of("asked." + key).in(language),
+          switch (word) {
+            case "retry" -> held.retry().map(it -> retry(run, it, language)).orElse(List.of());
+            case "undo", "abort" -> RollbackPreview.inWords(run, language);
+            default -> List.of();
+          });
+    }
+
+    public String meaningWithPreview() {
+      return (meaning + " " + String.join(" ", preview)).strip().replace("。 ", "。");
+    }
+
+    private static List<String> retry(RunView run, RetryPreview retry, Locale language) {
+      String key = "asked.retry." + retry.kind();
+      List<Text> names =
+          retry.repeats().stream()
+              .map(
+                  path ->
+                      run.changes().stream()
+                          .filter(it -> it.path().equals(path))
+                          .findFirst()
+                          .map(it -> ChangeLine.name(run, it, language))
+                          .orElseGet(() -> StepHeading.named(run, path, language)))
+              .map(Text::literal)
+              .toList();
+      return Text.exists(key)
+          ? List.of(Text.of(key, Text.join(", ", ShortList.ofTexts(names, 3))).in(language))
+          : List.of();
     }
   }
 
@@ -51,7 +85,12 @@ public record HeldCard(String headline, String why, List<Way> ways, List<CardRow
     return new HeldCard(
         StepHeading.named(run, held.path(), language),
         StepTitles.of(run).in(held.whyText()).in(language, times),
-        held.wayWords().stream().map(word -> Way.of(held, word, language)).toList(),
+        held.wayWords().stream().map(word -> Way.of(run, held, word, language)).toList(),
         rows.list());
+  }
+
+  /** The previews of all options, for a front end that shows them together. */
+  public List<String> previews() {
+    return ways.stream().flatMap(way -> way.preview().stream()).distinct().toList();
   }
 }

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -21,6 +22,7 @@ import java.util.TreeMap;
  * @param changeable names of inputs that {@code retry} may change; empty where it may change none
  * @param needed fields of its answer that {@code done} has to fill in, since later steps read them
  * @param proof whether {@code done} has to say where it can be seen
+ * @param retry what a retry will do; absent if none is offered
  */
 public record HeldStep(
     String path,
@@ -35,7 +37,8 @@ public record HeldStep(
     List<String> changeable,
     List<String> needed,
     boolean proof,
-    @Beside Text whyText) {
+    @Beside Text whyText,
+    Optional<RetryPreview> retry) {
   public HeldStep {
     whyText = Text.beside(why, whyText);
 
@@ -44,6 +47,37 @@ public record HeldStep(
     input = Collections.unmodifiableSortedMap(new TreeMap<>(input));
     changeable = List.copyOf(changeable);
     needed = List.copyOf(needed);
+  }
+
+  public HeldStep(
+      String path,
+      int revision,
+      String why,
+      String code,
+      boolean unknown,
+      List<WayOn> ways,
+      Instant since,
+      String action,
+      SortedMap<String, Object> input,
+      List<String> changeable,
+      List<String> needed,
+      boolean proof,
+      Text whyText) {
+    this(
+        path,
+        revision,
+        why,
+        code,
+        unknown,
+        ways,
+        since,
+        action,
+        input,
+        changeable,
+        needed,
+        proof,
+        whyText,
+        Optional.empty());
   }
 
   /** The orders that are offered, as they are typed. */

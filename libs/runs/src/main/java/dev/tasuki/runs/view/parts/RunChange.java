@@ -12,8 +12,10 @@ import java.util.Optional;
 /**
  * A change that happened, or may have.
  *
- * @param certain false while its outcome is unknown
+ * @param certain whether its step has succeeded
+ * @param at when its last try was sent
  * @param effects what its preview said, such as a value before and after; none if it had no gate
+ * @param tries its last ten tries, the oldest first; none if an earlier release has recorded it
  */
 public record RunChange(
     String path,
@@ -25,11 +27,38 @@ public record RunChange(
     Instant at,
     Optional<CleanUp> cleanUp,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> effects,
-    @Beside List<Text> effectTexts) {
+    @Beside List<Text> effectTexts,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ChangeTry> tries) {
   public RunChange {
     approvedBy = List.copyOf(approvedBy);
     effects = List.copyOf(effects);
+    tries = List.copyOf(tries);
     effectTexts = Text.beside(effects, effectTexts);
+  }
+
+  public RunChange(
+      String path,
+      String action,
+      String what,
+      boolean certain,
+      UndoState undo,
+      List<String> approvedBy,
+      Instant at,
+      Optional<CleanUp> cleanUp,
+      List<String> effects,
+      List<Text> effectTexts) {
+    this(
+        path,
+        action,
+        what,
+        certain,
+        undo,
+        approvedBy,
+        at,
+        cleanUp,
+        effects,
+        effectTexts,
+        List.of());
   }
 
   /** A change without its effects. */
@@ -46,6 +75,20 @@ public record RunChange(
   }
 
   public RunChange withoutEffects() {
-    return new RunChange(path, action, what, certain, undo, approvedBy, at, cleanUp);
+    return new RunChange(
+        path, action, what, certain, undo, approvedBy, at, cleanUp, List.of(), List.of(), tries);
+  }
+
+  /** Leaves out what earlier releases did not show, or derived from its step. */
+  public RunChange worthAnnouncing() {
+    return new RunChange(path, action, what, certain, undo, approvedBy, Instant.EPOCH, cleanUp);
+  }
+
+  /** The outcome of its last try, as in {@link ChangeTry}. */
+  public String outcome() {
+    if (certain) {
+      return ChangeTry.SUCCEEDED;
+    }
+    return tries.isEmpty() ? ChangeTry.UNKNOWN : tries.getLast().outcome();
   }
 }

@@ -17,6 +17,8 @@ import java.util.TreeMap;
  *     runbook does not say
  * @param fix the title of the fix that the run proposes, if its runbook names one
  * @param unavailable the offered runbooks that this reader cannot start
+ * @param caveat {@code incomplete} if it is done without some of its work, or {@code check-failed}
+ *     if it is refused because a check has found a fault
  */
 public record RunResults(
     List<StoredEvidence> evidence,
@@ -25,7 +27,8 @@ public record RunResults(
     Optional<Boolean> verified,
     Optional<RunFinding> finding,
     Optional<String> fix,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<UnavailableFix> unavailable) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<UnavailableFix> unavailable,
+    Optional<String> caveat) {
   public RunResults {
     evidence = List.copyOf(evidence);
     proposals = List.copyOf(proposals);
@@ -33,12 +36,23 @@ public record RunResults(
     outputs = Collections.unmodifiableSortedMap(new TreeMap<>(outputs));
   }
 
+  public RunResults(
+      List<StoredEvidence> evidence,
+      List<RunProposal> proposals,
+      SortedMap<String, Object> outputs,
+      Optional<Boolean> verified,
+      Optional<RunFinding> finding,
+      Optional<String> fix,
+      List<UnavailableFix> unavailable) {
+    this(evidence, proposals, outputs, verified, finding, fix, unavailable, Optional.empty());
+  }
+
   public RunResults withFinding(Optional<RunFinding> other) {
-    return new RunResults(evidence, proposals, outputs, verified, other, fix, unavailable);
+    return new RunResults(evidence, proposals, outputs, verified, other, fix, unavailable, caveat);
   }
 
   public RunResults withUnavailable(List<UnavailableFix> others) {
-    return new RunResults(evidence, proposals, outputs, verified, finding, fix, others);
+    return new RunResults(evidence, proposals, outputs, verified, finding, fix, others, caveat);
   }
 
   public Optional<UnavailableFix> whyUnavailable(String runbook) {

@@ -2,19 +2,23 @@ package dev.tasuki.runs.view.run;
 
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.UndoState;
+import dev.tasuki.runs.view.parts.ChangeTry;
 import dev.tasuki.runs.view.parts.RunChange;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * A change that a run made or may have made, in one language. Nothing is escaped.
  *
- * @param effects what its preview said, such as a value before and after
- * @param doubt a note that the outcome is unknown; otherwise empty
+ * @param effects what its preview said, such as a value before and after, and its tries if it had
+ *     several
+ * @param doubt its outcome; empty if it has succeeded
  * @param undo the state of its undo; empty once the run has succeeded and kept the change
  * @param approved who approved it; empty if it needed no approval
  * @param alarming whether somebody must check the target
@@ -30,17 +34,65 @@ public record ChangeLine(
 
   static ChangeLine of(
       RunView run, RunChange change, Locale language, UnaryOperator<String> times) {
-    String label = change.what().isEmpty() ? change.path() : change.what();
+
     return new ChangeLine(
         change.at(),
-        StepTitles.of(run).name(label).in(language),
-        change.effectTexts().stream().map(it -> it.in(language, times)).toList(),
-        change.certain() ? "" : Text.of("view.change.uncertain").in(language),
+        name(run, change, language),
+        Stream.concat(change.effectTexts().stream(), tries(change))
+            .map(it -> it.in(language, times))
+            .toList(),
+        change.outcome().equals(ChangeTry.SUCCEEDED) ? "" : outcome(change.outcome()).in(language),
         undo(run, change, language),
         change.approvedBy().isEmpty()
             ? ""
             : Text.of("view.step.approved", String.join(", ", change.approvedBy())).in(language),
-        !change.certain() || change.undo() == UndoState.DEBT);
+        !List.of(ChangeTry.SUCCEEDED, ChangeTry.RUNNING).contains(change.outcome())
+            || change.undo() == UndoState.DEBT);
+  }
+
+  /** Its title, followed by what it worked on unless the title names that. */
+  public static String name(RunView run, RunChange change, Locale language) {
+    String title =
+        StepTitles.of(run)
+            .name(change.what().isEmpty() ? change.path() : change.what())
+            .in(language);
+    List<String> places =
+        change.tries().stream()
+            .map(ChangeTry::on)
+            .filter(on -> !on.isEmpty() && !mentions(title, on.getLast()))
+            .map(on -> String.join(" ", on))
+            .distinct()
+            .toList();
+    return places.isEmpty() ? title : title + " · " + String.join(", ", places);
+  }
+
+  private static boolean mentions(String title, String name) {
+    return title.contains(name)
+        && Pattern.compile("(?<![\\w-])" + Pattern.quote(name) + "(?![\\w-])")
+            .matcher(title)
+            .find();
+  }
+
+  private static Stream<Text> tries(RunChange change) {
+    return change.tries().stream()
+        .filter(_ -> change.tries().size() > 1)
+        .map(
+            it ->
+                Text.of(
+                    it.undo() == UndoState.UNDONE ? "view.change.try-undone" : "view.change.try",
+                    it.at().truncatedTo(ChronoUnit.SECONDS),
+                    it.on().isEmpty() ? "" : " · " + String.join(" ", it.on()),
+                    outcome(it.outcome())));
+  }
+
+  private static Text outcome(String word) {
+    return Text.of(
+        switch (word) {
+          case ChangeTry.SUCCEEDED -> "view.change.succeeded";
+          case ChangeTry.FAILED -> "view.change.failed";
+          case ChangeTry.RUNNING -> "view.run.running";
+          default -> "view.change.uncertain";
+        });
   }
 
   /** All that is to say of it beside what it is. */

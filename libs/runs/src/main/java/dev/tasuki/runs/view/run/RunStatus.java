@@ -16,7 +16,7 @@ public record RunStatus(String words, Verdict verdict) {
   public enum Verdict {
     /** The only success. */
     FIXED,
-    /** It made its changes, and has no proof that the harm is gone. */
+    /** It is done, but without some of its work, or without proof that the harm is gone. */
     UNVERIFIED,
     /** It came to a good end without fixing anything, as a diagnosis or a hand-over does. */
     NOT_FIXED,
@@ -35,7 +35,10 @@ public record RunStatus(String words, Verdict verdict) {
      * @param state as {@link RunState#shown}
      */
     public static Verdict of(String state, String mode) {
-      if (state.equals(RunState.UNVERIFIED)) {
+      if (state.equals(RunState.CHECK_FAILED)) {
+        return FAILED;
+      }
+      if (state.equals(RunState.UNVERIFIED) || state.equals(RunState.INCOMPLETE)) {
         return UNVERIFIED;
       }
       return Stream.of(RunState.values())

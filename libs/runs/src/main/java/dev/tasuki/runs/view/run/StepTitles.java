@@ -25,10 +25,13 @@ public final class StepTitles {
           Map.entry("approval.blocked", List.of(0)),
           Map.entry("retry.only-this-step", List.of(1)),
           Map.entry("retry.repeats", List.of(1)),
+          Map.entry("result.items", List.of(0)),
+          Map.entry("result.step", List.of(0)),
           Map.entry("retry.undo-keeps-input", List.of(1)),
           Map.entry("older-rules.rollback", List.of(0)),
           Map.entry("turn.unknown-outcome", List.of(0)),
           Map.entry("undo.other-inputs", List.of(0)),
+          Map.entry("undo.change-may-run", List.of(0)),
           Map.entry("undo.result-unknown", List.of(0)),
           Map.entry("retry.inputs-changed", List.of(1)),
           Map.entry("close.under-way", List.of(0)),
@@ -105,6 +108,7 @@ public final class StepTitles {
           "incident.run-shortened",
           "ending.with-left-changes",
           "now.ended",
+          "result.remarked",
           "run.nothing-changed");
 
   /** These quote the last message of a child run, whose steps are not those of this run. */

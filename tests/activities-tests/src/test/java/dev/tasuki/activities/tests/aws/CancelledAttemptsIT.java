@@ -12,7 +12,7 @@ import dev.tasuki.activities.tests.kubernetes.StuckJobs;
 import dev.tasuki.catalogue.git.MergePullRequest;
 import dev.tasuki.catalogue.script.RunScript;
 import dev.tasuki.problem.RunbookError;
-import dev.tasuki.protocol.activity.ActivityNames;
+import dev.tasuki.protocol.activity.ActionPhase;
 import dev.tasuki.protocol.activity.FailureDetails;
 import dev.tasuki.protocol.activity.LeftOpen;
 import dev.tasuki.sandbox.fake.Barrier;
@@ -326,7 +326,7 @@ class CancelledAttemptsIT {
     try (StuckJobs jobs = new StuckJobs(folder)) {
       Started first =
           worker.start(
-              jobs.handlers(), ActivityNames.reserveOf(RunScript.NAME), jobs.reservation());
+              jobs.handlers(), ActionPhase.RESERVE.activityOf(RunScript.NAME), jobs.reservation());
       first.until(jobs::exist).interrupt(Interruption.CANCEL).fails(RunbookError.CANCELLED);
       assertThat(jobs.exist()).isFalse();
 

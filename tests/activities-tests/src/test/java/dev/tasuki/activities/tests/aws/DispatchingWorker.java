@@ -17,7 +17,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.processes.Await;
 import dev.tasuki.processes.ChildProcess;
 import dev.tasuki.processes.TemporalServer;
-import dev.tasuki.protocol.activity.ActivityNames;
+import dev.tasuki.protocol.activity.ActionPhase;
 import dev.tasuki.protocol.activity.FailureDetails;
 import dev.tasuki.protocol.activity.Lineage;
 import dev.tasuki.protocol.journal.Journal;
@@ -258,7 +258,9 @@ final class DispatchingWorker implements AutoCloseable {
 
     /** Starts the cleanup that a run would ask for. */
     Started cleanUp(Map<String, Object> notes) {
-      return with(ActivityNames.cleanUpOf(ActivityNames.actionOf(activity)), Map.of("hint", notes));
+      return with(
+          ActionPhase.CLEAN_UP.activityOf(ActionPhase.of(activity).actionOf(activity)),
+          Map.of("hint", notes));
     }
 
     Started repeat(Map<String, Object> notes) {

@@ -1,16 +1,18 @@
-package dev.tasuki.workflows.interpreter.state;
+package dev.tasuki.workflows.interpreter.protocol;
 
 import com.fasterxml.jackson.annotation.JacksonAnnotationsInside;
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 
-/** Its JSON is its fields, private ones too, and nothing that a method gives. */
+/** Serializes all fields that differ from their defaults, even private ones, and no getters. */
 @Retention(RetentionPolicy.RUNTIME)
 @JacksonAnnotationsInside
 @JsonAutoDetect(
     fieldVisibility = Visibility.ANY,
     getterVisibility = Visibility.NONE,
     isGetterVisibility = Visibility.NONE)
-@interface JsonFields {}
+@JsonInclude(JsonInclude.Include.NON_DEFAULT)
+public @interface JsonFields {}

@@ -1,0 +1,32 @@
+package dev.tasuki.activities.dispatch;
+
+import dev.tasuki.activity.ActionHandler;
+import dev.tasuki.activity.DetachedHandler;
+import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.protocol.activity.ActionPhase;
+
+/** How much a call has to prove before its handler sees it. */
+enum RequiredProof {
+  /** The call comes from a run with a signed start. */
+  RUN,
+  /** The call also matches a step of that run's runbook. */
+  STEP,
+  /** The call is a read that runs a team's code, and its approval is verified too. */
+  APPROVED_READ,
+  /** The call also has the right to execute on its target, and any approval that it needs. */
+  CHANGE;
+
+  /** A script's probe runs under the same identity as the script, so it is checked like it. */
+  static RequiredProof of(
+      ActionPhase phase, ActionHandler<?, ?> handler, ActionCall call, boolean changes) {
+    boolean detached = handler instanceof DetachedHandler;
+    RequiredProof ofScript = call.approval().isPresent() ? APPROVED_READ : STEP;
+    RequiredProof toAct = changes ? CHANGE : detached ? ofScript : RUN;
+    return switch (phase) {
+      case LOOK, IDENTIFY, RESET_CHECK -> RUN;
+      case CLEAN_UP, FOLLOW, RELEASE -> STEP;
+      case PROBE -> detached ? toAct : RUN;
+      case ACT, RESERVE -> toAct;
+    };
+  }
+}

@@ -1,0 +1,65 @@
+package dev.tasuki.runs.view.run;
+
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.UndoState;
+import dev.tasuki.runs.view.parts.RunChange;
+import dev.tasuki.values.message.Text;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** Which changes a rollback would take back, in that order, and which would stay. */
+public record RollbackPreview(List<RunChange> takenBack, List<RunChange> staying) {
+  private static final int MOST_NAMED = 3;
+
+  public static RollbackPreview of(List<RunChange> changes) {
+    List<RunChange> open = changes.stream().filter(it -> it.undo() != UndoState.UNDONE).toList();
+    return new RollbackPreview(
+        open.stream().filter(RollbackPreview::isUndoable).toList().reversed(),
+        open.stream().filter(it -> !isUndoable(it)).toList());
+  }
+
+  /** A child run that is over can no longer roll back. */
+  private static boolean isUndoable(RunChange change) {
+    return (change.undo() == UndoState.REGISTERED || change.undo() == UndoState.RUNNING)
+        && !change.action().equals("run");
+  }
+
+  /** A sentence for each of the two lists; none if no change is left. They are not escaped. */
+  public static List<String> inWords(RunView run, Locale language) {
+    RollbackPreview preview = of(run.changes());
+    List<Text> sentences = new ArrayList<>();
+    if (!preview.takenBack.isEmpty()) {
+      sentences.add(
+          Text.of(
+              "asked.rollback.takes-back",
+              preview.takenBack.size(),
+              names(run, preview.takenBack, language)));
+    }
+    if (!preview.staying.isEmpty()) {
+      if (sentences.isEmpty()) {
+        sentences.add(Text.of("asked.rollback.nothing"));
+      }
+      sentences.add(
+          Text.of(
+              "asked.rollback.stays",
+              preview.staying.size(),
+              names(run, preview.staying, language)));
+    }
+    if (preview.staying.stream().anyMatch(it -> it.cleanUp().isPresent())) {
+      sentences.add(Text.of("asked.rollback.cleanup"));
+    }
+    return sentences.stream().map(it -> it.in(language)).toList();
+  }
+
+  private static Text names(RunView run, List<RunChange> changes, Locale language) {
+    List<Text> names = new ArrayList<>();
+    changes.stream()
+        .limit(MOST_NAMED)
+        .forEach(it -> names.add(Text.literal(ChangeLine.name(run, it, language)).cut(80)));
+    if (changes.size() > MOST_NAMED) {
+      names.add(Text.of("list.and-more", changes.size() - MOST_NAMED));
+    }
+    return Text.join(", ", names);
+  }
+}

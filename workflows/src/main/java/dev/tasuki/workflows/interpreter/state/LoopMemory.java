@@ -1,0 +1,44 @@
+package dev.tasuki.workflows.interpreter.state;
+
+import dev.tasuki.workflows.interpreter.protocol.JsonFields;
+import java.util.List;
+import java.util.Optional;
+
+/** The items of a loop, or the turn of one item. */
+@JsonFields
+public final class LoopMemory {
+  private Optional<List<Object>> items = Optional.empty();
+  private int badItems;
+  private boolean parked;
+
+  /** The items in their stored form; absent until the list has been evaluated. */
+  public Optional<List<Object>> items() {
+    return items;
+  }
+
+  public void setItems(List<Object> evaluated) {
+    items = Optional.of(List.copyOf(evaluated));
+  }
+
+  /** How many of the items before the cursor have failed. */
+  public int badItems() {
+    return badItems;
+  }
+
+  public void countBadItem() {
+    badItems++;
+  }
+
+  public void restart() {
+    badItems = 0;
+  }
+
+  /** Whether this item has given up its turn while it was held, and has to wait for another. */
+  public boolean parked() {
+    return parked;
+  }
+
+  public void park(boolean withoutTurn) {
+    parked = withoutTurn;
+  }
+}

@@ -1,0 +1,104 @@
+package dev.tasuki.workflows.interpreter.views;
+
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runs.view.StepState;
+import dev.tasuki.runs.view.parts.ChangeTry;
+import dev.tasuki.runs.view.parts.RunChange;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.changes.ChangeOutcome;
+import dev.tasuki.workflows.interpreter.changes.Try;
+import dev.tasuki.workflows.interpreter.context.ChangeList;
+import dev.tasuki.workflows.interpreter.context.Node;
+import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.state.StepMemory;
+import dev.tasuki.workflows.interpreter.state.StepPhase;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Shows the entries of the {@link ChangeList}. */
+record ChangeViews(Run run) {
+  /** Each announcement stores the view, so only this many recent changes keep their effects. */
+  static final int AT_A_GLANCE = 20;
+
+  private static final int MOST_TRIES = 10;
+
+  List<RunChange> of(List<ChangeList.ChangedStep> listed) {
+    List<RunChange> changes = new ArrayList<>(listed.stream().map(this::of).toList());
+    changes
+        .subList(0, Math.max(0, changes.size() - AT_A_GLANCE))
+        .replaceAll(RunChange::withoutEffects);
+    return changes;
+  }
+
+  private RunChange of(ChangeList.ChangedStep change) {
+    Node node = change.node();
+    StepMemory step = run.step(node);
+    List<ChangeList.ListedTry> all = run.changes.tries(change);
+    boolean running =
+        (step.detached.execution().filter(it -> it.seenRunning).isPresent()
+            && step.phase() instanceof StepPhase.Acting);
+    List<ChangeTry> tries =
+        all.stream()
+            .skip(Math.max(0, all.size() - MOST_TRIES))
+            .map(
+                it ->
+                    new ChangeTry(
+                        it.sent().at(),
+                        place(node, it.values()),
+                        word(it.sent().outcome(), running && it.equals(all.getLast())),
+                        it.undo()))
+            .toList();
+    return new RunChange(
+        node.path,
+        node.step instanceof Step.Action action ? action.action() : "run",
+        label(node),
+        step.state() == StepState.DONE,
+        change.undo(),
+        run.decisions(node).stream().map(it -> it.body().person().name()).distinct().toList(),
+        tries.isEmpty() ? step.ended.or(() -> step.started).orElse(run.now) : tries.getLast().at(),
+        new CleanUps(run).of(node),
+        Text.inEnglish(step.effects),
+        step.effects,
+        tries);
+  }
+
+  private static String word(ChangeOutcome outcome, boolean running) {
+    return switch (outcome) {
+      case ChangeOutcome.Succeeded _ -> ChangeTry.SUCCEEDED;
+      case ChangeOutcome.Failed _ -> ChangeTry.FAILED;
+      case ChangeOutcome.Unknown _ -> ChangeTry.UNKNOWN;
+      case ChangeOutcome.Unfinished _, ChangeOutcome.NoEffect _ ->
+          running ? ChangeTry.RUNNING : ChangeTry.UNFINISHED;
+    };
+  }
+
+  /** Names where a change was made: by its target inputs, or else by its loop item. */
+  private List<String> place(Node node, Try one) {
+    List<String> place = new ArrayList<>();
+    if (node.step instanceof Step.Action) {
+      run.facts(node).targetFields().stream()
+          .filter(name -> !(run.tree.script(node) && name.equals("runner")))
+          .map(one.input()::get)
+          .filter(String.class::isInstance)
+          .forEach(value -> place.add((String) value));
+    }
+    if (place.isEmpty()) {
+      node.outwards().stream()
+          .filter(Node::item)
+          .limit(1)
+          .map(run.templates::itemName)
+          .forEach(place::add);
+    }
+    if (!run.target(node).name().equals(run.start.body().target().name())) {
+      place.addFirst(run.target(node).name());
+    }
+    return place.stream().filter(it -> !it.isBlank()).map(it -> Run.cut(it, 100)).toList();
+  }
+
+  private String label(Node node) {
+    String label = run.templates.label(node);
+    return node.step instanceof Step.Action action && action.head().title().isEmpty()
+        ? action.awsOperation().map(operation -> operation + ": " + label).orElse(label)
+        : label;
+  }
+}
