@@ -78,7 +78,7 @@ record ChangeViews(Run run) {
     if (node.step instanceof Step.Action) {
       run.facts(node).targetFields().stream()
           .filter(name -> !(run.tree.script(node) && name.equals("runner")))
-          .map(one.input()::get)
+          .map(name -> one.input().get(name))
           .filter(String.class::isInstance)
           .forEach(value -> place.add((String) value));
     }
