@@ -339,8 +339,9 @@ public final class Interpreter {
               Kept.write(
                   StepBindings.evaluate(
                       run.runbook.definition().outputs(), run.scope.atEnd(root, root.frame))));
-      run.step(root).alteredResult =
-          run.altered.atEnd(root, root.frame, run.runbook.definition().outputs());
+      run.step(root)
+          .result
+          .markAltered(run.altered.atEnd(root, root.frame, run.runbook.definition().outputs()));
       Text message = run.dryRun.on() ? run.dryRun.summary() : Text.of("ending.all-done");
       run.end(RunState.DONE, message, false);
     } catch (RunbookException e) {

@@ -122,7 +122,7 @@ final class RunEnd {
         run.memory.message(),
         StepBindings.byName(run.memory.outputs.orElse(null)),
         run.changes.owed(),
-        run.step(run.tree.root()).alteredResult,
+        run.step(run.tree.root()).result.altered(),
         run.memory.caveat);
   }
 
@@ -140,7 +140,7 @@ final class RunEnd {
         run.memory.stack.stream()
             .filter(entry -> entry.kind == RunMemory.Undoable.Kind.UNDO)
             .filter(entry -> entry.state != UndoState.UNDONE)
-            .flatMap(entry -> run.step(run.tree.node(entry.path)).advice.stream())
+            .flatMap(entry -> run.step(run.tree.node(entry.path)).result.advice().stream())
             .toList();
     return advice.isEmpty()
         ? result

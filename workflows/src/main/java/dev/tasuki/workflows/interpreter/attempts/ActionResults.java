@@ -42,23 +42,21 @@ final class ActionResults {
       return;
     }
     StepMemory step = run.step(node);
-    step.output = Optional.of(answer.kept() ? new TreeMap<>() : answer.output());
+    step.result.answer(answer.kept() ? new TreeMap<>() : answer.output());
     step.tries.lacksResult(false);
     run.undoValues.answered(node, answer);
     new CleanUpCalls(run).succeeded(node);
-    step.sealed = answer.evidence();
+    step.result.seal(answer.evidence());
     step.tries.succeed(
         answer.changed()
             || (step.tries.changed()
                 && step.tries.began()
                 && run.memory.follows(RuleChange.RETRY_KEEPS_THE_CHANGE)));
-    if (!answer.advice().isEmpty()) {
-      step.advice = answer.advice();
-    }
+    step.result.advise(answer.advice());
 
-    step.cancelling = false;
+    step.calls.end();
     step.resets.close();
-    step.code = Optional.empty();
+    step.clearError();
     if (answer.flaw().isPresent()) {
       run.ends.fail(node, RunbookError.EXPRESSION_INVALID, answer.flawText(), StepState.FAILED);
       return;
@@ -83,8 +81,8 @@ final class ActionResults {
   private void done(Node node, StepMemory step) {
     if (node.action().evidence().isPresent() && !run.ends.stopping(node)) {
       try {
-        if (step.sealed.isPresent()) {
-          sealed(node, new EvidenceReference(step.sealed.get()));
+        if (step.result.evidence().isPresent()) {
+          sealed(node, new EvidenceReference(step.result.evidence().get()));
         } else {
           seal(node, step);
         }
@@ -99,7 +97,7 @@ final class ActionResults {
   private void over(Node node, StepMemory step) {
     boolean nothing = run.tree.changes(node) && !step.tries.changed();
     if (!node.action().keep().isEmpty()) {
-      step.output = Optional.of(new TreeMap<>());
+      step.result.answer(new TreeMap<>());
     }
     // Not "already in that state": a drain that disruption budgets blocked also changes nothing.
     run.over(node, StepState.DONE, nothing ? Text.of("run.unchanged") : Text.EMPTY);
@@ -117,14 +115,14 @@ final class ActionResults {
                 node.path,
                 run.scope.title(node),
                 node.action().action(),
-                step.input,
-                step.output.orElseThrow()),
+                step.inputs.values(),
+                step.result.output().orElseThrow()),
             "stores the evidence of " + run.templates.label(node)));
   }
 
   void sealed(Node node, EvidenceReference reference) {
     try {
-      run.step(node).sealed = Optional.of(reference.digest());
+      run.step(node).result.seal(Optional.of(reference.digest()));
       run.memory.evidence.add(
           new StoredEvidence(node.path, run.scope.title(node), reference.digest()));
       over(node, run.step(node));
@@ -152,7 +150,7 @@ final class ActionResults {
       return;
     }
     if (answer.kept()) {
-      step.value = Optional.of(named(answer.output()));
+      step.result.keep(named(answer.output()));
       return;
     }
     // The handler returned the whole result, for example because its evidence is not stored yet.
@@ -163,7 +161,7 @@ final class ActionResults {
     }
     keep(node, step, kept);
     if (action.evidence().isEmpty()) {
-      step.output = Optional.of(new TreeMap<>());
+      step.result.answer(new TreeMap<>());
     }
   }
 
@@ -206,7 +204,7 @@ final class ActionResults {
         pause = missing.compareTo(pause) < 0 ? missing : pause;
       }
       step.say(status.waiting());
-      Duration left = Duration.between(run.now, step.deadline.orElseThrow());
+      Duration left = Duration.between(run.now, step.time.deadline().orElseThrow());
       if (left.compareTo(Duration.ofSeconds(1)) < 0) {
         run.ends.late(node, status.late());
         return;

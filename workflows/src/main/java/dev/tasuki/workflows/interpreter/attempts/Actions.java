@@ -62,7 +62,7 @@ final class Actions {
     step.showRunning();
     try {
       new AlteredInputs(run).checkAction(node);
-      step.input = run.templates.inputs(node, node.action().with());
+      step.inputs.bind(run.templates.inputs(node, node.action().with()));
       if (run.tree.approvable(node) && !node.aside() && !run.dryRun.on()) {
         if (run.tree.changes(node) && outOfTime(node)) {
           return;
@@ -86,7 +86,7 @@ final class Actions {
     if (handlerCompares(node, step) && gates.useApprovedFacts(node)) {
       return true;
     }
-    step.look(run.calls.look(Purpose.LOOK, node.path, node, step.input));
+    step.look(run.calls.look(Purpose.LOOK, node.path, node, step.inputs.values()));
     step.say(Text.of("approval.rechecking"));
     return false;
   }
@@ -155,17 +155,17 @@ final class Actions {
     boolean changes = run.tree.changes(node);
     boolean gated = run.tree.approvable(node) && node.gatekeeper().isPresent();
     if ((changes || gated) && run.dryRun.on()) {
-      step.look(run.calls.look(Purpose.LOOK, node.path, node, step.input));
+      step.look(run.calls.look(Purpose.LOOK, node.path, node, step.inputs.values()));
       return;
     }
     Duration left;
     Optional<Duration> whole = Optional.empty();
     try {
       run.scope.keeping(node);
-      if (step.deadline.isEmpty()) {
-        step.deadline = Optional.of(run.now.plus(timeout(node)));
+      if (step.time.deadline().isEmpty()) {
+        step.time.limitTo(run.now.plus(timeout(node)));
       }
-      left = Duration.between(run.now, step.deadline.get());
+      left = Duration.between(run.now, step.time.deadline().get());
       if (run.tree.detached(node) && node.action().until().isEmpty()) {
         // A script that starts late gets all its time, since stopping it midway can do harm.
         whole = Optional.of(timeout(node));
@@ -175,7 +175,7 @@ final class Actions {
       return;
     }
     // However short `within` is, allow time for one response, because later steps read it.
-    boolean unheard = node.action().until().isPresent() && step.output.isEmpty();
+    boolean unheard = node.action().until().isPresent() && step.result.output().isEmpty();
     if (unheard && left.compareTo(facts.total()) < 0) {
       left = facts.total();
     }
@@ -198,7 +198,7 @@ final class Actions {
         && node.unwinding()
         && run.memory.follows(RuleChange.CLEANUP_KEEPS_TO_ITS_LOCKS)
         && !locks.readyToUndo(node.origin.orElseThrow())) {
-      step.deadline = Optional.empty();
+      step.time.dropDeadline();
       step.enter();
       return;
     }
@@ -211,7 +211,6 @@ final class Actions {
     }
     step.calls.begin(run.now);
     step.showRunning();
-    step.cancelling = false;
     if (node.task()) {
       if (run.memory.follows(RuleChange.TASK_IS_HELD_AFTER_A_RESET)) {
         step.look(run.calls.checkReset(node));
@@ -252,7 +251,7 @@ final class Actions {
       step.calls.turnAway();
       return;
     }
-    Duration left = Duration.between(run.now, step.deadline.orElseThrow());
+    Duration left = Duration.between(run.now, step.time.deadline().orElseThrow());
     forms.askTask(node, left.toSeconds() < 1 ? Duration.ofSeconds(1) : left);
   }
 

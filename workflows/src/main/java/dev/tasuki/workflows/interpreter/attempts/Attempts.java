@@ -86,7 +86,7 @@ public final class Attempts {
     on.timer(
         Purpose.BACKOFF,
         node -> {
-          if (run.step(node).code.equals(Optional.of(RunbookError.JOURNAL_UNREACHABLE))) {
+          if (run.step(node).error().equals(Optional.of(RunbookError.JOURNAL_UNREACHABLE))) {
             goOn(node);
           } else {
             failedAttempts.rested(node);

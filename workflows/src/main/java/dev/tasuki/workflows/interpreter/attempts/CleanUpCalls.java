@@ -97,7 +97,7 @@ final class CleanUpCalls {
             (key, item) -> {
               if (item.open().kind().delaysUndo()
                   && run.step(node(item)).state() == StepState.DONE
-                  && run.step(node(item)).input.equals(item.call().input())) {
+                  && run.step(node(item)).inputs.values().equals(item.call().input())) {
                 // A responder has confirmed that the step is done.
                 closed(key);
               } else if (item.stage() == Stage.NONE && !isRunning(key) && isDue(item)) {
@@ -156,7 +156,8 @@ final class CleanUpCalls {
     if (item != null && item.stage() != Stage.NONE) {
       closed(key);
       StepMemory step = run.step(node(item));
-      step.hint = step.hint.map(hint -> Json.tree(LiveLine.addTo(hint, Text.EMPTY)));
+      step.inputs.continueFrom(
+          step.inputs.hint().map(hint -> Json.tree(LiveLine.addTo(hint, Text.EMPTY))));
     }
   }
 
@@ -187,7 +188,7 @@ final class CleanUpCalls {
   }
 
   private static boolean isAskedAbout(StepMemory step) {
-    return step.hold.isPresent() || step.phase() instanceof StepPhase.Probing;
+    return step.holds.current().isPresent() || step.phase() instanceof StepPhase.Probing;
   }
 
   /** Whether the rollback must wait for a cleanup, or for a responder's decision about one. */

@@ -127,7 +127,8 @@ final class Executions {
     if (execution.deadline.isEmpty()) {
       execution.deadline = Optional.of(run.now.plus(execution.limit));
     }
-    if (!execution.stopping && (run.step(node).cancelling || calls.timeLeft(node).isZero())) {
+    if (!execution.stopping
+        && (run.step(node).calls.cancelling() || calls.timeLeft(node).isZero())) {
       execution.stopping = true;
       execution.failures = 0;
     }
@@ -139,7 +140,7 @@ final class Executions {
   void attachAgain(Node node) {
     StepMemory step = run.step(node);
     step.tries.stopDoubting();
-    step.code = Optional.empty();
+    step.clearError();
     forgetFailures(node);
     follow(node);
   }
@@ -169,7 +170,7 @@ final class Executions {
       case ExecutionReport.Succeeded succeeded -> results.answered(node, succeeded.answer());
       case ExecutionReport.Failed it -> {
         step.tries.fail();
-        step.failure = Optional.of(RunbookError.SCRIPT_FAILED);
+        step.calls.fail(RunbookError.SCRIPT_FAILED);
         it.reported().ifPresent(answer -> run.undoValues.failedAfter(node, answer));
         if (run.ends.stopping(node)) {
           run.ends.stopped(node, it.why());
@@ -207,10 +208,10 @@ final class Executions {
     StepMemory step = run.step(node);
     if (run.ends.stopping(node)) {
       run.ends.stopped(node, why);
-    } else if (node.action().until().isPresent() && step.output.isPresent()) {
+    } else if (node.action().until().isPresent() && step.result.output().isPresent()) {
       run.ends.late(node, WaitStatus.atDeadline(run, node));
     } else {
-      step.deadline = execution.deadline;
+      step.time.limitTo(execution.deadline.orElseThrow());
       run.ends.late(node, why);
     }
   }
@@ -297,7 +298,7 @@ final class Executions {
   }
 
   private boolean stopIsDue(Node node) {
-    return run.step(node).cancelling && !calls.execution(node).stopping;
+    return run.step(node).calls.cancelling() && !calls.execution(node).stopping;
   }
 
   /** Uses a timer even for a zero delay, because a run can continue as new only between calls. */

@@ -52,12 +52,12 @@ final class FailedAttempts {
 
   void failed(Node node, CallFailure failure) {
     StepMemory step = run.step(node);
-    boolean cancelled = step.cancelling;
-    step.cancelling = false;
-    step.code = Optional.of(failure.code());
-    step.failure = Optional.of(failure.code());
+    boolean cancelled = step.calls.cancelling();
+    step.calls.end();
+    step.reportError(failure.code());
+    step.calls.fail(failure.code());
     if (failure.hint().isPresent()) {
-      step.hint = failure.hint();
+      step.inputs.continueFrom(failure.hint());
       if (run.tree.changes(node) && !failure.untouched()) {
         new CleanUpCalls(run).noted(node);
       }
@@ -137,7 +137,7 @@ final class FailedAttempts {
       if (gate.isPresent()) {
         if (untouched && run.memory.follows(RuleChange.APPROVED_CHANGE_IS_PREVIEWED_ONCE)) {
           step.calls.turnAway();
-          step.failure = Optional.empty();
+          step.calls.forgetFailure();
         }
         step.newGroup();
         gates.ask(gate.get(), node, List.of(failure.message()));
@@ -187,9 +187,9 @@ final class FailedAttempts {
     Optional<Node> gate = node.gatekeeper().filter(_ -> !node.aside());
     if (run.inDoubt(node)
         && (repeat == Repeat.SAFE || repeat == Repeat.TOKEN)
-        && step.failure.equals(Optional.of(RunbookError.APPROVAL_STALE))
+        && step.calls.failure().equals(Optional.of(RunbookError.APPROVAL_STALE))
         && gate.isPresent()) {
-      step.deadline = Optional.empty();
+      step.time.dropDeadline();
       gates.ask(
           gate.get(),
           node,
@@ -207,8 +207,10 @@ final class FailedAttempts {
       atRest(node, failure);
       return;
     }
-    step.deadline = step.deadline.filter(_ -> step.calls.inGroup() > 0);
-    step.stoppedAt = Optional.of(run.now);
+    if (step.calls.inGroup() == 0) {
+      step.time.dropDeadline();
+    }
+    step.time.suspend(run.now, step.time.standstill());
     run.ends.rest(node, Purpose.BACKOFF, JOURNAL_AGAIN, run.templates.label(node) + " · journal");
     step.say(Run.cut(failure.withCode(), 300));
   }
@@ -246,7 +248,7 @@ final class FailedAttempts {
       run.ends.interrupted(node, Text.of("attempt.never-started"));
       return;
     }
-    boolean expired = step.deadline.map(d -> !run.now.isBefore(d)).orElse(false);
+    boolean expired = step.time.isUp(run.now);
     if (expired
         && step.tries.unknown()
         && run.memory.follows(RuleChange.DELAYED_REPEAT_STAYS_IN_DOUBT)) {
@@ -300,7 +302,7 @@ final class FailedAttempts {
     pause = pause.compareTo(LONGEST_BACKOFF) > 0 ? LONGEST_BACKOFF : pause;
     Duration asked = failure.delay().orElse(Duration.ZERO);
     pause = asked.compareTo(pause) > 0 ? asked : pause;
-    Instant deadline = step.deadline.orElse(run.now);
+    Instant deadline = step.time.deadline().orElse(run.now);
     if (run.now.plus(pause).isAfter(deadline)) {
       if (step.tries.unknown()) {
         doubted(node, failure);
@@ -321,7 +323,7 @@ final class FailedAttempts {
     StepMemory step = run.step(node);
     if (tokenExpired(node)) {
       lost.settled(node);
-    } else if (step.code.filter(c -> c.category() == ErrorCategory.CONFLICT).isPresent()
+    } else if (step.error().filter(c -> c.category() == ErrorCategory.CONFLICT).isPresent()
         && run.tree.changes(node)) {
       // The target changed concurrently, so check the approval again before retrying.
       step.enter();

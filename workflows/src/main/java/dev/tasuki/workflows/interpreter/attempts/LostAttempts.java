@@ -51,9 +51,9 @@ final class LostAttempts {
 
   void settled(Node node) {
     StepMemory step = run.step(node);
-    step.probeOwed = false;
+    step.calls.oweProbe(false);
     if (node.action().probe().isPresent()
-        && !step.changes.isEmpty()
+        && !step.inputs.replacements().isEmpty()
         && run.memory.follows(RuleChange.PROBE_FITS_ITS_CHANGE)) {
       askWhatHappened(node, Text.of("lost-attempt.probe-for-other-inputs"));
       return;
@@ -165,8 +165,8 @@ final class LostAttempts {
    */
   void ordered(Node node) {
     StepMemory step = run.step(node);
-    step.deadline = Optional.empty();
-    if (step.probeOwed) {
+    step.time.dropDeadline();
+    if (step.calls.probeOwed()) {
       settled(node);
       return;
     }
@@ -188,8 +188,7 @@ final class LostAttempts {
   /** Retries the lost attempt with the same idempotency token. */
   private void repeat(Node node) {
     StepMemory step = run.step(node);
-    boolean late = step.deadline.map(d -> !run.now.isBefore(d)).orElse(false);
-    if (late && step.tries.unknown()) {
+    if (step.time.isUp(run.now) && step.tries.unknown()) {
       askWhatHappened(node, Text.of("lost-attempt.out-of-time"));
       return;
     }
@@ -238,7 +237,7 @@ final class LostAttempts {
             .map(own -> run.runbook.facts(own.action(), own.with()))
             .orElseGet(() -> run.facts(node));
     boolean owed = prober.declared().isPresent() && NEVER_PROBED.contains(failure.code());
-    run.step(node).probeOwed = owed;
+    run.step(node).calls.oweProbe(owed);
     askWhatHappened(
         node,
         owed

@@ -78,7 +78,7 @@ final class Resets {
     run.memory.acknowledged.add(reset);
     goOn(run.step(node));
     for (StepMemory step : List.copyOf(run.memory.steps.values())) {
-      boolean waits = step.hold.map(h -> h.kind() == Hold.Kind.RESET).orElse(false);
+      boolean waits = step.holds.current().map(h -> h.kind() == Hold.Kind.RESET).orElse(false);
       if (waits && step.resets.open().equals(Optional.of(reset))) {
         goOn(step);
       }
@@ -95,8 +95,8 @@ final class Resets {
   /** Re-enters the step, so that its gate, if any, requests approval again. */
   private static void goOn(StepMemory step) {
     step.resets.close();
-    step.hold = Optional.empty();
-    step.deadline = Optional.empty();
+    step.holds.close();
+    step.time.dropDeadline();
     step.tries.stopDoubting();
     step.say(Text.EMPTY);
     step.enter();

@@ -17,7 +17,6 @@ import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -95,7 +94,7 @@ final class SlowReads {
   void repeat(Node node) {
     StepMemory step = run.step(node);
     Instant needed = run.now.plus(PAUSE).plus(attempt(node, step.calls.inGroup() + 1));
-    step.deadline = Optional.of(Comparators.max(step.deadline.orElse(needed), needed));
+    step.time.limitTo(Comparators.max(step.time.deadline().orElse(needed), needed));
     run.ends.rest(
         node,
         Purpose.BACKOFF,

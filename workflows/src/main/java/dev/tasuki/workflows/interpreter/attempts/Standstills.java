@@ -65,8 +65,7 @@ final class Standstills {
   /** Holds the step until responders exempt it or the freeze ends. */
   private void freeze(Node node, CallFailure failure, Standstill by) {
     StepMemory step = run.step(node);
-    step.standstill = Optional.of(by);
-    step.stoppedAt = Optional.of(run.now);
+    step.time.suspend(run.now, Optional.of(by));
     boolean unknown = step.tries.unknown();
     run.ends.hold(node, Hold.Kind.FREEZE, RunbookError.FROZEN, failure.message(), unknown);
     ask(node, by);
@@ -88,7 +87,7 @@ final class Standstills {
   /** Whether a pause or freeze blocks the step. */
   static boolean stands(StepMemory step) {
     return step.phase() instanceof StepPhase.Switched
-        || step.hold.filter(hold -> hold.kind() == Hold.Kind.FREEZE).isPresent();
+        || step.holds.current().filter(hold -> hold.kind() == Hold.Kind.FREEZE).isPresent();
   }
 
   /** Parks a step because its own run is paused. */
@@ -99,8 +98,7 @@ final class Standstills {
   private void park(Node node, Text why, Optional<Standstill> by) {
     StepMemory step = run.step(node);
     step.standStill(Run.cut(why, 500));
-    step.standstill = by;
-    step.stoppedAt = Optional.of(run.now);
+    step.time.suspend(run.now, by);
   }
 
   /** Handles a failed subscription. No signal would wake the step, so a responder has to act. */
@@ -145,14 +143,11 @@ final class Standstills {
    * partway through its change.
    */
   boolean resume(StepMemory step) {
-    Duration stood = step.stoppedAt.map(at -> Duration.between(at, run.now)).orElse(Duration.ZERO);
-    step.deadline = step.deadline.map(deadline -> deadline.plus(stood));
-    step.stoppedAt = Optional.empty();
+    boolean midway = step.time.standstill().map(Standstill::midway).orElse(false);
+    step.time.resume(run.now);
     step.calls.forgetOutage();
-    step.hold = Optional.empty();
+    step.holds.close();
     step.say(Text.EMPTY);
-    boolean midway = step.standstill.map(Standstill::midway).orElse(false);
-    step.standstill = Optional.empty();
     return midway;
   }
 }

@@ -54,7 +54,7 @@ final class WaitStatus {
   /** Explains a timeout; empty if the step has no {@code until}, or never got a result. */
   static Text atDeadline(Run run, Node node) {
     Optional<Until> until = node.action().until();
-    if (until.isEmpty() || run.step(node).output.isEmpty()) {
+    if (until.isEmpty() || run.step(node).result.output().isEmpty()) {
       return Text.EMPTY;
     }
     return run.scope

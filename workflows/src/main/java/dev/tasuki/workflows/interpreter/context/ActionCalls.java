@@ -44,7 +44,7 @@ public final class ActionCalls {
   }
 
   public ActionCall of(Node node, StepMemory step) {
-    ActionCall call = of(node, step.input, step);
+    ActionCall call = of(node, step.inputs.values(), step);
     try {
       return call.keeping(run.scope.keeping(node));
     } catch (RunbookException e) {
@@ -54,7 +54,7 @@ public final class ActionCalls {
   }
 
   public ActionCall of(Node node, SortedMap<String, Object> input, StepMemory step) {
-    return of(node, input, step, step.facts);
+    return of(node, input, step, step.inputs.facts());
   }
 
   private ActionCall of(
@@ -71,7 +71,7 @@ public final class ActionCalls {
             step.resets.open().isPresent() ? ActionCall.ANY_GROUP : step.calls.group(),
             Math.max(1, step.calls.inGroup()),
             facts,
-            step.hint,
+            step.inputs.hint(),
             run.tree.approvable(node) ? approval(node) : Optional.empty(),
             node.action().risk(),
             run.lineage,
@@ -82,15 +82,15 @@ public final class ActionCalls {
             run.tree.changes(node)
                 ? step.resets.sent().afterLossFoundAt(run.memory.lossFound)
                 : SentAttempts.NONE)
-        .passing(step.pass)
+        .passing(step.holds.pass())
         .changedBy(changes(node, step));
   }
 
   /** The commands that overrode the inputs of this step, or of the step that it inverts. */
   private List<Signed<CommandRecord>> changes(Node node, StepMemory step) {
     return node.role == Node.Role.INVERSE
-        ? run.step(node.origin.orElseThrow()).changes
-        : node.aside() ? List.of() : step.changes;
+        ? run.step(node.origin.orElseThrow()).inputs.replacements()
+        : node.aside() ? List.of() : step.inputs.replacements();
   }
 
   /**
@@ -159,7 +159,7 @@ public final class ActionCalls {
   /** Asks a worker whether the run was reset or restored, which the run itself cannot see. */
   public String checkReset(Node node) {
     String activity = ActionPhase.RESET_CHECK.activityOf(node.action().action());
-    return preview(Purpose.RESET_CHECK, node.path, node, run.step(node).input, activity);
+    return preview(Purpose.RESET_CHECK, node.path, node, run.step(node).inputs.values(), activity);
   }
 
   private String preview(

@@ -44,7 +44,7 @@ public final class AlteredInputs {
       return;
     }
     if (!run.tree.changes(node)) {
-      run.step(node).alteredInput = run.altered.of(node, written(node));
+      run.step(node).inputs.markAltered(run.altered.of(node, written(node)));
       return;
     }
     refuse(ofChange(run.altered, node));
@@ -69,7 +69,7 @@ public final class AlteredInputs {
   public void checkLoop(Node node, Step.Loop loop) {
     Alterations list = run.altered.of(node, loop.in());
     refuse(ofList(node.path, list));
-    run.step(node).alteredInput = list;
+    run.step(node).inputs.markAltered(list);
   }
 
   private static void refuse(Optional<Text> why) {
@@ -173,7 +173,7 @@ public final class AlteredInputs {
   private SortedMap<String, Object> written(Node node) {
     SortedMap<String, Object> written = new TreeMap<>(node.action().with());
     if (!node.aside()) {
-      written.keySet().removeAll(run.step(node).replacedInputs().keySet());
+      written.keySet().removeAll(run.step(node).inputs.replaced().keySet());
     }
     return written;
   }

@@ -60,7 +60,7 @@ public final class AlteredValues {
   public void answered(Node node, Alterations result) {
     if (run.memory.follows(RuleChange.ALTERED_VALUES_ARE_REFUSED)) {
       StepMemory step = run.step(node);
-      step.alteredResult = result.from(node.path).and(step.alteredInput.derived());
+      step.result.markAltered(result.from(node.path).and(step.inputs.altered().derived()));
       run.memory.hasAltered |= !result.none();
     }
   }
@@ -131,11 +131,11 @@ public final class AlteredValues {
   }
 
   private Alterations input(Node node) {
-    return foreseen.getOrDefault(node.path, stored(node, step -> step.alteredInput));
+    return foreseen.getOrDefault(node.path, stored(node, step -> step.inputs.altered()));
   }
 
   private Alterations result(Node node) {
-    Alterations stored = stored(node, step -> step.alteredResult);
+    Alterations stored = stored(node, step -> step.result.altered());
     return switch (node.step) {
       case Step.Loop _ ->
           Alterations.ofItems(node.children.stream().map(item -> ofItem(node, item)).toList());

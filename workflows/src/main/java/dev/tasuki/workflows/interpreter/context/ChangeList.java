@@ -61,7 +61,7 @@ public record ChangeList(Run run) {
         .flatMap(
             node ->
                 node.step instanceof Step.Run
-                    ? run.step(node).left.stream().map(path -> node.path + "/" + path)
+                    ? run.step(node).child.left().stream().map(path -> node.path + "/" + path)
                     : Stream.of(node.path))
         .toList();
   }
@@ -74,6 +74,21 @@ public record ChangeList(Run run) {
     return run.memory.stack.stream()
         .filter(it -> it.state == UndoState.REGISTERED || it.state == UndoState.DEBT)
         .filter(it -> it.kind == RunMemory.Undoable.Kind.FINALLY || hasChanged(it))
+        .map(it -> it.path)
+        .toList();
+  }
+
+  /** The paths of the undo and {@code finally} steps that may have changed something. */
+  public List<String> ofCleanups() {
+    return run
+        .tree
+        .inOrder(run.memory.steps, step -> step.calls.total() > 0 || step.mayHaveChanged())
+        .stream()
+        .filter(Node::unwinding)
+        .filter(
+            it ->
+                it.step instanceof Step.Run
+                    || (run.tree.changes(it) && run.step(it).mayHaveChanged()))
         .map(it -> it.path)
         .toList();
   }

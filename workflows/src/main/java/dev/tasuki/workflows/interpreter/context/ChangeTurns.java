@@ -46,16 +46,8 @@ public final class ChangeTurns {
         && node.outwards().stream().anyMatch(it -> run.step(it).loop.parked())) {
       why = Optional.of(Text.of("turn.other-items"));
     }
-    if (why.isPresent()) {
-      step.deadline = Optional.empty();
-      step.enter();
-      step.showWaiting();
-    }
-    if (why.isPresent() || step.deferred) {
-      step.say(why.orElse(Text.EMPTY));
-    }
-    step.deferred = why.isPresent();
-    return step.deferred;
+    why.ifPresentOrElse(step::defer, step::takeTurn);
+    return why.isPresent();
   }
 
   /** A held loop item keeps its turn during an unknown outcome, its guards or a {@code finally}. */

@@ -37,7 +37,7 @@ public final class DryRun {
 
   /** Whether a step has been simulated, so that the target differs from that of a real run. */
   public boolean begun() {
-    return on() && run.memory.steps.values().stream().anyMatch(step -> step.simulated);
+    return on() && run.memory.steps.values().stream().anyMatch(step -> step.result.simulated());
   }
 
   /** The path of a simulated step whose output this step needs; empty if this step can run. */
@@ -58,21 +58,20 @@ public final class DryRun {
   public boolean lacks(Node node) {
     StepMemory step = run.step(node);
     boolean gives = StepResults.has(node.step) || node.step instanceof Step.Set;
-    return on() && step.simulated && gives && step.over();
+    return on() && step.result.simulated() && gives && step.over();
   }
 
   /** Skips a step that cannot be simulated. */
   public void passBy(Node node, Text why) {
     run.begin(node);
-    run.step(node).simulated = true;
+    run.step(node).result.simulate(Optional.empty());
     run.over(node, StepState.NOT_RUN, Text.of("dry-run.not-simulated", why));
   }
 
   /** Completes a change step with only its preview. */
   public void looked(Node node, Look look) {
     StepMemory step = run.step(node);
-    step.simulated = true;
-    step.fidelity = Optional.of(look.fidelity());
+    step.result.simulate(Optional.of(look.fidelity()));
     Text effects =
         look.effects().isEmpty()
             ? Text.of("dry-run.no-effect")
@@ -118,9 +117,9 @@ public final class DryRun {
     Map<Fidelity, Integer> looked = new EnumMap<>(Fidelity.class);
     int passedBy = 0;
     for (StepMemory step : run.memory.steps.values()) {
-      if (step.fidelity.isPresent()) {
-        looked.merge(step.fidelity.get(), 1, Integer::sum);
-      } else if (step.simulated) {
+      if (step.result.fidelity().isPresent()) {
+        looked.merge(step.result.fidelity().get(), 1, Integer::sum);
+      } else if (step.result.simulated()) {
         passedBy++;
       }
     }

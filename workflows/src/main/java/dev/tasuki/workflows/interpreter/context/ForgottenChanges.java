@@ -62,7 +62,13 @@ public record ForgottenChanges(Run run) {
     boolean explained =
         (one.time() <= step.resets.sent().examinedUntil() || repeatedSafely)
             && one.equals(
-                IntentId.of(run.reference, run.lineage, path, step.input, step.facts, one.time()));
+                IntentId.of(
+                    run.reference,
+                    run.lineage,
+                    path,
+                    step.inputs.values(),
+                    step.inputs.facts(),
+                    one.time()));
     return explained && !isOutdatedCleanup(path, one) ? List.of() : forgotten;
   }
 }

@@ -30,7 +30,7 @@ public final class LoopItems {
    */
   public static void foresee(Run run, Node node) {
     Step.Loop loop = (Step.Loop) node.step;
-    if (!run.step(node).entered) {
+    if (!run.step(node).inside.entered()) {
       List<Object> items = evaluate(run, node, loop);
       set(run, node, items.size() > loop.max() ? List.of() : items);
     }

@@ -28,7 +28,7 @@ public record ReplacedInputs(Run run, Node change) {
       return with;
     }
     Node change = node.origin.orElseThrow();
-    Set<String> replaced = run.step(change).replacedInputs().keySet();
+    Set<String> replaced = run.step(change).inputs.replaced().keySet();
     // In a block, the same template reads other parameters.
     if (replaced.isEmpty() || node.frame.withParameters() != change.frame.withParameters()) {
       return with;

@@ -108,7 +108,7 @@ public final class Run extends Outbox {
     SortedMap<String, Hold> holds = new TreeMap<>();
     for (String path : mayBeHeld) {
       Optional.ofNullable(memory.steps.get(path))
-          .flatMap(step -> step.hold)
+          .flatMap(step -> step.holds.current())
           .ifPresent(hold -> holds.put(path, hold));
     }
     mayBeHeld.retainAll(holds.keySet());
@@ -144,7 +144,7 @@ public final class Run extends Outbox {
   /** The step's target: the innermost override, or else the run's target. */
   public Target target(Node node) {
     for (Node around : node.outwards()) {
-      Optional<Target> own = step(around).target;
+      Optional<Target> own = step(around).inputs.target();
       if (own.isPresent()) {
         return own.get();
       }
@@ -153,7 +153,7 @@ public final class Run extends Outbox {
   }
 
   public boolean targetUnknown(Node node) {
-    return node.step.cover().target().isPresent() && step(node).target.isEmpty();
+    return node.step.cover().target().isPresent() && step(node).inputs.target().isEmpty();
   }
 
   /** Whether the step, or one inside it, waits for a responder's command. */
@@ -362,10 +362,7 @@ public final class Run extends Outbox {
   }
 
   public void begin(Node node) {
-    StepMemory step = step(node);
-    if (step.started.isEmpty()) {
-      step.started = Optional.of(now);
-    }
+    step(node).time.start(now);
   }
 
   /** Proposes another runbook to users, with the exact command that starts it. */

@@ -103,7 +103,7 @@ public final class StepBindings {
     reader
         .origin
         .filter(_ -> reader.role == Node.Role.UNDO)
-        .ifPresent(origin -> variables.put("input", run.step(origin).input));
+        .ifPresent(origin -> variables.put("input", run.step(origin).inputs.values()));
     return new Bindings(variables, run.memory.follows(RuleChange.OPTIONALS_COUNT_AS_VALUES));
   }
 
@@ -124,15 +124,16 @@ public final class StepBindings {
     return switch (frame.kind) {
       case WHOLE -> parameters;
       case BLOCK -> ofBlock(owner, (Step.Block) owner.step, wanted);
-      case GUARD -> ParameterValues.bind(run.tree.guard(owner).parameters(), run.step(owner).input);
+      case GUARD ->
+          ParameterValues.bind(run.tree.guard(owner).parameters(), run.step(owner).inputs.values());
       case ITEM -> parameters(frame.withParameters(), wanted);
     };
   }
 
   private SortedMap<String, Object> ofBlock(Node node, Step.Block block, Predicate<String> wanted) {
     StepMemory step = run.step(node);
-    if (step.entered) {
-      return ParameterValues.bind(block.parameters(), step.input);
+    if (step.inside.entered()) {
+      return ParameterValues.bind(block.parameters(), step.inputs.values());
     }
     // A gate needs the parameters before the block is entered, so bind those that are known.
     SortedMap<String, Object> known = new TreeMap<>();
@@ -263,7 +264,7 @@ public final class StepBindings {
     boolean inBlockAhead =
         reader.outwards().stream()
             .skip(1)
-            .anyMatch(it -> it.step instanceof Step.Block && !run.step(it).entered);
+            .anyMatch(it -> it.step instanceof Step.Block && !run.step(it).inside.entered());
     return !inBlockAhead && read(expression).stream().allMatch(it -> isSettled(reader, it));
   }
 

@@ -44,7 +44,7 @@ public final class StepEnds {
     run.undoValues.beforeAnotherChange(node);
     step.backToStart();
     step.say(Run.cut(detail, 300));
-    step.hold = Optional.empty();
+    step.holds.close();
     step.newGroup();
   }
 
@@ -73,7 +73,8 @@ public final class StepEnds {
     Optional<Until> until = node.action().until();
     Text late =
         run.step(node)
-            .deadline
+            .time
+            .deadline()
             .map(
                 by ->
                     unattended()
@@ -83,7 +84,7 @@ public final class StepEnds {
     Text why =
         withLastSaid(because.isEmpty() ? late : Text.join(": ", late, because), run.step(node));
     // If there was no response at all, the read has failed; the `until` has not timed out.
-    if (until.isPresent() && !node.aside() && run.step(node).output.isPresent()) {
+    if (until.isPresent() && !node.aside() && run.step(node).result.output().isPresent()) {
       switch (until.get().onTimeout()) {
         case HOLD -> hold(node, Hold.Kind.STEP, RunbookError.STEP_LATE, why, false);
         case CONTINUE -> run.over(node, StepState.TIMED_OUT, why);
@@ -99,7 +100,8 @@ public final class StepEnds {
 
   /** Appends the last progress message, such as which pods a disruption budget protected. */
   public static Text withLastSaid(Text why, StepMemory step) {
-    return step.hint
+    return step.inputs
+        .hint()
         .flatMap(LiveLine::in)
         .map(line -> Text.of("step.last-said", why, Run.cut(line, 500)))
         .orElse(why);
@@ -116,7 +118,7 @@ public final class StepEnds {
   /** Fails a step permanently, and applies its {@code on-failure}. */
   public void fail(Node node, RunbookError code, Text why, StepState state) {
     run.begin(node);
-    run.step(node).code = Optional.of(code);
+    run.step(node).reportError(code);
     if (run.inDoubt(node)) {
       askWhatHappened(node, Text.of("attempt.lost-then-failed", code.id(), why));
       return;
@@ -161,7 +163,7 @@ public final class StepEnds {
     run.hold(
         node,
         new Hold(
-            step.holds + 1,
+            step.holds.count() + 1,
             kind,
             code,
             shown.english(),
@@ -198,7 +200,7 @@ public final class StepEnds {
             .filter(
                 it ->
                     it.getValue()
-                        .code
+                        .error()
                         .filter(code -> code != RunbookError.TARGET_NOT_FOUND)
                         .filter(code -> code != RunbookError.TARGET_UNCONFIGURED)
                         .isPresent())
@@ -267,10 +269,10 @@ public final class StepEnds {
         Text.of(
             "notification.unknown",
             run.templates.label(node),
-            step.failure.orElse(RunbookError.OUTCOME_UNKNOWN).id());
+            step.calls.failure().orElse(RunbookError.OUTCOME_UNKNOWN).id());
     step.tries.stopDoubting();
     step.tries.act();
-    step.code = Optional.of(RunbookError.OUTCOME_UNKNOWN);
+    step.reportError(RunbookError.OUTCOME_UNKNOWN);
     run.note(unknown);
     run.over(node, StepState.UNKNOWN, unknown);
   }

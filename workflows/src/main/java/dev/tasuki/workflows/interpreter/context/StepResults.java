@@ -33,12 +33,12 @@ public final class StepResults {
     StepMemory step = run.step(node);
     return switch (node.step) {
       case Step.Action action when action.keep().isEmpty() ->
-          step.output.map(o -> Values.fromJson(o, run.facts(node).output()));
+          step.result.output().map(o -> Values.fromJson(o, run.facts(node).output()));
       case Step.Loop _ ->
-          step.entered && step.loop.items().isPresent()
+          step.inside.entered() && step.loop.items().isPresent()
               ? Optional.of(items(node))
               : Optional.empty();
-      case Step.Action _, Step.Run _, Step.Block _, Step.Ask _ -> step.value.map(Kept::read);
+      case Step.Action _, Step.Run _, Step.Block _, Step.Ask _ -> step.result.value();
       case Step.Leaf _, Step.Composite _ -> Optional.empty();
     };
   }
@@ -50,7 +50,7 @@ public final class StepResults {
 
   /** The values that a {@code set} has named. */
   SortedMap<String, Object> named(Node set) {
-    return StepBindings.byName(run.step(set).value.map(Kept::read).orElse(null));
+    return StepBindings.byName(run.step(set).result.value().orElse(null));
   }
 
   /** One {@code {item, state, steps}} for each item, in their order. */
@@ -85,7 +85,9 @@ public final class StepResults {
   public StepState itemState(Node item) {
     StepMemory step = run.step(item);
     if (!step.over()) {
-      return run.held(item) ? StepState.HELD : step.entered ? StepState.RUNNING : StepState.NOT_RUN;
+      return run.held(item)
+          ? StepState.HELD
+          : step.inside.entered() ? StepState.RUNNING : StepState.NOT_RUN;
     }
     return step.state();
   }

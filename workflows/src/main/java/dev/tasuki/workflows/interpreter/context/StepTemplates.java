@@ -24,7 +24,7 @@ public final class StepTemplates {
     if (node.role == Node.Role.INVERSE) {
       return run.undoValues.inputs(node);
     }
-    SortedMap<String, Object> changed = run.step(node).replacedInputs();
+    SortedMap<String, Object> changed = run.step(node).inputs.replaced();
     SortedMap<String, Object> written = new TreeMap<>(ReplacedInputs.followedIn(run, node, with));
     written.keySet().removeAll(changed.keySet());
     SortedMap<String, Object> input =
@@ -76,8 +76,8 @@ public final class StepTemplates {
         String.join(
             " ",
             run.facts(node).targetFields().stream()
-                .filter(f -> step.input.containsKey(f))
-                .map(f -> String.valueOf(step.input.get(f)))
+                .filter(f -> step.inputs.values().containsKey(f))
+                .map(f -> String.valueOf(step.inputs.values().get(f)))
                 .toList());
     return Run.cut(targets.isEmpty() ? name : name + " " + targets, Run.SUMMARY_CHARACTERS);
   }

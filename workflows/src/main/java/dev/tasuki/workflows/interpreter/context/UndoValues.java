@@ -67,7 +67,7 @@ public final class UndoValues {
   /** Takes the values from an output that a responder has entered, if it has all of them. */
   public void entered(Node change, SortedMap<String, Object> output) {
     if (outputs(change).stream()
-        .allMatch(name -> run.step(change).alteredResult.part(name).none())) {
+        .allMatch(name -> run.step(change).result.altered().part(name).none())) {
       remember(change, output, outputs(change));
     }
   }
@@ -103,7 +103,7 @@ public final class UndoValues {
     StepMemory change = changeOf(undo);
     return run.tree
         .inverse(undo)
-        .inputs(change.input, change.tries.forUndo().orElseGet(TreeMap::new));
+        .inputs(change.inputs.values(), change.tries.forUndo().orElseGet(TreeMap::new));
   }
 
   /** Call it before a step acts again, since its next output will not describe earlier changes. */
@@ -122,8 +122,7 @@ public final class UndoValues {
         || (!outputs(change).isEmpty() && run.memory.follows(RuleChange.UNDO_FITS_ITS_CHANGE))) {
       StepMemory step = run.step(change);
       step.tries.keepForCleanup(run.scope.results().forCleanup(change).map(Kept::write));
-      step.output = Optional.empty();
-      step.value = Optional.empty();
+      step.result.forget();
     }
   }
 

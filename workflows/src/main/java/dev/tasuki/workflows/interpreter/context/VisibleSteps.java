@@ -89,7 +89,11 @@ final class VisibleSteps {
   private static String failureOf(StepMemory step) {
     return step.state() == StepState.DONE
         ? ""
-        : step.failure.or(() -> step.code).map(code -> code.category().word()).orElse("");
+        : step.calls
+            .failure()
+            .or(() -> step.error())
+            .map(code -> code.category().word())
+            .orElse("");
   }
 
   private Optional<StepMemory> step(String id) {

@@ -38,7 +38,8 @@ final class WaysOn {
     if (done && !unknown) {
       ways.add(WayOn.DONE);
     }
-    if (kind == Hold.Kind.FREEZE && run.step(node).standstill.stream().anyMatch(WaysOn::passable)) {
+    if (kind == Hold.Kind.FREEZE
+        && run.step(node).time.standstill().stream().anyMatch(WaysOn::passable)) {
       ways.add(WayOn.PASS);
     }
     boolean undoable = run.start.body().mode() != Mode.DIAGNOSE && !node.aside();

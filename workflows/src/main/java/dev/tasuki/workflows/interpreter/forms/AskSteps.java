@@ -157,7 +157,7 @@ final class AskSteps {
       value.put("by", by.orElse(""));
       value.put("at", run.now);
     }
-    run.step(node).value = Optional.of(Kept.write(value));
+    run.step(node).result.keep(Kept.write(value));
     SortedMap<String, Alterations> altered = new TreeMap<>();
     for (int i = 0; i < form.fields.size(); i++) {
       Parameter shown = form.fields.get(i);
@@ -166,7 +166,7 @@ final class AskSteps {
         altered.put(shown.name(), alterations(node, ask.fields().get(i), shown, given));
       }
     }
-    run.step(node).alteredResult = Alterations.ofParts(altered);
+    run.step(node).result.markAltered(Alterations.ofParts(altered));
   }
 
   /** A default or choice that Tasuki has altered stays altered when a responder accepts it. */
@@ -208,7 +208,7 @@ final class AskSteps {
         run.over(node, StepState.TIMED_OUT, why);
       }
       case UNDO -> {
-        run.step(node).code = Optional.of(RunbookError.QUESTION_CLOSED);
+        run.step(node).reportError(RunbookError.QUESTION_CLOSED);
         run.over(node, StepState.TIMED_OUT, why);
         if (!node.aside()) {
           run.end(RunState.FAILED, Text.join(": ", run.templates.label(node), why), true);

@@ -48,9 +48,9 @@ final class Tasks {
     StepMemory step = run.step(node);
     FormMemory form = run.form(node);
     form.text = prompt(node).english();
-    form.who = texts(step.input.get("who"));
-    form.checklist = new ArrayList<>(texts(step.input.get("checklist")));
-    form.fields = fields(step.input);
+    form.who = texts(step.inputs.values().get("who"));
+    form.checklist = new ArrayList<>(texts(step.inputs.values().get("checklist")));
+    form.fields = fields(step.inputs.values());
     form.revision++;
     form.state = FormMemory.State.OPEN;
     form.opened = Optional.of(run.now);
@@ -65,7 +65,7 @@ final class Tasks {
   }
 
   Text prompt(Node node) {
-    SortedMap<String, Object> input = run.step(node).input;
+    SortedMap<String, Object> input = run.step(node).inputs.values();
     Text text = Text.literal(String.valueOf(input.get("text")));
     boolean back = Boolean.TRUE.equals(input.get(DoTask.TAKES_BACK));
     return Run.cut(back ? Text.of("task.undo-by-hand", text) : text, TEXT);
@@ -73,7 +73,7 @@ final class Tasks {
 
   /** Whether Tasuki added this field, and not the runbook. */
   boolean isOwnProof(Node node, Parameter field) {
-    return !(run.step(node).input.get("fields") instanceof Map<?, ?> wanted
+    return !(run.step(node).inputs.values().get("fields") instanceof Map<?, ?> wanted
         && wanted.containsKey(field.name()));
   }
 

@@ -129,7 +129,7 @@ final class ApprovalRequests {
   void placed(Receivers.Returned call, Target target) {
     Node node = call.node();
     GateMemory gate = run.gate(node);
-    run.step(run.tree.node(call.subject())).target = Optional.of(target);
+    run.step(run.tree.node(call.subject())).inputs.placeOn(target);
     gate.awaited.remove(call.id());
     if (gate.awaited.isEmpty()) {
       plan(node, List.of());

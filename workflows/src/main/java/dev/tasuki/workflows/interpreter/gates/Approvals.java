@@ -57,7 +57,7 @@ final class Approvals {
     SortedMap<String, Object> shown = new TreeMap<>();
     SortedMap<String, Object> ready = new TreeMap<>();
     SortedMap<String, Object> with = new TreeMap<>(action.with());
-    with.keySet().removeAll(run.step(node).replacedInputs().keySet());
+    with.keySet().removeAll(run.step(node).inputs.replaced().keySet());
     with.forEach(
         (name, tree) -> {
           Optional<String> later = ahead.waitsFor(gate, node, tree);
@@ -202,7 +202,7 @@ final class Approvals {
     SortedMap<String, Object> checked = new TreeMap<>(input);
     checked.keySet().removeAll(part.deferred().keySet());
     if (run.memory.follows(RuleChange.REPLACED_EXPRESSION_IS_APPROVED_AGAIN)) {
-      checked.putAll(run.step(node).replacedInputs());
+      checked.putAll(run.step(node).inputs.replaced());
     }
     List<Text> differences = new ArrayList<>(compare(node.path, part.input(), checked));
     differences.addAll(changedVariables(part, input));

@@ -56,7 +56,7 @@ final class CoveredCleanup {
           .filter(last -> covers(gate, last))
           .forEach(last -> collect(last, "finally", Optional.empty(), asides));
       if (inside.step instanceof Step.Loop
-          && !run.step(inside).entered
+          && !run.step(inside).inside.entered()
           && inside.children.isEmpty()) {
         later(gate, inside, asides);
       }

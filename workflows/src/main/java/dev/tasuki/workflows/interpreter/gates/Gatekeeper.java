@@ -126,7 +126,7 @@ public final class Gatekeeper {
       return false;
     }
     List<Text> differences =
-        approvals.differences(gate, node, run.step(node).input, Optional.empty());
+        approvals.differences(gate, node, run.step(node).inputs.values(), Optional.empty());
     Optional<Text> old = approvals.tooOld(gate);
     if (!differences.isEmpty() || old.isPresent()) {
       ask(gate, node, old.map(List::of).orElse(differences));
@@ -144,7 +144,8 @@ public final class Gatekeeper {
       ask(gate, node, run.gate(gate).whyAskedAnew());
       return false;
     }
-    List<Text> differences = approvals.differences(gate, node, step.input, Optional.of(look));
+    List<Text> differences =
+        approvals.differences(gate, node, step.inputs.values(), Optional.of(look));
     if (!differences.isEmpty()) {
       ask(gate, node, differences);
       return false;
@@ -173,11 +174,11 @@ public final class Gatekeeper {
   private void runOn(Node node, SortedMap<String, Object> facts, List<Text> effects) {
     Node gate = node.gatekeeper().orElseThrow();
     StepMemory step = run.step(node);
-    step.facts = Optional.of(facts);
-    step.effects =
+    step.inputs.approve(
+        facts,
         ShortList.ofTexts(effects, KEPT_EFFECTS).stream()
             .map(it -> it.cut(LONGEST_EFFECT))
-            .toList();
+            .toList());
     step.tries.approve(new Try.Approval(gate.path, run.gate(gate).revision));
   }
 

@@ -22,7 +22,7 @@ record LoopLengths(Run run) {
   void check(List<Node> ahead) {
     for (Node node : ahead) {
       if (node.step instanceof Step.Loop loop
-          && !run.step(node).entered
+          && !run.step(node).inside.entered()
           && (run.step(node).loop.items().isPresent() || isKnown(node, loop))) {
         checkList(node, loop);
       }

@@ -51,7 +51,7 @@ final class StepsAhead {
     }
     Node block = frame.owner.orElseThrow();
     Object given = ((Step.Block) block.step).with().get(reference.name());
-    return given == null || run.step(block).entered || !block.inside(gate)
+    return given == null || run.step(block).inside.entered() || !block.inside(gate)
         ? Optional.empty()
         : waitsFor(gate, block, given);
   }
@@ -69,7 +69,7 @@ final class StepsAhead {
     }
     all.add(node);
     if (node.step instanceof Step.Loop loop
-        && !run.step(node).entered
+        && !run.step(node).inside.entered()
         && waitsFor(gate, node, loop.in()).isEmpty()) {
       LoopItems.foresee(run, node);
     }
@@ -92,7 +92,7 @@ final class StepsAhead {
   }
 
   private Optional<Integer> chosen(Node gate, Node node, Step.Choose choose) {
-    if (run.step(node).entered) {
+    if (run.step(node).inside.entered()) {
       return Optional.of(run.step(node).inside.chosen());
     }
     for (int i = 0; i < choose.cases().size(); i++) {

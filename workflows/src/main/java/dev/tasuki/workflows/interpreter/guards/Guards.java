@@ -75,13 +75,11 @@ public final class Guards {
   /** Starts a new check, and discards the results of earlier ones. */
   public void begin(Node node) {
     forget(node);
-    StepMemory step = run.step(node);
-    step.readGuards();
-    step.premise = 0;
-    if (premise.wanted(node)) {
+    boolean withPremise = premise.wanted(node);
+    if (withPremise) {
       run.readPremise();
-      step.premise = run.memory.premise.asked;
     }
+    run.step(node).readGuards(withPremise ? run.memory.premise.asked : 0);
   }
 
   void forget(Node node) {
@@ -123,13 +121,13 @@ public final class Guards {
 
   private boolean premiseHolds(Node node) {
     StepMemory step = run.step(node);
-    if (step.premise == 0) {
+    if (step.awaitedPremise() == 0) {
       return true;
     }
-    if (!premise.read(step.premise)) {
+    if (!premise.read(step.awaitedPremise())) {
       return false;
     }
-    step.premise = 0;
+    step.premiseRead();
     Optional<PremiseMemory.Failure> problem = premise.problem();
     problem.ifPresent(no -> run.ends.hold(node, Hold.Kind.STEP, no.code(), no.whyText(), false));
     return problem.isEmpty();
@@ -152,7 +150,7 @@ public final class Guards {
       StepMemory read = run.step(guard);
       if (read.state() != StepState.DONE) {
         return new Reading.Fails(
-            read.code.orElse(RunbookError.ASSERT_FAILED),
+            read.error().orElse(RunbookError.ASSERT_FAILED),
             run.tree.guard(guard).id(),
             read.detail());
       }
@@ -162,7 +160,7 @@ public final class Guards {
 
   private void bindParameters(Node guard, Node cover) {
     StepMemory step = run.step(guard);
-    if (step.entered) {
+    if (step.inside.entered()) {
       return;
     }
     Node origin = guard.origin.orElseThrow();
@@ -172,9 +170,9 @@ public final class Guards {
             .cover()
             .guards()
             .get(run.tree.guards(origin).indexOf(guard) - covers(origin).indexOf(cover));
-    step.input =
-        StepBindings.given(run.tree.guard(guard).parameters(), use.with(), run.scope.of(cover));
-    step.entered = true;
+    step.inputs.bind(
+        StepBindings.given(run.tree.guard(guard).parameters(), use.with(), run.scope.of(cover)));
+    step.inside.enter();
   }
 
   /** Returns, for each guard, the step that declares it. */

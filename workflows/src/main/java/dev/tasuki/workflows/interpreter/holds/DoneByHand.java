@@ -20,7 +20,6 @@ import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import dev.tasuki.workflows.interpreter.undo.Unwinder;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -75,13 +74,13 @@ final class DoneByHand {
     StepMemory step = run.step(node);
     return StepBindings.byName(
         node.action().keep().isEmpty()
-            ? step.output.orElse(null)
-            : step.value.map(Kept::read).orElse(null));
+            ? step.result.output().orElse(null)
+            : step.result.value().orElse(null));
   }
 
   Text carryOut(Node node, CommandRecord command) {
     StepMemory step = run.step(node);
-    Hold hold = step.hold.orElseThrow();
+    Hold hold = step.holds.current().orElseThrow();
     boolean rollbackFailed = hold.kind() == Hold.Kind.DEBT;
     if (step.calls.total() == 0
         && !node.undo.isEmpty()
@@ -93,11 +92,11 @@ final class DoneByHand {
       step.tries.send(run.now);
     }
     step.tries.succeed(true);
-    step.code = Optional.empty();
+    step.clearError();
     String proof = command.proof().isBlank() ? "" : " (" + command.proof() + ")";
     String said = command.person().name() + ": " + command.reason() + proof;
     if (hold.kind() == Hold.Kind.UNDO_MISFIT) {
-      step.ordered = true;
+      step.holds.confirmUndo(true);
       node.origin
           .orElseThrow()
           .undo
@@ -124,7 +123,7 @@ final class DoneByHand {
   private void computeInputs(Node node, StepMemory step) {
     try {
       new AlteredInputs(run).checkAction(node);
-      step.input = run.templates.inputs(node, node.action().with());
+      step.inputs.bind(run.templates.inputs(node, node.action().with()));
     } catch (RunbookException e) {
       run.note(Text.of("by-hand.no-inputs", node.path, e.text()));
     }
@@ -139,12 +138,12 @@ final class DoneByHand {
     if (filled.isEmpty()) {
       run.undoValues.confirmedWith(node, command.fields().keySet());
     }
-    Alterations altered = step.alteredResult;
-    step.alteredResult =
+    Alterations altered = step.result.altered();
+    step.result.markAltered(
         filled.keySet().stream()
             .filter(name -> !command.fields().containsKey(name))
             .map(name -> altered.part(name).under(name))
-            .reduce(Alterations.NONE, Alterations::and);
+            .reduce(Alterations.NONE, Alterations::and));
     if (node.action().keep().isEmpty()) {
       filled.putAll(answer.typed(command.fields()));
       run.undoValues.entered(node, filled);
@@ -152,13 +151,13 @@ final class DoneByHand {
         // This marker lists absent fields by position, so it does not fit the changed result.
         filled.remove(AbsentFields.KEY);
       }
-      step.output = Optional.of(filled);
+      step.result.answer(filled);
       return;
     }
     answer
         .typed(command.fields())
         .forEach((name, json) -> filled.put(name, Values.fromJson(json, answer.type(name))));
-    step.output = Optional.of(new TreeMap<>());
-    step.value = Optional.of(Kept.write(filled));
+    step.result.answer(new TreeMap<>());
+    step.result.keep(Kept.write(filled));
   }
 }

@@ -36,7 +36,8 @@ final class HeldInputs {
     if (hold.code() == RunbookError.EVIDENCE_LOST && run.tree.changes(node)) {
       return Optional.of(Text.of("retry.only-evidence"));
     }
-    if (run.inDoubt(node) && (hold.kind() != Hold.Kind.UNKNOWN || run.step(node).probeOwed)) {
+    if (run.inDoubt(node)
+        && (hold.kind() != Hold.Kind.UNKNOWN || run.step(node).calls.probeOwed())) {
       return Optional.of(Text.of("retry.may-have-happened"));
     }
     return switch (hold.kind()) {
@@ -79,8 +80,8 @@ final class HeldInputs {
     if (node.step instanceof Step.Action action && node.role != Node.Role.INVERSE) {
       input.putAll(action.with());
     }
-    input.putAll(run.step(node).input);
-    input.putAll(run.step(node).replacedInputs());
+    input.putAll(run.step(node).inputs.values());
+    input.putAll(run.step(node).inputs.replaced());
     return input;
   }
 

@@ -101,7 +101,7 @@ public final class HeldSteps {
 
   private void checkHeld(CommandRecord command) {
     StepMemory step = run.memory.steps.get(command.step());
-    Optional<Hold> hold = step == null ? Optional.empty() : step.hold;
+    Optional<Hold> hold = step == null ? Optional.empty() : step.holds.current();
     if (hold.isEmpty()) {
       throw new RunbookException(
           RunbookError.NOT_HELD, Text.of("refused.held", command.step(), heldSteps()));
@@ -175,7 +175,7 @@ public final class HeldSteps {
    */
   private void checkPass(CommandRecord command, StepMemory step) {
     List<String> approvers =
-        step.standstill.flatMap(Standstill::frozen).map(Frozen::approvers).orElse(List.of());
+        step.time.standstill().flatMap(Standstill::frozen).map(Frozen::approvers).orElse(List.of());
     String name = command.person().name();
     if (!Quorum.inAny(command.person(), approvers)) {
       throw new RunbookException(
@@ -206,7 +206,7 @@ public final class HeldSteps {
 
   private Text heldSteps() {
     return ValueText.paths(
-        run.memory.steps, step -> step.hold.isPresent(), Text.of("steps.none-held"));
+        run.memory.steps, step -> step.holds.current().isPresent(), Text.of("steps.none-held"));
   }
 
   public void carryOut(Signed<CommandRecord> order) {
@@ -253,7 +253,7 @@ public final class HeldSteps {
 
   private Text pass(Node node, Signed<CommandRecord> order) {
     StepMemory step = run.step(node);
-    step.pass = Optional.of(order);
+    step.holds.exempt(order);
     run.note(
         Text.of(
             "order.freeze-passed", order.body().person().name(), node.path, order.body().reason()));
@@ -269,7 +269,7 @@ public final class HeldSteps {
       run.ends.stopped(node, Text.of("order.did-not-happen", said));
       return Text.of("answer.not");
     }
-    step.skippedBy = Optional.of(command.person().name());
+    step.holds.skip(command.person().name());
     run.over(node, StepState.SKIPPED, Text.of("order.skipped", said));
     return Text.of("answer.skipped");
   }

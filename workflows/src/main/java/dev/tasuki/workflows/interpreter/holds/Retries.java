@@ -83,8 +83,8 @@ final class Retries {
 
   Text carryOut(Node node, Signed<CommandRecord> order) {
     StepMemory step = run.step(node);
-    Hold hold = step.hold.orElseThrow();
-    step.hold = Optional.empty();
+    Hold hold = step.holds.current().orElseThrow();
+    step.holds.close();
     step.say(Text.EMPTY);
     step.showRunning();
     if (hold.kind() == Hold.Kind.UNDO_VALUES) {
@@ -211,7 +211,7 @@ final class Retries {
   private void restart(Node node, StepMemory step) {
     if (run.inDoubt(node)) {
       // A new token could make the change a second time.
-      step.deadline = Optional.empty();
+      step.time.dropDeadline();
     } else {
       run.undoValues.beforeAnotherChange(node);
       step.newGroup();
@@ -226,7 +226,7 @@ final class Retries {
         .ifPresent(
             read -> {
               restart(read, run.step(read));
-              step.reread = Optional.of(read.path);
+              step.holds.runFirst(Optional.of(read.path));
             });
   }
 
@@ -242,8 +242,8 @@ final class Retries {
               gate.voidApprovals(Text.of("run.accepted", change.path));
             });
     StepMemory begun = run.step(change);
-    begun.hint = Optional.empty();
+    begun.inputs.continueFrom(Optional.empty());
     restart(change, begun);
-    step.reread = Optional.of(change.path);
+    step.holds.runFirst(Optional.of(change.path));
   }
 }

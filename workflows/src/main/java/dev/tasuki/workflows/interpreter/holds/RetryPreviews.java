@@ -21,7 +21,7 @@ record RetryPreviews(Run run, Attempts attempts) {
   RetryPreview of(Node node, Hold hold) {
     StepMemory step = run.step(node);
     if (hold.kind() == Hold.Kind.UNKNOWN
-        && (step.probeOwed || step.detached.execution().isPresent())) {
+        && (step.calls.probeOwed() || step.detached.execution().isPresent())) {
       return new RetryPreview(
           (step.detached.execution().isPresent() ? Repetition.ATTACH : Repetition.PROBE).word(),
           List.of());

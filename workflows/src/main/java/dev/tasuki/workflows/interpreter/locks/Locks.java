@@ -143,7 +143,7 @@ public final class Locks {
     }
     StepMemory step = run.step(node);
     // The step is already held if the lock's name could not be evaluated.
-    if (step.hold.isEmpty()) {
+    if (step.holds.current().isEmpty()) {
       step.waitForLock(waiting());
     }
     return true;

@@ -85,7 +85,7 @@ final class Takeovers {
                             .isPresent());
     return asks
         || run.memory.steps.entrySet().stream()
-            .filter(step -> step.getValue().hold.isPresent())
+            .filter(step -> step.getValue().holds.current().isPresent())
             .flatMap(step -> run.tree.find(step.getKey()).stream())
             .anyMatch(node -> node.aside() || node.inside(owner));
   }

@@ -1,5 +1,6 @@
 package dev.tasuki.workflows.interpreter.state;
 
+import dev.tasuki.problem.RunbookError;
 import dev.tasuki.workflows.interpreter.protocol.JsonFields;
 import java.time.Instant;
 import java.util.Optional;
@@ -13,6 +14,9 @@ public final class AttemptMemory {
   private int turnedAway;
   private Optional<Instant> tokenSince = Optional.empty();
   private Optional<Instant> unreachableSince = Optional.empty();
+  private Optional<RunbookError> failure = Optional.empty();
+  private boolean cancelling;
+  private boolean probeOwed;
 
   public int total() {
     return attempts;
@@ -39,6 +43,7 @@ public final class AttemptMemory {
   public void begin(Instant now) {
     attempts++;
     attempt++;
+    cancelling = false;
     if (attempt == 1 || tokenSince.isEmpty()) {
       tokenSince = Optional.of(now);
     }
@@ -64,6 +69,41 @@ public final class AttemptMemory {
 
   public void forgetOutage() {
     unreachableSince = Optional.empty();
+  }
+
+  /** The error of the last failed attempt, kept even if the step times out later. */
+  public Optional<RunbookError> failure() {
+    return failure;
+  }
+
+  public void fail(RunbookError error) {
+    failure = Optional.of(error);
+  }
+
+  public void forgetFailure() {
+    failure = Optional.empty();
+  }
+
+  /** Whether the run has asked the attempt in flight to stop. */
+  public boolean cancelling() {
+    return cancelling;
+  }
+
+  public void cancel() {
+    cancelling = true;
+  }
+
+  public void end() {
+    cancelling = false;
+  }
+
+  /** Whether the worker lacked the plug-in for the last probe, so that a retry probes again. */
+  public boolean probeOwed() {
+    return probeOwed;
+  }
+
+  public void oweProbe(boolean owed) {
+    probeOwed = owed;
   }
 
   void newGroup() {

@@ -6,10 +6,24 @@ import java.util.Optional;
 /** How far a group, a choice or a loop has come, and whether its time is up. */
 @JsonFields
 public final class GroupMemory {
+  private boolean entered;
   private int cursor;
   private int chosen;
   private boolean late;
   private Optional<String> lateTimer = Optional.empty();
+
+  /** Whether the step has passed its gate and locks, so that the steps inside it may start. */
+  public boolean entered() {
+    return entered;
+  }
+
+  public void enter() {
+    entered = true;
+  }
+
+  public void forgetEntry() {
+    entered = false;
+  }
 
   /** The index of the next step, or of a loop's first item that is not over. */
   public int cursor() {

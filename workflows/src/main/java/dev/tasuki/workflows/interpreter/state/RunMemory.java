@@ -255,7 +255,7 @@ public final class RunMemory {
   /** Creates a child run's memory. Its parameters are the inputs of the root, at the empty path. */
   public static RunMemory withAlteredParameters(Alterations parameters) {
     RunMemory memory = new RunMemory();
-    memory.steps.computeIfAbsent("", _ -> new StepMemory()).alteredInput = parameters;
+    memory.steps.computeIfAbsent("", _ -> new StepMemory()).inputs.markAltered(parameters);
     memory.hasAltered = true;
     return memory;
   }

@@ -1,28 +1,20 @@
 package dev.tasuki.workflows.interpreter.state;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.problem.RunbookError;
-import dev.tasuki.protocol.pause.Standstill;
 import dev.tasuki.record.Target;
 import dev.tasuki.runs.signed.CommandRecord;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.view.StepState;
-import dev.tasuki.values.altered.Alterations;
 import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
-import dev.tasuki.values.type.Kept;
 import dev.tasuki.workflows.interpreter.changes.Tries;
 import dev.tasuki.workflows.interpreter.changes.Try;
 import dev.tasuki.workflows.interpreter.protocol.JsonFields;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
-/** The state of one step, stored as flat JSON. Only its methods change its phase and state. */
+/** The state of one step, stored as flat JSON. It owns the phase, and each part owns its fields. */
 @JsonFields
 public final class StepMemory {
   private static final Text PREPARING = Text.of("run.preparing");
@@ -30,126 +22,46 @@ public final class StepMemory {
   private static final Text GUARDING = Text.of("guards.reading");
 
   @JsonUnwrapped public final Tries tries = new Tries();
+  @JsonUnwrapped public final InputMemory inputs = new InputMemory();
+  @JsonUnwrapped public final ResultMemory result = new ResultMemory();
+  @JsonUnwrapped public final TimeMemory time = new TimeMemory();
+  @JsonUnwrapped public final HoldMemory holds = new HoldMemory();
   @JsonUnwrapped public final AttemptMemory calls = new AttemptMemory();
   @JsonUnwrapped public final ResetMemory resets = new ResetMemory();
   @JsonUnwrapped public final DetachedMemory detached = new DetachedMemory();
+  @JsonUnwrapped public final ChildMemory child = new ChildMemory();
   @JsonUnwrapped public final GroupMemory inside = new GroupMemory();
   @JsonUnwrapped public final LoopMemory loop = new LoopMemory();
   @JsonUnwrapped public final WaitMemory until = new WaitMemory();
 
   private StepState state = StepState.PENDING;
   private StepPhase phase = new StepPhase.Idle();
-  public Optional<Instant> started = Optional.empty();
-  public Optional<Instant> ended = Optional.empty();
-
-  /** Whether the step has passed its gate and locks, so that the steps inside it may start. */
-  public boolean entered;
-
-  public SortedMap<String, Object> input = new TreeMap<>();
-  public Optional<SortedMap<String, Object>> output = Optional.empty();
-
-  /** The step's result, encoded by {@link Kept}, unless the result is {@link #output}. */
-  public Optional<Object> value = Optional.empty();
-
-  /** The parts of its result that Tasuki has altered, or that are computed from such parts. */
-  public Alterations alteredResult = Alterations.NONE;
-
-  /** The altered parts of a read's inputs, a loop's items, or a block's or run's parameters. */
-  public Alterations alteredInput = Alterations.NONE;
-
-  /** The digest of the step's stored evidence. */
-  public Optional<String> sealed = Optional.empty();
-
-  /** Overrides the run's target for this step and the steps inside it. */
-  public Optional<Target> target = Optional.empty();
-
-  /** The changes that the step's child run left in place when it ended. */
-  public List<String> left = List.of();
-
-  /** What users have to do while the change stays in place; for display only. */
-  public List<Text> advice = List.of();
-
-  /** The previewed effects of the approved change; for display only. */
-  public List<Text> effects = List.of();
-
-  /** The worker lacked the plug-in for the last probe, so a retry probes again. */
-  public boolean probeOwed;
-
-  /** Whether the change waits for another step's unknown outcome, or for its loop item's turn. */
-  public boolean deferred;
-
-  public Optional<Instant> deadline = Optional.empty();
-  public Optional<SortedMap<String, Object>> facts = Optional.empty();
-  public Optional<SortedMap<String, Object>> hint = Optional.empty();
-
-  /** The commands that have overridden the step's inputs, oldest first. */
-  public List<Signed<CommandRecord>> changes = new ArrayList<>();
-
-  /** The inputs of the present try that come from a responder. */
-  public SortedMap<String, Object> replacedInThisTry() {
-    SortedMap<String, Object> replaced = new TreeMap<>(input);
-    replaced
-        .entrySet()
-        .removeIf(
-            it ->
-                changes.stream()
-                    .noneMatch(
-                        order -> it.getValue().equals(order.body().fields().get(it.getKey()))));
-    return replaced;
-  }
-
-  public SortedMap<String, Object> replacedInputs() {
-    SortedMap<String, Object> changed = new TreeMap<>();
-    changes.forEach(order -> changed.putAll(order.body().fields()));
-    return changed;
-  }
-
-  public Optional<Hold> hold = Optional.empty();
-  public int holds;
-
-  public Optional<String> skippedBy = Optional.empty();
-
-  /** Whether the step's child run ended as done, but left out some of its work. */
-  public boolean childIncomplete;
+  private String detail = "";
+  @Beside private Text detailText = Text.EMPTY;
+  private Optional<RunbookError> code = Optional.empty();
+  private boolean deferred;
+  private int premise;
 
   /** The error of the attempt whose outcome is unknown, kept until the detail changes. */
   private Optional<Text> lastAnswer = Optional.empty();
 
-  private String detail = "";
-  @Beside private Text detailText = Text.EMPTY;
-  public Optional<RunbookError> code = Optional.empty();
+  /** The error that the step is held for, or has ended with. */
+  public Optional<RunbookError> error() {
+    return code;
+  }
 
-  /** The error of the last failed attempt, kept even if the step times out later. */
-  public Optional<RunbookError> failure = Optional.empty();
+  public void reportError(RunbookError error) {
+    code = Optional.of(error);
+  }
 
-  /** Whether a dry run previewed or skipped the step, so that it has no output. */
-  public boolean simulated;
-
-  /** For a previewed change, how much the preview verified. */
-  public Optional<Fidelity> fidelity = Optional.empty();
-
-  /** The pause or freeze that blocks the step; absent if that is the run's own pause. */
-  public Optional<Standstill> standstill = Optional.empty();
-
-  /** The command by which an approver of a freeze exempted the step. */
-  public Optional<Signed<CommandRecord>> pass = Optional.empty();
-
-  /** When the step was blocked. Its deadline is extended by the time until it resumes. */
-  public Optional<Instant> stoppedAt = Optional.empty();
+  public void clearError() {
+    code = Optional.empty();
+  }
 
   /** The number of the premise check that the step waits for; see {@link PremiseMemory#asked}. */
-  public int premise;
-
-  public boolean cancelling;
-
-  /** Whether the step's child run was told to end without a rollback. */
-  public boolean leaving;
-
-  /** Whether a responder has confirmed this undo step, if it needs confirmation. */
-  public boolean ordered;
-
-  /** The path of the step that must run again before this one is retried. */
-  public Optional<String> reread = Optional.empty();
+  public int awaitedPremise() {
+    return premise;
+  }
 
   /** The step's one-line status for users. */
   public Text detail() {
@@ -172,7 +84,9 @@ public final class StepMemory {
 
   /** The current try, if it has to be undone in a rollback. */
   public Optional<Try> currentChange() {
-    return happened() ? Optional.of(tries.current(input, alteredResult)) : Optional.empty();
+    return happened()
+        ? Optional.of(tries.current(inputs.values(), result.altered()))
+        : Optional.empty();
   }
 
   /** Whether the current try may have changed something. */
@@ -187,25 +101,21 @@ public final class StepMemory {
 
   public void replaceInputs(Signed<CommandRecord> order, boolean isChange) {
     tries.replaceInputs(currentChange().filter(_ -> isChange));
-    changes.add(order);
-    effects = List.of();
-    facts = Optional.empty();
-    hint = Optional.empty();
+    inputs.replace(order);
   }
 
   /** Gives the step the inputs and the result of the try that has to be undone next. */
   public void turnToEarlierTry() {
     Try earlier = tries.turnToEarlier(currentChange());
-    input = earlier.input();
-    alteredResult = earlier.altered().orElse(alteredResult);
-    output = Optional.empty();
-    value = Optional.empty();
+    inputs.bind(earlier.input());
+    earlier.altered().ifPresent(result::markAltered);
+    result.forget();
   }
 
   /** The attempts from now on have a new token and a new deadline. */
   public void newGroup() {
     calls.newGroup();
-    deadline = Optional.empty();
+    time.dropDeadline();
   }
 
   public StepState state() {
@@ -223,7 +133,7 @@ public final class StepMemory {
   }
 
   public void targetKnown(Target known) {
-    target = Optional.of(known);
+    inputs.placeOn(known);
     phase = new StepPhase.Idle();
   }
 
@@ -239,8 +149,28 @@ public final class StepMemory {
     state = StepState.DENIED;
   }
 
-  public void readGuards() {
+  /** Also waits for the premise check of this number, unless it is 0. */
+  public void readGuards(int premiseCheck) {
+    premise = premiseCheck;
     move(new StepPhase.Guarding(), StepState.WAITING, GUARDING);
+  }
+
+  public void premiseRead() {
+    premise = 0;
+  }
+
+  /** The change waits for another step's unknown outcome, or for its loop item's turn. */
+  public void defer(Text why) {
+    deferred = true;
+    time.dropDeadline();
+    move(new StepPhase.Entering(), StepState.WAITING, why);
+  }
+
+  public void takeTurn() {
+    if (deferred) {
+      deferred = false;
+      say(Text.EMPTY);
+    }
   }
 
   /** Makes the next walk enter the step without evaluating its {@code when} again. */
@@ -257,7 +187,7 @@ public final class StepMemory {
   }
 
   public void goInside() {
-    entered = true;
+    inside.enter();
     move(
         new StepPhase.Inside(),
         StepState.RUNNING,
@@ -309,8 +239,7 @@ public final class StepMemory {
   }
 
   public void holdFor(Hold why) {
-    hold = Optional.of(why);
-    holds = why.revision();
+    holds.open(why);
     if (why.unknown()) {
       tries.doubt();
     } else {
@@ -322,7 +251,7 @@ public final class StepMemory {
 
   /** Ends a held step because the run is ending and accepts no more commands for it. */
   public void dropHold() {
-    hold = Optional.empty();
+    holds.close();
     if (phase instanceof StepPhase.Holding) {
       move(new StepPhase.Over(), unknownOr(StepState.FAILED), detail());
     }
@@ -339,13 +268,13 @@ public final class StepMemory {
   }
 
   public void leave(StepState outcome, Text why) {
-    hold = Optional.empty();
+    holds.close();
     move(new StepPhase.Leaving(outcome, why.english(), why), state, Text.of("step.leaving"));
   }
 
   public void end(StepState outcome, Text why, Instant now) {
-    hold = Optional.empty();
-    ended = Optional.of(now);
+    holds.close();
+    time.end(now);
     move(new StepPhase.Over(), outcome, why.equals(PREPARING) ? Text.EMPTY : why);
   }
 

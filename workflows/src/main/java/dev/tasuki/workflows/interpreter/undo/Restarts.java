@@ -15,13 +15,13 @@ record Restarts(Run run) {
   void fromTheBeginning(Node node) {
     StepMemory step = rewind(node);
     if (run.memory.follows(RuleChange.ROLLBACK_RESUMES_WHERE_IT_FAILED)) {
-      step.entered = false;
+      step.inside.forgetEntry();
       step.loop.park(false);
       if (step.tries.began()) {
         step.resets.askAgain();
       }
       step.tries.forget();
-      step.hint = Optional.empty();
+      step.inputs.continueFrom(Optional.empty());
     }
     node.children.forEach(this::fromTheBeginning);
   }
@@ -65,9 +65,11 @@ record Restarts(Run run) {
   /** A loop item that had begun waits for its turn again. */
   private void resumeBranch(Node branch) {
     StepMemory step = run.step(branch);
-    boolean begunItem = branch.item() && step.entered;
+    boolean begunItem = branch.item() && step.inside.entered();
     resume(branch);
-    step.entered |= begunItem;
+    if (begunItem) {
+      step.inside.enter();
+    }
     step.loop.park(begunItem);
   }
 
@@ -83,8 +85,8 @@ record Restarts(Run run) {
   private StepMemory rewind(Node node) {
     StepMemory step = run.step(node);
     step.backToStart();
-    step.code = Optional.empty();
-    step.hold = Optional.empty();
+    step.clearError();
+    step.holds.close();
     step.inside.resumeAt(0);
     step.loop.restart();
     step.newGroup();

@@ -24,10 +24,10 @@ record UndoQuestions(Run run) {
     boolean asked =
         undo.role == Node.Role.INVERSE
             && !run.dryRun.on()
-            && !step.ordered
+            && !step.holds.undoConfirmed()
             && (run.facts(undo.origin.orElseThrow()).inverse() instanceof Inverse.ByAction by
                 && (by.asked() || run.facts(undo).risk().atLeast(Risk.DANGEROUS)));
-    if (asked && step.hold.isEmpty()) {
+    if (asked && step.holds.current().isEmpty()) {
       run.ends.hold(
           undo,
           Hold.Kind.UNDO_ASKED,
@@ -45,8 +45,8 @@ record UndoQuestions(Run run) {
     if (unknown.isEmpty() || step.over() || run.dryRun.on()) {
       return false;
     }
-    if (step.hold.isEmpty()) {
-      step.input = run.undoValues.inputs(undo);
+    if (step.holds.current().isEmpty()) {
+      step.inputs.bind(run.undoValues.inputs(undo));
       Text why =
           Text.of(
               "undo.values-unknown",
@@ -64,7 +64,7 @@ record UndoQuestions(Run run) {
   boolean asksAboutMisfit(Node first) {
     StepMemory step = run.step(first);
     if (first.role != Node.Role.UNDO
-        || step.ordered
+        || step.holds.undoConfirmed()
         || run.dryRun.on()
         || !run.memory.follows(RuleChange.UNDO_FITS_ITS_CHANGE)) {
       return false;
@@ -72,7 +72,7 @@ record UndoQuestions(Run run) {
     Optional<Text> why =
         Stream.concat(mayStillRun(first).stream(), misfit(first).stream())
             .reduce((one, other) -> Text.join(" ", one, other));
-    if (why.isPresent() && step.hold.isEmpty()) {
+    if (why.isPresent() && step.holds.current().isEmpty()) {
       run.ends.hold(
           first, Hold.Kind.UNDO_MISFIT, RunbookError.UNDO_VALUES_UNKNOWN, why.get(), false);
     }
@@ -88,7 +88,7 @@ record UndoQuestions(Run run) {
 
   private Optional<Text> misfit(Node first) {
     Node change = first.origin.orElseThrow();
-    SortedMap<String, Object> replaced = run.step(change).replacedInThisTry();
+    SortedMap<String, Object> replaced = run.step(change).inputs.replacedInThisTry();
     replaced.keySet().retainAll(new ReplacedInputs(run, change).notFollowed(replaced.keySet()));
     if (!replaced.isEmpty()) {
       return Optional.of(

@@ -69,7 +69,7 @@ public final class Unwinder {
   private boolean unwind(RunMemory.Undoable undo) {
     Node node = run.tree.node(undo.path);
     if (undo.kind == RunMemory.Undoable.Kind.CHILD) {
-      undo.state = run.step(node).left.isEmpty() ? UndoState.NONE : UndoState.DEBT;
+      undo.state = run.step(node).child.left().isEmpty() ? UndoState.NONE : UndoState.DEBT;
       undo.settled = true;
       return true;
     }
@@ -111,7 +111,9 @@ public final class Unwinder {
       // Each set of inputs that the step ran with is undone separately.
       run.step(node).turnToEarlierTry();
       steps.forEach(restarts::fromTheBeginning);
-      run.step(steps.getFirst()).ordered &= steps.getFirst().role == Node.Role.INVERSE;
+      if (steps.getFirst().role != Node.Role.INVERSE) {
+        run.step(steps.getFirst()).holds.confirmUndo(false);
+      }
       undo.cursor = 0;
       return unwind(undo);
     }
@@ -123,7 +125,7 @@ public final class Unwinder {
   /** Resumes a held undo that a responder has confirmed. */
   public void ordered(Node undo) {
     StepMemory step = run.step(undo);
-    step.ordered = true;
+    step.holds.confirmUndo(true);
     step.backToStart();
   }
 
@@ -143,11 +145,11 @@ public final class Unwinder {
     StepMemory step = run.step(node);
     boolean stoppedChild =
         undo.kind == RunMemory.Undoable.Kind.CHILD
-            && step.hold.isEmpty()
+            && step.holds.current().isEmpty()
             && run.memory.follows(RuleChange.ROLLBACK_ASKS_ABOUT_EVERY_CHILD);
     if (step.over() || stoppedChild) {
       if (undo.kind == RunMemory.Undoable.Kind.CHILD) {
-        String left = String.join(", ", step.left);
+        String left = String.join(", ", step.child.left());
         run.ends.hold(
             node,
             Hold.Kind.DEBT,
@@ -164,7 +166,7 @@ public final class Unwinder {
                   step.detail())
               : Text.of("run.undo-failed", undo.path, step.detail());
       run.ends.hold(
-          node, Hold.Kind.DEBT, step.code.orElse(RunbookError.OUTCOME_UNKNOWN), why, false);
+          node, Hold.Kind.DEBT, step.error().orElse(RunbookError.OUTCOME_UNKNOWN), why, false);
     }
   }
 

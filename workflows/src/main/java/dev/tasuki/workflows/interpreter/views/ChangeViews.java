@@ -55,10 +55,12 @@ record ChangeViews(Run run) {
         step.state() == StepState.DONE,
         change.undo(),
         run.decisions(node).stream().map(it -> it.body().person().name()).distinct().toList(),
-        tries.isEmpty() ? step.ended.or(() -> step.started).orElse(run.now) : tries.getLast().at(),
+        tries.isEmpty()
+            ? step.time.ended().or(() -> step.time.started()).orElse(run.now)
+            : tries.getLast().at(),
         new CleanUps(run).of(node),
-        Text.inEnglish(step.effects),
-        step.effects,
+        Text.inEnglish(step.inputs.effects()),
+        step.inputs.effects(),
         tries);
   }
 

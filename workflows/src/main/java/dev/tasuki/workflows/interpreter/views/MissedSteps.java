@@ -59,10 +59,12 @@ record MissedSteps(Run run) {
         item.isEmpty()
             ? Text.of("result.step", run.templates.label(named))
             : Text.literal(Run.cut(item, 80));
-    if (step.skippedBy.isPresent()) {
-      boolean frozen = step.code.equals(Optional.of(RunbookError.FROZEN));
+    if (step.holds.skippedBy().isPresent()) {
+      boolean frozen = step.error().equals(Optional.of(RunbookError.FROZEN));
       return Text.of(
-          frozen ? "result.skipped" : "result.failed-and-skipped", name, step.skippedBy.get());
+          frozen ? "result.skipped" : "result.failed-and-skipped",
+          name,
+          step.holds.skippedBy().get());
     }
     return switch (step.state()) {
       case DENIED -> Text.of("result.denied", name);
@@ -74,13 +76,13 @@ record MissedSteps(Run run) {
   /** A {@code finish} accounts for tolerated failures, except those of scripts in a loop. */
   private boolean isMissed(Node node) {
     StepMemory step = run.step(node);
-    if (step.skippedBy.isPresent() && step.state() == StepState.SKIPPED) {
+    if (step.holds.skippedBy().isPresent() && step.state() == StepState.SKIPPED) {
       return !run.facts(node).onlyNotifies();
     }
-    if (step.childIncomplete) {
+    if (step.child.incomplete()) {
       return true;
     }
-    if (!step.state().bad() || step.code.equals(Optional.of(RunbookError.TARGET_UNCONFIGURED))) {
+    if (!step.state().bad() || step.error().equals(Optional.of(RunbookError.TARGET_UNCONFIGURED))) {
       return false;
     }
     return run.memory.outputs.isPresent()

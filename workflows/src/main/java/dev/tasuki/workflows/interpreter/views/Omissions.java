@@ -14,6 +14,7 @@ import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.state.GateMemory;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import dev.tasuki.workflows.interpreter.walking.Walker;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -56,7 +57,7 @@ final class Omissions {
         && node.step instanceof Step.Action
         && node.step.head().onFailure() == OnFailure.CONTINUE
         && node.role != Node.Role.UNDO
-        && step.holds == 0
+        && step.holds.count() == 0
         && !(run.tree.changes(node) && step.mayHaveChanged())
         && Omission.absentSystem(step.detail()).isPresent();
   }
@@ -93,13 +94,13 @@ final class Omissions {
   private boolean judge(Node node) {
     StepMemory step = run.step(node);
     Text detail = step.detail();
-    boolean untouched = step.started.isEmpty() && step.holds == 0;
+    boolean untouched = step.time.started().isEmpty() && step.holds.count() == 0;
     return switch (step.state()) {
       case SKIPPED ->
           untouched && (detail.isUnkeyed() || detail.argumentOf("run.since", 0).isPresent());
       case NOT_RUN ->
           untouched && (detail.isUnkeyed() || detail.argumentOf("run.would-run", 0).isPresent());
-      case DONE -> node.step instanceof Step.Loop && detail.equals(Text.of("loop.empty-list"));
+      case DONE -> step.loop.items().filter(List::isEmpty).isPresent();
       case PENDING ->
           untouched
               && (node.around().filter(it -> run.step(it).over() || isPassedBy(it)).isPresent()
@@ -150,7 +151,7 @@ final class Omissions {
 
   private boolean isInAnotherCase(Node node) {
     Node around = node.around().orElseThrow();
-    if (!(around.step instanceof Step.Choose choose) || run.step(around).entered) {
+    if (!(around.step instanceof Step.Choose choose) || run.step(around).inside.entered()) {
       return false;
     }
     return choose.cases().stream()

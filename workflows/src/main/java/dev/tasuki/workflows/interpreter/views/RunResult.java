@@ -71,9 +71,13 @@ public record RunResult(Text message, Optional<String> caveat) {
     if (!left.isEmpty()) {
       return Text.of("ending.with-left-changes", said, left);
     }
-    return hasForgotten || run.changes.hasChildren() || !run.changes.all().isEmpty()
-        ? afterRollback(run, said, hasForgotten)
-        : Text.of("run.nothing-changed", said);
+    if (hasForgotten || run.changes.hasChildren() || !run.changes.all().isEmpty()) {
+      return afterRollback(run, said, hasForgotten);
+    }
+    List<String> cleanups = run.changes.ofCleanups();
+    return cleanups.isEmpty()
+        ? Text.of("run.nothing-changed", said)
+        : remarked(said, Text.of("result.only-cleanups", String.join(", ", cleanups)));
   }
 
   private static Text afterRollback(Run run, Text said, boolean hasForgotten) {

@@ -95,7 +95,8 @@ public final class RunViews {
     return run.memory.steps.values().stream()
         .filter(step -> step.phase() instanceof StepPhase.Switched)
         .filter(
-            step -> step.standstill.filter(by -> by.kind() == Standstill.Kind.PAUSE).isPresent())
+            step ->
+                step.time.standstill().filter(by -> by.kind() == Standstill.Kind.PAUSE).isPresent())
         .findFirst();
   }
 

@@ -80,7 +80,9 @@ final class StepViews {
 
   private String title(Node node) {
     StepView last = ended.get(node.path);
-    return last != null && last.ended().equals(run.step(node).ended) ? last.title() : label(node);
+    return last != null && last.ended().equals(run.step(node).time.ended())
+        ? last.title()
+        : label(node);
   }
 
   /** Adds the operation to the label of an AWS call, to tell such calls apart. */
@@ -126,7 +128,7 @@ final class StepViews {
 
   private void addAside(Node node, List<StepView> steps) {
     StepMemory memory = run.memory.steps.get(node.path);
-    if (memory != null && memory.started.isPresent()) {
+    if (memory != null && memory.time.started().isPresent()) {
       steps.add(step(node, label(node)));
     }
     node.children.forEach(child -> addAside(child, steps));
@@ -143,8 +145,8 @@ final class StepViews {
         step.state(),
         step.detail().english(),
         step.calls.total(),
-        step.started,
-        step.ended,
+        step.time.started(),
+        step.time.ended(),
         step.detail(),
         step.detached.link(),
         Optional.empty());

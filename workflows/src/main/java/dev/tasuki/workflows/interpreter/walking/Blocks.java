@@ -7,7 +7,6 @@ import dev.tasuki.workflows.interpreter.context.Frame;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.context.StepBindings;
-import java.util.Optional;
 import java.util.SortedMap;
 
 /** Evaluates a block's parameters on entry, and its outputs on exit. */
@@ -20,9 +19,10 @@ final class Blocks {
 
   void enter(Node node, Step.Block block) {
     try {
-      run.step(node).input =
-          StepBindings.given(block.parameters(), block.with(), run.scope.of(node));
-      run.step(node).alteredInput = run.altered.of(node, block.with());
+      run.step(node)
+          .inputs
+          .bind(StepBindings.given(block.parameters(), block.with(), run.scope.of(node)));
+      run.step(node).inputs.markAltered(run.altered.of(node, block.with()));
     } catch (RunbookException e) {
       run.ends.fail(node, e);
     }
@@ -35,8 +35,8 @@ final class Blocks {
       SortedMap<String, Object> outputs =
           StepBindings.evaluate(block.outputs(), run.scope.atEnd(node, inside));
       outputs.put("outcome", "done");
-      run.step(node).value = Optional.of(Kept.write(outputs));
-      run.step(node).alteredResult = run.altered.atEnd(node, inside, block.outputs());
+      run.step(node).result.keep(Kept.write(outputs));
+      run.step(node).result.markAltered(run.altered.atEnd(node, inside, block.outputs()));
       return true;
     } catch (RunbookException e) {
       run.ends.fail(node, e);

@@ -59,13 +59,13 @@ final class ChildSteps {
       boolean propose = unchecked || step.mode().filter(m -> m == ChildMode.PROPOSE).isPresent();
       if (propose) {
         run.propose(node, id, step.with());
-        memory.value = Optional.of(Kept.write(value(step, "proposed", new TreeMap<>())));
+        memory.result.keep(Kept.write(value(step, "proposed", new TreeMap<>())));
         run.over(node, StepState.DONE, Text.of("child.proposed", id));
         return;
       }
       PinnedRunbook child = pinned(id, run.target(node));
-      memory.input =
-          StepBindings.given(child.definition().parameters(), step.with(), run.scope.of(node));
+      memory.inputs.bind(
+          StepBindings.given(child.definition().parameters(), step.with(), run.scope.of(node)));
       start(node, step, memory, child);
     } catch (RunbookException e) {
       run.ends.fail(node, e);
@@ -94,7 +94,7 @@ final class ChildSteps {
         new StartRecord(
             id,
             child.digest(),
-            memory.input,
+            memory.inputs.values(),
             run.target(node),
             run.start.body().requester(),
             mode(step),
@@ -104,7 +104,6 @@ final class ChildSteps {
             run.start.body().bundle(),
             run.start.body().occasion());
     memory.showRunning();
-    memory.cancelling = false;
     memory.say(Text.of("child.runs", id));
     if (mode(step) == Mode.EXECUTE && !node.aside()) {
       run.memory.push(RunMemory.Undoable.Kind.CHILD, node.path, UndoState.REGISTERED);
@@ -127,22 +126,25 @@ final class ChildSteps {
   void ended(Node node, Event.ChildEnded end) {
     StepMemory memory = run.step(node);
     Step.Run step = (Step.Run) node.step;
-    memory.cancelling = false;
+    memory.calls.end();
     if (!step.await()) {
       SortedMap<String, Object> value = new TreeMap<>();
       value.put("runId", end.runId());
-      memory.value = Optional.of(Kept.write(value));
+      memory.result.keep(Kept.write(value));
       run.over(node, StepState.DONE, Text.of("child.started", end.runId()));
       return;
     }
-    memory.simulated = run.dryRun.on() && !gave(step, end);
+    if (run.dryRun.on() && !gave(step, end)) {
+      memory.result.simulate(Optional.empty());
+    }
     new LeftOpenWarnings(run).inherit(end.runId(), end.message());
-    memory.left =
+    memory.child.ended(
         run.memory.follows(RuleChange.ROLLBACK_ASKS_ABOUT_EVERY_CHILD)
-            ? Stream.concat(memory.left.stream(), end.left().stream()).distinct().toList()
-            : end.left();
+            ? Stream.concat(memory.child.left().stream(), end.left().stream()).distinct().toList()
+            : end.left(),
+        end.caveat().equals(Optional.of(RunState.INCOMPLETE)));
     run.altered.answered(node, end.alteredOutputs());
-    if (memory.left.isEmpty()) {
+    if (memory.child.left().isEmpty()) {
       memory.tries.forget();
     } else if (end.outcome().good()) {
       memory.tries.succeed(true);
@@ -150,8 +152,8 @@ final class ChildSteps {
       memory.tries.act();
       memory.tries.fail();
     }
-    memory.value = Optional.of(Kept.write(value(step, end.outcome().word(), end.outputs())));
-    memory.childIncomplete = end.caveat().equals(Optional.of(RunState.INCOMPLETE));
+    memory.result.keep(Kept.write(value(step, end.outcome().word(), end.outputs())));
+
     Text said = ending(end);
     if (end.outcome().good()) {
       run.over(node, StepState.DONE, said);

@@ -23,7 +23,7 @@ final class Choices {
   /** Chooses only once, so a resumed step stays in its case. */
   void enter(Node node, Step.Choose choose) {
     StepMemory step = run.step(node);
-    if (step.entered) {
+    if (step.inside.entered()) {
       return;
     }
     try {

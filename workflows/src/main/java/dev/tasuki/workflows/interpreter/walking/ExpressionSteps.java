@@ -35,8 +35,8 @@ final class ExpressionSteps {
   void set(Node node, Step.Set set) {
     try {
       SortedMap<String, Object> values = StepBindings.evaluate(set.values(), run.scope.of(node));
-      run.step(node).value = Optional.of(Kept.write(values));
-      run.step(node).alteredResult = run.altered.of(node, set.values());
+      run.step(node).result.keep(Kept.write(values));
+      run.step(node).result.markAltered(run.altered.of(node, set.values()));
       run.over(node, StepState.DONE, Text.EMPTY);
     } catch (RunbookException e) {
       run.ends.fail(node, e);
@@ -55,7 +55,7 @@ final class ExpressionSteps {
         return;
       }
       OnFailure then = node.aside() ? OnFailure.CONTINUE : assertion.head().onFailure();
-      run.step(node).code = Optional.of(RunbookError.ASSERT_FAILED);
+      run.step(node).reportError(RunbookError.ASSERT_FAILED);
       switch (then) {
         case HOLD ->
             run.ends.hold(node, Hold.Kind.STEP, RunbookError.ASSERT_FAILED, message, false);

@@ -14,7 +14,6 @@ import dev.tasuki.workflows.interpreter.state.Purpose;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import dev.tasuki.workflows.interpreter.state.StepPhase;
 import java.time.Duration;
-import java.util.Optional;
 
 /** Enforces the overall timeout of a group, loop, parallel or choice. */
 final class GroupTimeouts {
@@ -36,7 +35,7 @@ final class GroupTimeouts {
     }
     try {
       Duration timeout = run.templates.duration(node, group.timeout().get());
-      step.deadline = Optional.of(run.now.plus(timeout));
+      step.time.limitTo(run.now.plus(timeout));
       String summary = "time for " + run.templates.label(node) + " is up";
       step.inside.startTimer(run.timer(node.path, Purpose.GROUP_LATE, timeout, summary));
     } catch (RunbookException e) {
@@ -56,13 +55,16 @@ final class GroupTimeouts {
     }
     StepMemory step = run.step(node);
     Text why =
-        step.deadline.map(by -> Text.of("run.late.plain", by)).orElse(Text.of("late.untimed"));
+        step.time
+            .deadline()
+            .map(by -> Text.of("run.late.plain", by))
+            .orElse(Text.of("late.untimed"));
     OnTimeout then =
         node.step instanceof Step.Composite group && !node.aside()
             ? group.onTimeout()
             : OnTimeout.CONTINUE;
     if (node.aside()) {
-      step.code = Optional.of(RunbookError.STEP_LATE);
+      step.reportError(RunbookError.STEP_LATE);
     }
     switch (then) {
       case HOLD -> run.ends.hold(node, Hold.Kind.GROUP, RunbookError.STEP_LATE, why, false);

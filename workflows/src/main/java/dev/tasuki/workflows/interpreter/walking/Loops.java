@@ -13,7 +13,6 @@ import dev.tasuki.workflows.interpreter.context.Walk;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** Runs a loop's items with limited concurrency, and starts no more after too many have failed. */
 final class Loops {
@@ -27,7 +26,7 @@ final class Loops {
 
   void enter(Node node, Step.Loop loop) {
     try {
-      boolean begun = node.children.stream().anyMatch(item -> run.step(item).entered);
+      boolean begun = node.children.stream().anyMatch(item -> run.step(item).inside.entered());
       if (begun) {
         return;
       }
@@ -64,7 +63,7 @@ final class Loops {
         if (run.step(node).over() || !run.goesOn(node)) {
           return false;
         }
-        if (!run.step(item).entered) {
+        if (!run.step(item).inside.entered()) {
           // Whatever blocks this item also blocks the later ones.
           break;
         }
@@ -75,7 +74,7 @@ final class Loops {
     if (over == node.children.size()) {
       return lists.survives(node);
     }
-    boolean begunOver = !run.step(node.children.get(over)).entered;
+    boolean begunOver = !run.step(node.children.get(over)).inside.entered();
     return begunOver && bad(node) >= loop.stopAfter() && stopped(node);
   }
 
@@ -92,9 +91,9 @@ final class Loops {
   }
 
   private boolean stopped(Node node) {
-    long left = node.children.stream().filter(item -> !run.step(item).entered).count();
+    long left = node.children.stream().filter(item -> !run.step(item).inside.entered()).count();
     run.leaveInside(node);
-    run.step(node).code = Optional.of(RunbookError.STEP_STOPPED);
+    run.step(node).reportError(RunbookError.STEP_STOPPED);
     run.over(node, StepState.FAILED, Text.of("loop.stopped", bad(node), left));
     return false;
   }
@@ -104,12 +103,12 @@ final class Loops {
     if (step.over()) {
       return;
     }
-    if (!step.entered || (step.loop.parked() && !run.held(item))) {
+    if (!step.inside.entered() || (step.loop.parked() && !run.held(item))) {
       boolean free = working(node) < loop.atMost();
-      if (!free || (!step.entered && bad(node) >= loop.stopAfter())) {
+      if (!free || (!step.inside.entered() && bad(node) >= loop.stopAfter())) {
         return;
       }
-      step.entered = true;
+      step.inside.enter();
       step.loop.park(false);
     }
     walk.advance(item);
@@ -121,7 +120,7 @@ final class Loops {
     List<Node> open = new ArrayList<>();
     for (int i = run.step(node).inside.cursor(); i < node.children.size(); i++) {
       Node item = node.children.get(i);
-      if (!run.step(item).entered) {
+      if (!run.step(item).inside.entered()) {
         break;
       }
       open.add(item);

@@ -65,7 +65,7 @@ final class StepLists {
       return false;
     }
     StepMemory failed = run.step(child);
-    run.step(node).code = failed.code;
+    failed.error().ifPresentOrElse(run.step(node)::reportError, run.step(node)::clearError);
     run.over(node, failed.state(), failed.detail());
     return true;
   }
@@ -77,7 +77,7 @@ final class StepLists {
     }
     return switch (run.step(child).state()) {
       case FAILED, DENIED, UNKNOWN -> true;
-      case TIMED_OUT -> run.step(child).code.isPresent();
+      case TIMED_OUT -> run.step(child).error().isPresent();
       case PENDING, WAITING, RUNNING, DONE, SKIPPED, HELD, NOT_RUN -> false;
     };
   }

@@ -55,7 +55,8 @@ final class Stopping {
   private boolean stop(Node node) {
     StepMemory step = run.step(node);
     return switch (step.phase()) {
-      case StepPhase.Idle _ -> step.reread.map(r -> cancel(run.tree.node(r))).orElse(true);
+      case StepPhase.Idle _ ->
+          step.holds.runsFirst().map(r -> cancel(run.tree.node(r))).orElse(true);
       case StepPhase.Entering _, StepPhase.Over _ -> true;
       case StepPhase.AtGate _ -> {
         node.gatekeeper().ifPresent(gates::close);
@@ -121,8 +122,8 @@ final class Stopping {
       return false;
     }
     boolean stop = run.memory.ending.map(RunMemory.Ending::stop).orElse(true);
-    if (stop && !step.cancelling) {
-      step.cancelling = true;
+    if (stop && !step.calls.cancelling()) {
+      step.calls.cancel();
       step.say(Text.of("stopping.awaits-outcome"));
       attempts.interrupt(node, call);
     }
@@ -131,8 +132,7 @@ final class Stopping {
 
   /** Tells a child run to leave everything as it is, even if it was already asked to roll back. */
   private void leaveChild(StepMemory step, String call) {
-    if (!step.leaving) {
-      step.leaving = true;
+    if (step.child.leave()) {
       step.say(Text.of("stopping.awaits-child"));
       Optional.ofNullable(run.memory.pending.get(call))
           .ifPresent(child -> run.orders.add(new RunOrder.LeaveChild(call, child.subject())));
@@ -149,14 +149,15 @@ final class Stopping {
             ? !run.memory.leaves()
             : run.memory.ending.map(RunMemory.Ending::undo).orElse(true);
     if (!step.tries.unknown() || !changesFollow) {
-      step.hold = Optional.empty();
+      step.holds.close();
       if (run.memory.ending.isEmpty()) {
         step.backToStart();
       }
       return true;
     }
-    if (step.hold.isPresent() && step.hold.get().ways().contains(WayOn.RETRY)) {
-      run.ends.holdUnknown(node, step.hold.get().whyText());
+    if (step.holds.current().isPresent()
+        && step.holds.current().get().ways().contains(WayOn.RETRY)) {
+      run.ends.holdUnknown(node, step.holds.current().get().whyText());
     }
     return false;
   }

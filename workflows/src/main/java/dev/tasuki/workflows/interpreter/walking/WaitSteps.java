@@ -14,7 +14,6 @@ import dev.tasuki.workflows.interpreter.state.StepMemory;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
-import java.util.Optional;
 
 /** Runs {@code wait} steps. */
 final class WaitSteps {
@@ -30,14 +29,14 @@ final class WaitSteps {
   void enter(Node node, Step.Wait wait) {
     StepMemory step = run.step(node);
     try {
-      Instant until = step.deadline.orElse(run.now);
-      if (step.deadline.isEmpty()) {
+      Instant until = step.time.deadline().orElse(run.now);
+      if (step.time.deadline().isEmpty()) {
         until = until(Expressions.renderNeeded(wait.time(), run.scope.of(node)));
-        step.deadline = Optional.of(until);
+        step.time.limitTo(until);
       }
       Duration left = Duration.between(run.now, until);
       if (left.compareTo(LONGEST) > 0) {
-        step.deadline = Optional.empty();
+        step.time.dropDeadline();
         run.ends.fail(
             node,
             RunbookError.VALUE_OUT_OF_BOUNDS,

@@ -131,11 +131,11 @@ public final class Walker implements Walk {
 
   private void begin(Node node) {
     StepMemory step = run.step(node);
-    if (step.reread.isPresent()) {
-      if (!advance(run.tree.node(step.reread.get()))) {
+    if (step.holds.runsFirst().isPresent()) {
+      if (!advance(run.tree.node(step.holds.runsFirst().get()))) {
         return;
       }
-      step.reread = Optional.empty();
+      step.holds.runFirst(Optional.empty());
     }
     Optional<String> missing = run.dryRun.missing(node);
     if (missing.isPresent()) {
