@@ -1,11 +1,11 @@
 package dev.tasuki.activities.git;
 
-import dev.tasuki.activities.git.edit.SourceNode;
 import dev.tasuki.activities.outbound.OutsideText;
 import dev.tasuki.catalogue.answer.FieldPlace;
 import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.values.altered.AlterationLog;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.yaml.edit.SourceNode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

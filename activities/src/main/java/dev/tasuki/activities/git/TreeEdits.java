@@ -2,7 +2,6 @@ package dev.tasuki.activities.git;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.tasuki.activities.git.edit.FileEditor;
 import dev.tasuki.activities.outbound.OutsideText;
 import dev.tasuki.catalogue.git.FileEdit;
 import dev.tasuki.values.message.Text;

@@ -2,13 +2,11 @@ package dev.tasuki.activities.git;
 
 import dev.tasuki.catalogue.answer.FieldPlace;
 import dev.tasuki.catalogue.answer.Masks;
+import dev.tasuki.values.yaml.edit.SourceNode;
+import dev.tasuki.values.yaml.edit.SourceNode.Child;
+import dev.tasuki.values.yaml.edit.SourceParser;
 import java.util.List;
 import java.util.stream.Stream;
-import org.snakeyaml.engine.v2.nodes.MappingNode;
-import org.snakeyaml.engine.v2.nodes.Node;
-import org.snakeyaml.engine.v2.nodes.NodeTuple;
-import org.snakeyaml.engine.v2.nodes.ScalarNode;
-import org.snakeyaml.engine.v2.nodes.SequenceNode;
 
 /**
  * Finds the place of each value of a YAML or JSON text, also in a block of text that is YAML
@@ -16,18 +14,17 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
  *
  * @param offset where the parsed text begins in the file
  */
-record YamlPlaces(HiddenParts hidden, YamlValues parsed, int offset) {
-  private static final int DEEPEST = 40;
-
+record YamlPlaces(HiddenParts hidden, int offset) {
   /** Reads a range of the file. What is not YAML is read line by line. */
   static void read(HiddenParts hidden, FieldPlace place, int start, int end, int depth) {
-    YamlValues parsed = YamlValues.parse(hidden.text().substring(start, end));
-    if (parsed.documents().isEmpty()) {
+    List<SourceNode> documents =
+        SourceParser.leniently(hidden.text().substring(start, end)).orElse(List.of());
+    if (documents.isEmpty()) {
       LinePlaces.read(hidden, place, start, end);
     }
-    YamlPlaces places = new YamlPlaces(hidden, parsed, start);
-    for (Node document : parsed.documents()) {
-      if (document instanceof ScalarNode) {
+    YamlPlaces places = new YamlPlaces(hidden, start);
+    for (SourceNode document : documents) {
+      if (document.data().isValueNode()) {
         LinePlaces.read(hidden, place, places.start(document), places.end(document));
       } else {
         places.walk(document, place, depth);
@@ -35,45 +32,43 @@ record YamlPlaces(HiddenParts hidden, YamlValues parsed, int offset) {
     }
   }
 
-  private void walk(Node node, FieldPlace place, int depth) {
-    if (depth > DEEPEST) {
+  private void walk(SourceNode node, FieldPlace place, int depth) {
+    if (depth > SourceParser.DEEPEST || node.data().isMissingNode()) {
       hidden.hide(start(node), end(node));
-    } else if (node instanceof ScalarNode scalar) {
-      scalar(scalar, place, depth);
-    } else if (node instanceof MappingNode mapping) {
-      mapping(mapping, place, depth);
-    } else if (node instanceof SequenceNode list) {
+    } else if (node.data().isValueNode()) {
+      scalar(node, place, depth);
+    } else if (node.data().isObject()) {
+      mapping(node, place, depth);
+    } else {
       String previous = "";
-      for (Node entry : list.getValue()) {
-        walk(entry, place.entry(previous, word(entry)), depth + 1);
-        previous = word(entry);
+      for (Child item : node.children()) {
+        walk(item.node(), place.entry(previous, item.node().scalar()), depth + 1);
+        previous = item.node().scalar();
       }
     }
   }
 
-  private void mapping(MappingNode mapping, FieldPlace place, int depth) {
-    String kind = YamlValues.scalar(mapping, "kind");
-    boolean isObject = kind.equals("Secret") || YamlValues.child(mapping, "metadata").isPresent();
+  private void mapping(SourceNode mapping, FieldPlace place, int depth) {
+    String kind = mapping.scalarAt("kind");
+    boolean isObject = kind.equals("Secret") || mapping.data().has("metadata");
     FieldPlace object = isObject ? place.object(kind) : place;
-    for (NodeTuple field : mapping.getValue()) {
-      if (field.getKeyNode() instanceof ScalarNode key && !key.getValue().contains("=")) {
-        FieldPlace below = object.field(key.getValue(), name -> YamlValues.scalar(mapping, name));
-        walk(field.getValueNode(), below, depth + 1);
-      } else {
-        // The braces of a template, or an assignment with a colon, only look like a key.
+    for (Child field : mapping.children()) {
+      // The braces of a template, or an assignment with a colon, only look like a key.
+      if (field.complexKey() || field.key().contains("=")) {
         LinePlaces.read(hidden, place, start(mapping), end(mapping));
         return;
       }
+      walk(field.node(), object.field(field.key(), mapping::scalarAt), depth + 1);
     }
     commandLine(mapping);
   }
 
-  private void scalar(ScalarNode scalar, FieldPlace place, int depth) {
+  private void scalar(SourceNode scalar, FieldPlace place, int depth) {
     int start = start(scalar);
     int end = end(scalar);
     String source = hidden.text().substring(start, end);
     if (!source.contains("\n") || !source.matches("(?s)(?:[&!]\\S* +){0,2}[|>].*")) {
-      hidden.addValue(place, scalar.getValue(), start, end);
+      hidden.addValue(place, scalar.scalar(), start, end);
     } else if (place.hidesAnyText()) {
       hidden.hide(start, start + source.stripTrailing().length());
     } else {
@@ -82,18 +77,19 @@ record YamlPlaces(HiddenParts hidden, YamlValues parsed, int offset) {
   }
 
   /** A container's {@code args} go on where its {@code command} ends. */
-  private void commandLine(MappingNode container) {
-    List<Node> nodes =
+  private void commandLine(SourceNode container) {
+    List<SourceNode> nodes =
         Stream.of("command", "args")
-            .flatMap(key -> YamlValues.child(container, key).stream())
+            .flatMap(key -> container.entry(key).stream())
             .flatMap(
-                node ->
-                    node instanceof SequenceNode list ? list.getValue().stream() : Stream.of(node))
+                one ->
+                    one.node().data().isArray() ? one.node().children().stream() : Stream.of(one))
+            .map(Child::node)
             .toList();
     if (nodes.isEmpty()) {
       return;
     }
-    List<String> words = nodes.stream().map(YamlPlaces::word).toList();
+    List<String> words = nodes.stream().map(SourceNode::scalar).toList();
     List<String> masked = Masks.overWords(words, _ -> Masks.MARK);
     for (int i = 0; i < nodes.size(); i++) {
       if (!masked.get(i).equals(words.get(i))) {
@@ -102,15 +98,11 @@ record YamlPlaces(HiddenParts hidden, YamlValues parsed, int offset) {
     }
   }
 
-  private static String word(Node node) {
-    return node instanceof ScalarNode scalar ? scalar.getValue() : "";
+  private int start(SourceNode node) {
+    return offset + node.start();
   }
 
-  private int start(Node node) {
-    return offset + parsed.index(node.getStartMark().orElseThrow());
-  }
-
-  private int end(Node node) {
-    return offset + parsed.index(node.getEndMark().orElseThrow());
+  private int end(SourceNode node) {
+    return offset + node.reach();
   }
 }

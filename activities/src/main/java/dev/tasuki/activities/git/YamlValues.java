@@ -1,27 +1,19 @@
 package dev.tasuki.activities.git;
 
-import dev.tasuki.activities.git.edit.SourceParser;
+import dev.tasuki.values.yaml.edit.SourceNode;
+import dev.tasuki.values.yaml.edit.SourceNode.Child;
+import dev.tasuki.values.yaml.edit.SourceParser;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.snakeyaml.engine.v2.api.lowlevel.Compose;
-import org.snakeyaml.engine.v2.exceptions.Mark;
-import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
-import org.snakeyaml.engine.v2.nodes.MappingNode;
-import org.snakeyaml.engine.v2.nodes.Node;
-import org.snakeyaml.engine.v2.nodes.NodeTuple;
-import org.snakeyaml.engine.v2.nodes.ScalarNode;
-import org.snakeyaml.engine.v2.nodes.SequenceNode;
 
 /**
  * Reads the scalars of a file with their places, and replaces one without touching anything else.
  */
 public final class YamlValues {
-  private static final int MOST = SourceParser.MOST_VALUES;
-  private static final int DEEPEST = SourceParser.DEEPEST;
   static final Pattern WRITABLE =
       Pattern.compile("\\w([-\\w./:@+= ]{0,198}[-\\w./@+=])?|/[-\\w./]*");
 
@@ -30,38 +22,13 @@ public final class YamlValues {
       Pattern.compile(
           "(?i)[-+]?[0-9][0-9_.]*(e[-+]?[0-9]+)?|0x[0-9a-f]+|true|false|y|n|yes|no|on|off|null");
 
-  private final String text;
-  private final List<YamlValue> values = new ArrayList<>();
-  private final List<Node> documents = new ArrayList<>();
-  private final boolean oneCharEach;
-  private int visited;
-
-  private YamlValues(String text) {
-    this.text = text;
-    this.oneCharEach = text.length() == text.codePointCount(0, text.length());
-  }
+  private YamlValues() {}
 
   /** None if it is no YAML, as a template of Helm may not be. */
   public static List<YamlValue> of(String text) {
-    return List.copyOf(parse(text).values);
-  }
-
-  /** The result has no documents if the text is not YAML, or has too many values. */
-  static YamlValues parse(String text) {
-    YamlValues reading = new YamlValues(SourceParser.parsable(text));
-    try {
-      for (Node document :
-          new Compose(SourceParser.settings(text)).composeAllFromString(reading.text)) {
-        reading.document(document, text.startsWith("\uFEFF") ? 0 : 1);
-      }
-    } catch (YamlEngineException | StackOverflowError e) {
-      return new YamlValues(text);
-    }
-    return reading.visited > MOST ? new YamlValues(text) : reading;
-  }
-
-  List<Node> documents() {
-    return documents;
+    List<YamlValue> values = new ArrayList<>();
+    SourceParser.leniently(text).orElse(List.of()).forEach(root -> document(root, values));
+    return List.copyOf(values);
   }
 
   /**
@@ -93,75 +60,50 @@ public final class YamlValues {
     return NO_TEXT.matcher(value).matches() && !NO_TEXT.matcher(old).matches();
   }
 
-  private void document(Node root, int firstLine) {
-    documents.add(root);
-    String kind = scalar(root, "kind");
-    Optional<Node> metadata = child(root, "metadata");
-    String name = metadata.map(node -> scalar(node, "name")).orElse("");
-    String namespace = metadata.map(node -> scalar(node, "namespace")).orElse("");
+  private static void document(SourceNode root, List<YamlValue> values) {
+    String kind = root.scalarAt("kind");
+    Optional<SourceNode> metadata = root.entry("metadata").map(Child::node);
+    String name = metadata.map(node -> node.scalarAt("name")).orElse("");
+    String namespace = metadata.map(node -> node.scalarAt("namespace")).orElse("");
     boolean object =
         !kind.isEmpty()
             && !name.isEmpty()
-            && !scalar(root, "apiVersion").startsWith("kustomize.config.");
+            && !root.scalarAt("apiVersion").startsWith("kustomize.config.");
     walk(
         root,
         List.of(),
-        (path, scalar) -> {
-          Mark start = scalar.getStartMark().orElseThrow();
-          values.add(
-              new YamlValue(
-                  object ? kind + "/" + name : "",
-                  object ? namespace : "",
-                  path,
-                  scalar.getValue(),
-                  start.getLine() + firstLine,
-                  index(start),
-                  index(scalar.getEndMark().orElseThrow())));
-        });
+        (path, scalar) ->
+            values.add(
+                new YamlValue(
+                    object ? kind + "/" + name : "",
+                    object ? namespace : "",
+                    path,
+                    scalar.scalar(),
+                    scalar.line(),
+                    scalar.start(),
+                    scalar.reach())));
   }
 
-  /** Aliases can make a small file stand for very many values, or for itself. */
-  private void walk(Node node, List<String> path, BiConsumer<List<String>, ScalarNode> found) {
-    if (++visited > MOST || path.size() > DEEPEST) {
+  private static void walk(
+      SourceNode node, List<String> path, BiConsumer<List<String>, SourceNode> found) {
+    if (path.size() > SourceParser.DEEPEST) {
       return;
     }
-    if (node instanceof ScalarNode scalar) {
-      found.accept(path, scalar);
-    } else if (node instanceof MappingNode mapping) {
-      for (NodeTuple entry : mapping.getValue()) {
-        if (entry.getKeyNode() instanceof ScalarNode key) {
-          walk(entry.getValueNode(), below(path, key.getValue()), found);
-        }
-      }
-    } else if (node instanceof SequenceNode list) {
-      for (int i = 0; i < list.getValue().size(); i++) {
-        String name = scalar(list.getValue().get(i), "name");
-        walk(list.getValue().get(i), below(path, name.isEmpty() ? String.valueOf(i) : name), found);
+    if (node.data().isValueNode()) {
+      found.accept(path, node);
+    }
+    for (int i = 0; i < node.children().size(); i++) {
+      Child child = node.children().get(i);
+      if (node.data().isArray()) {
+        String name = child.node().scalarAt("name");
+        walk(child.node(), below(path, name.isEmpty() ? String.valueOf(i) : name), found);
+      } else if (!child.complexKey()) {
+        walk(child.node(), below(path, child.key()), found);
       }
     }
-  }
-
-  /** The parser counts code points. */
-  int index(Mark mark) {
-    return oneCharEach ? mark.getIndex() : text.offsetByCodePoints(0, mark.getIndex());
   }
 
   private static List<String> below(List<String> path, String key) {
     return Stream.concat(path.stream(), Stream.of(key)).toList();
-  }
-
-  static String scalar(Node node, String key) {
-    return child(node, key).orElse(null) instanceof ScalarNode scalar ? scalar.getValue() : "";
-  }
-
-  static Optional<Node> child(Node node, String key) {
-    return node instanceof MappingNode mapping
-        ? mapping.getValue().stream()
-            .filter(
-                entry ->
-                    entry.getKeyNode() instanceof ScalarNode name && name.getValue().equals(key))
-            .map(NodeTuple::getValueNode)
-            .findFirst()
-        : Optional.empty();
   }
 }

@@ -2,8 +2,8 @@ package dev.tasuki.activities.git;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.activities.git.edit.SourceParser;
 import dev.tasuki.catalogue.answer.FieldPlace;
+import dev.tasuki.values.yaml.edit.SourceParser;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -27,6 +27,9 @@ class YamlValuesTest {
         "limits:\r\n  memory: \"96Mi\"\r\n",
         "\uFEFFlimits: { cpu: 1, memory: '96Mi' }\n",
         "# 上限 🙂🙂\nnote: 🙂\nlimits:\n  memory: 96Mi\n",
+        "name: {{ .Release.Name }}\nlimits:\n  memory: 96Mi\n",
+        "loop: &loop [*loop]\nlimits:\n  memory: 96Mi\n",
+        "only a text\n---\nlimits:\n  memory: 96Mi\n",
         "{\"limits\": {\"memory\": \"96Mi\"}}",
         "---\n---\nother: 1\n---\nlimits:\n  memory: 96Mi\n...\n"
       })
@@ -61,6 +64,15 @@ class YamlValuesTest {
   @ValueSource(strings = {"1\nother: 2", "a # b", "a: b", "*alias", "\"", ""})
   void aValueThatWouldBeMoreThanAValueIsNotWritten(String value) {
     assertThat(replaced("limit: 96Mi\n", "limit", value)).isEmpty();
+  }
+
+  @Test
+  void aValueThatIsNestedTooDeeplyIsLeftOut() {
+    String deep = "[".repeat(45) + "x" + "]".repeat(45);
+    assertThat(YamlValues.of("a: " + deep + "\nb: 1\n"))
+        .extracting(YamlValue::address)
+        .containsExactly("b");
+    assertThat(YamlValues.of("[".repeat(20_000))).isEmpty();
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,6 +22,14 @@ final class EditedYamlTest {
         "a: 1 # 襷🎽;# end; | a: 1 # 襷🎽;;policy:;  may: [x];# end;",
         "a: 1 | a: 1;;policy:;  may: [x]",
         "policy:   # who;a: 1; | policy: { may: [x] }   # who;a: 1;",
+        "# Nothing yet.; | # Nothing yet.;policy:;  may: [x];",
+        "policy: ~; | policy: { may: [x] };",
+        "policy: { may: }; | policy: { may: [x] };",
+        "policy: {may}; | policy: {may: [x]};",
+        "policy.may: [w]; | policy.may: [w];;policy:;  may: [x];",
+        "policy:;  may: [;    # none;  ]; | policy:;  may: [;    # none;  x];",
+        "policy:;  may: [;    w, # first;  ]; | policy:;  may: [;    w, # first;    x,;  ];",
+        "policy:;  b: >+;    text;;a: 1; | policy:;  b: >+;    text;;  may: [x];a: 1;",
         "policy: {}; | policy: {may: [x]};",
         "policy: { b: 🎽 } # who; | policy: { b: 🎽, may: [x] } # who;",
         "policy:;    b: 1 # one;# next;a: 1; | policy:;    b: 1 # one;    may: [x];# next;a: 1;",
@@ -44,6 +53,13 @@ final class EditedYamlTest {
   void aValueThatIsThereIsKept() {
     assertThat(new EditedYaml("a: { b: 1 }").putIfAbsent(List.of("a", "b"), 2).text())
         .isEqualTo("a: { b: 1 }");
+  }
+
+  @Test
+  void aNewMapHasALineForEachKeyAndBracketsBelowThem() {
+    Map<String, Object> signing = Map.of("id", "one", "key", "file:one");
+    assertThat(new EditedYaml("").putIfAbsent(List.of("keys", "signing"), signing).text())
+        .isEqualTo("keys:\n  signing: { id: one, key: \"file:one\" }\n");
   }
 
   @Test

@@ -1,6 +1,6 @@
 package dev.tasuki.activities.gitops.updaters;
 
-import dev.tasuki.activities.git.edit.FileEditor;
+import dev.tasuki.activities.git.FileEditor;
 import dev.tasuki.catalogue.git.FileEdit;
 import java.util.ArrayList;
 import java.util.Iterator;

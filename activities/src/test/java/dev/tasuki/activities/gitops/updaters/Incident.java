@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.activities.git.SourceTree;
-import dev.tasuki.activities.git.edit.SourceNode;
-import dev.tasuki.activities.git.edit.SourceParser;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.yaml.edit.SourceNode;
+import dev.tasuki.values.yaml.edit.SourceParser;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package dev.tasuki.activities.git.edit;
+package dev.tasuki.values.yaml.edit;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -15,8 +15,12 @@ import java.util.stream.StreamSupport;
  *
  * @param json whether every text needs double quotes
  * @param step one level of indentation
+ * @param compact whether values stand in brackets on one line, as is usual in tasuki.yml
  */
-record ValueWriter(boolean json, String step) {
+public record ValueWriter(boolean json, String step, boolean compact) {
+  /** The style of tasuki.yml. */
+  public static final ValueWriter COMPACT = new ValueWriter(false, "  ", true);
+
   private static final Pattern FIRST_INDENT = Pattern.compile("(?m)^[^-#\\s].*\\R([ \\t]+)[^#\\s]");
 
   /** A text that no version of YAML takes for anything else. */
@@ -26,30 +30,39 @@ record ValueWriter(boolean json, String step) {
               + "(?:[\\p{L}/]|--\\w)[-\\p{L}\\w./:@+= ]*(?<![: ])"
               + "|[0-9]+(?:[KMGT]i?|ms|[smhd])|[0-9]+\\.[0-9]+\\.[0-9][-\\w./]*");
 
+  /** The only texts that the compact style leaves without quotes. */
+  private static final Pattern NAME = Pattern.compile("(?!(?i:true|false|null)$)[A-Za-z][-\\w./]*");
+
   /** Lines that a literal block keeps without further indicators. */
   private static final Pattern LITERAL =
       Pattern.compile("(?=\\S.*\n)[\\P{C}\n\t&&[^\\p{Zl}\\p{Zp}]]*(?<=\\S)\n?");
 
   static ValueWriter of(FileContent source, SourceNode document) {
     Matcher indent = FIRST_INDENT.matcher(source.text());
-    return new ValueWriter(document.flow(), indent.find() ? indent.group(1) : "  ");
+    return new ValueWriter(document.flow(), indent.find() ? indent.group(1) : "  ", false);
   }
 
   /** Whether it takes lines of its own outside of brackets. */
-  static boolean isBlock(JsonNode value) {
-    return !value.isEmpty() || (value.isTextual() && LITERAL.matcher(value.asText()).matches());
+  boolean isBlock(JsonNode value) {
+    return !compact
+        && (!value.isEmpty() || (value.isTextual() && LITERAL.matcher(value.asText()).matches()));
   }
 
   /** On one line, and in the quotes of the model if it is a text. */
-  String inline(JsonNode value, String model) {
+  public String inline(JsonNode value, String model) {
     if (value.isContainerNode()) {
-      return entries(value).stream()
-          .map(entry -> label(value, entry.getKey()) + inline(entry.getValue(), ""))
-          .collect(
-              Collectors.joining(", ", value.isArray() ? "[" : "{", value.isArray() ? "]" : "}"));
+      String all =
+          entries(value).stream()
+              .map(entry -> label(value, entry.getKey()) + inline(entry.getValue(), ""))
+              .collect(Collectors.joining(", "));
+      String padding = compact ? " " : "";
+      return value.isArray() ? "[" + all + "]" : "{" + padding + all + padding + "}";
     }
     if (value.isNumber()) {
       return value.decimalValue().toPlainString();
+    }
+    if (compact && value.isTextual()) {
+      return NAME.matcher(value.asText()).matches() ? value.asText() : value.toString();
     }
     if (!value.isTextual() || json || model.startsWith("\"")) {
       return value.toString();
@@ -62,7 +75,7 @@ record ValueWriter(boolean json, String step) {
 
   /** In brackets, with a line for each entry. */
   String spread(JsonNode value, String indent) {
-    if (value.isEmpty()) {
+    if (compact || value.isEmpty()) {
       return inline(value, "");
     }
     String inner = indent + step;
@@ -81,7 +94,17 @@ record ValueWriter(boolean json, String step) {
   /** An entry or item outside of brackets, from its key or dash on. */
   String blockEntry(JsonNode parent, String key, JsonNode value, String indent, String model) {
     String indicator = parent.isArray() ? "-" : label(parent, key).stripTrailing();
-    return indicator + blockValue(parent, value, indent, model);
+    if (!compact || parent.isArray()) {
+      return indicator + blockValue(parent, value, indent, model);
+    }
+    // A blank line precedes a new section, and each key of a new map gets a line.
+    String start = (indent.isEmpty() ? "\n" : "") + indicator;
+    if (!value.isObject()) {
+      return start + " " + inline(value, "");
+    }
+    return entries(value).stream()
+        .map(one -> "\n" + indent + step + label(value, one.getKey()) + inline(one.getValue(), ""))
+        .collect(Collectors.joining("", start, ""));
   }
 
   /** What follows the colon or dash of an entry with this indentation. */

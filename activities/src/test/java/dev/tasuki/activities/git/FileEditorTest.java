@@ -1,4 +1,4 @@
-package dev.tasuki.activities.git.edit;
+package dev.tasuki.activities.git;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,21 +1,22 @@
-package dev.tasuki.activities.git.edit;
+package dev.tasuki.values.yaml.edit;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.tasuki.activities.git.edit.SourceNode.Child;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.yaml.edit.SourceNode.Child;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
  * Edits one field of a YAML or JSON file. It parses the result again, and refuses it unless exactly
  * this field has changed as intended. So no value can add keys, and no alias spreads a change.
  */
-final class ValueEditor {
+public final class ValueEditor {
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
   private final FileContent source;
@@ -24,7 +25,8 @@ final class ValueEditor {
   private final FieldLocation found;
   private final ValueSplices splices;
 
-  ValueEditor(FileContent source, String field) {
+  /** Edits a field as {@link FieldLocation} reads it, in the style of the file. */
+  public ValueEditor(FileContent source, String field) {
     this.source = source;
     this.field = field;
     documents = FieldLocation.documentsOf(source);
@@ -34,7 +36,20 @@ final class ValueEditor {
     splices = new ValueSplices(source, ValueWriter.of(source, found.document()));
   }
 
-  FileContent set(JsonNode value, Optional<JsonNode> from) {
+  /** Edits the value at exactly these keys of the first document, in the given style. */
+  public ValueEditor(FileContent source, List<String> keys, ValueWriter writer) {
+    this.source = source;
+    field = keys.stream().collect(Collectors.joining("\".\"", "\"", "\""));
+    // A file that has only comments counts as a map without entries.
+    documents =
+        SourceParser.leniently(source.text()).filter(List::isEmpty).isPresent()
+            ? List.of(SourceNode.empty(NODES.objectNode(), source.text().length()))
+            : FieldLocation.documentsOf(source);
+    found = FieldLocation.along(documents.getFirst(), keys);
+    splices = new ValueSplices(source, writer);
+  }
+
+  public FileContent set(JsonNode value, Optional<JsonNode> from) {
     if (found.exists() && same(found.node().data(), value)) {
       return source;
     }
@@ -50,7 +65,7 @@ final class ValueEditor {
     return replace(found, value);
   }
 
-  FileContent add(JsonNode item, Optional<Long> before) {
+  public FileContent add(JsonNode item, Optional<Long> before) {
     if (!found.exists() || found.node().data().isNull()) {
       return set(NODES.arrayNode().add(item), Optional.empty());
     }
@@ -69,12 +84,12 @@ final class ValueEditor {
       throw source.invalid(Text.of("git.item-position", field, size, before.orElseThrow()));
     }
     list.insert(position, item);
-    return size == 0
-        ? replace(found, list)
-        : verified(found, list, splices.insert(found.node(), position, "", item));
+    return splices.canInsert(found.node())
+        ? verified(found, list, splices.insert(found.node(), position, "", item))
+        : replace(found, list);
   }
 
-  FileContent removeField() {
+  public FileContent removeField() {
     if (!found.exists()) {
       throw missing();
     }
@@ -84,7 +99,7 @@ final class ValueEditor {
     return remove(found.parent(), found.steps().getLast());
   }
 
-  FileContent removeItem(JsonNode item) {
+  public FileContent removeItem(JsonNode item) {
     ArrayNode list = list();
     List<Integer> equal =
         IntStream.range(0, list.size()).filter(i -> same(list.get(i), item)).boxed().toList();
@@ -110,10 +125,10 @@ final class ValueEditor {
   }
 
   private FileContent put(FieldLocation at, String key, JsonNode value) {
-    int size = at.node().children().size();
-    if (size == 0) {
+    if (!splices.canInsert(at.node())) {
       return replace(at, NODES.objectNode().set(key, value));
     }
+    int size = at.node().children().size();
     ObjectNode map = at.node().data().deepCopy();
     return verified(at, map.set(key, value), splices.insert(at.node(), size, key, value));
   }

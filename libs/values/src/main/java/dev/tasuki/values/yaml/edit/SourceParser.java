@@ -1,4 +1,4 @@
-package dev.tasuki.activities.git.edit;
+package dev.tasuki.values.yaml.edit;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -6,12 +6,13 @@ import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.DoubleNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.LongNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.common.base.CharMatcher;
-import dev.tasuki.activities.git.edit.SourceNode.Child;
 import dev.tasuki.values.yaml.YamlSettings;
+import dev.tasuki.values.yaml.edit.SourceNode.Child;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -21,8 +22,8 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
+import org.snakeyaml.engine.v2.common.Anchor;
 import org.snakeyaml.engine.v2.events.AliasEvent;
 import org.snakeyaml.engine.v2.events.CollectionEndEvent;
 import org.snakeyaml.engine.v2.events.CollectionStartEvent;
@@ -44,15 +45,19 @@ public final class SourceParser {
       Pattern.compile("-?[0-9]{1,18}\\.[0-9]+([eE][-+]?[0-9]{1,2})?");
 
   private final String text;
+  private final boolean strict;
+  private final int firstLine;
   private final Iterator<Event> events;
   private final Map<String, SourceNode> anchors = new HashMap<>();
 
   /** The index of each code point, which is what the parser counts. */
   private final int[] indexes;
 
-  private SourceParser(String text) {
-    this.text = text;
-    events = new Parse(settings(text)).parseString(text).iterator();
+  private SourceParser(String original, boolean strict) {
+    this.strict = strict;
+    text = parsable(original);
+    firstLine = original.startsWith("\uFEFF") ? 0 : 1;
+    events = new Parse(YamlSettings.forLength(text.length()).build()).parseString(text).iterator();
     indexes =
         IntStream.rangeClosed(0, text.length())
             .filter(at -> at == text.length() || !Character.isLowSurrogate(text.charAt(at)))
@@ -63,35 +68,39 @@ public final class SourceParser {
    * The text with every value at the same index, but without a byte order mark, which the parser
    * would not count, and without the tabs of JSON, which it refuses.
    */
-  public static String parsable(String text) {
+  private static String parsable(String text) {
     String unmarked = text.replaceFirst("^\uFEFF", "\n");
     return unmarked.matches("(?s)\\s*+[\\[{].*") ? unmarked.replace('\t', ' ') : unmarked;
   }
 
-  /**
-   * The parser fails if its buffer ends within a surrogate pair, so the buffer takes the whole
-   * text.
-   */
-  public static LoadSettings settings(String text) {
-    return YamlSettings.forLength(text.length()).setAllowDuplicateKeys(true).build();
-  }
-
   /** The documents that are maps or lists; absent if the text is not YAML or exceeds the limits. */
   public static Optional<List<SourceNode>> documents(String text) {
+    return new SourceParser(text, true).read().filter(documents -> !documents.isEmpty());
+  }
+
+  /**
+   * All documents, for callers that only look at them. Unlike {@link #documents}, it accepts the
+   * braces of a template, an alias within its own anchor, and values below {@link #DEEPEST}.
+   */
+  public static Optional<List<SourceNode>> leniently(String text) {
+    return new SourceParser(text, false).read();
+  }
+
+  private Optional<List<SourceNode>> read() {
     List<SourceNode> documents = new ArrayList<>();
     try {
-      SourceParser parser = new SourceParser(parsable(text));
-      while (parser.events.hasNext()) {
-        if (parser.events.next() instanceof CollectionStartEvent root) {
-          documents.add(parser.value(root, 0).node());
+      while (events.hasNext()) {
+        Event event = events.next();
+        if (event instanceof CollectionStartEvent || (!strict && event instanceof NodeEvent)) {
+          documents.add(value(event, 0).node());
         }
       }
-    } catch (YamlEngineException _) {
-      // Its message quotes the file without masking.
+    } catch (YamlEngineException | StackOverflowError _) {
+      // The parser's message quotes the file without masking.
       return Optional.empty();
     }
     long size = documents.stream().mapToLong(SourceNode::size).sum();
-    return size == 0 || size > MOST_VALUES ? Optional.empty() : Optional.of(documents);
+    return size > MOST_VALUES ? Optional.empty() : Optional.of(documents);
   }
 
   private Child value(Event event, int depth) {
@@ -101,23 +110,35 @@ public final class SourceParser {
       if (node == null) {
         throw new YamlEngineException("an alias has no complete value");
       }
-      return new Child("", node, start, start, index(event.getEndMark()));
+      return new Child("", false, node, start, start, index(event.getEndMark()));
+    }
+    Optional<String> anchor = ((NodeEvent) event).getAnchor().map(Anchor::getValue);
+    if (!strict && anchor.isPresent()) {
+      anchors.put(anchor.get(), endless(event, start));
     }
     SourceNode node =
         event instanceof ScalarEvent scalar
             ? scalar(scalar, start)
             : collection((CollectionStartEvent) event, start, depth);
-    ((NodeEvent) event).getAnchor().ifPresent(anchor -> anchors.put(anchor.getValue(), node));
-    return new Child("", node, start, start, node.end());
+    anchor.ifPresent(name -> anchors.put(name, node));
+    return new Child("", false, node, start, start, node.end());
+  }
+
+  /** What an alias within its own anchor stands for. It has no data, and reaches to the end. */
+  private SourceNode endless(Event anchored, int start) {
+    int end = text.length();
+    return new SourceNode(
+        MissingNode.getInstance(), "", List.of(), line(anchored), start, end, end, false, 1);
   }
 
   private SourceNode scalar(ScalarEvent event, int start) {
-    String source = text.substring(start, index(event.getEndMark()));
+    int reach = index(event.getEndMark());
     String value = event.getValue();
     JsonNode data =
         event.isPlain() && event.getTag().isEmpty() ? typed(value) : TextNode.valueOf(value);
-    int length = CharMatcher.anyOf(" \r\n").trimTrailingFrom(source).length();
-    return new SourceNode(data, value, List.of(), start, start + length, false, 1);
+    String source = CharMatcher.anyOf(" \r\n").trimTrailingFrom(text.substring(start, reach));
+    int end = start + source.length();
+    return new SourceNode(data, value, List.of(), line(event), start, end, reach, false, 1);
   }
 
   private static JsonNode typed(String plain) {
@@ -144,14 +165,16 @@ public final class SourceParser {
     int end = start;
     Event event = events.next();
     for (; !(event instanceof CollectionEndEvent); event = events.next()) {
-      if (depth >= DEEPEST || size > MOST_VALUES || (isMap && !(event instanceof ScalarEvent))) {
+      boolean irregular = depth >= DEEPEST || (isMap && !(event instanceof ScalarEvent));
+      if (size > MOST_VALUES || (strict && irregular)) {
         throw new YamlEngineException("too many values, or the braces of a template");
       }
       Child first = value(event, depth + 1);
       Child value = isMap ? value(events.next(), depth + 1) : first;
       String key = isMap ? first.node().scalar() : "";
       int begins = isMap || opening.isFlow() ? first.start() : dashAfter(end);
-      children.add(new Child(key, value.node(), begins, value.start(), value.end()));
+      boolean complexKey = isMap && !first.node().data().isValueNode();
+      children.add(new Child(key, complexKey, value.node(), begins, value.start(), value.end()));
       if (isMap) {
         map.set(key, value.node().data());
       } else {
@@ -160,8 +183,10 @@ public final class SourceParser {
       size += value.node().size();
       end = value.end();
     }
-    end = opening.isFlow() ? index(event.getEndMark()) : end;
-    return new SourceNode(isMap ? map : list, "", children, start, end, opening.isFlow(), size);
+    int reach = index(event.getEndMark());
+    end = opening.isFlow() ? reach : end;
+    return new SourceNode(
+        isMap ? map : list, "", children, line(opening), start, end, reach, opening.isFlow(), size);
   }
 
   private int dashAfter(int at) {
@@ -170,6 +195,10 @@ public final class SourceParser {
       throw new YamlEngineException("an item has no dash");
     }
     return skipped.end();
+  }
+
+  private int line(Event event) {
+    return event.getStartMark().orElseThrow().getLine() + firstLine;
   }
 
   private int index(Optional<Mark> mark) {

@@ -1,4 +1,4 @@
-package dev.tasuki.activities.git.edit;
+package dev.tasuki.activities.git;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Splitter;
@@ -9,6 +9,8 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.yaml.edit.FileContent;
+import dev.tasuki.values.yaml.edit.ValueEditor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -78,7 +80,7 @@ public final class FileEditor {
               atEach(matchingLines(), (in, at) -> in.insert(in.lineEnd(at.last()), "\n" + lines));
           case REMOVE_LINES ->
               atEach(matchingLines(), (in, at) -> in.removeLines(at.first(), at.last()));
-          case APPEND -> append(lines);
+          case APPEND -> source.append(lines);
           case CREATE_FILE -> new FileContent(edit.file(), text);
           case DELETE_FILE -> null;
         });
@@ -86,11 +88,6 @@ public final class FileEditor {
 
   private ValueEditor field() {
     return new ValueEditor(source, edit.field().orElseThrow());
-  }
-
-  private FileContent append(String lines) {
-    boolean ended = source.text().isEmpty() || source.text().endsWith("\n");
-    return source.insert(source.text().length(), ended ? lines + "\n" : "\n" + lines);
   }
 
   /** The indexes of the first and the last character of a match. */

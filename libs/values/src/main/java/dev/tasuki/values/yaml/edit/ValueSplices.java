@@ -1,8 +1,8 @@
-package dev.tasuki.activities.git.edit;
+package dev.tasuki.values.yaml.edit;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.CharMatcher;
-import dev.tasuki.activities.git.edit.SourceNode.Child;
+import dev.tasuki.values.yaml.edit.SourceNode.Child;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -21,10 +21,13 @@ record ValueSplices(FileContent source, ValueWriter writer) {
     SourceNode parent = at.parent().node();
     String written = written(old);
     if (parent.flow() || (old.node().flow() && !old.node().children().isEmpty())) {
-      return source.splice(old.valueStart(), old.end(), inBrackets(value, old));
+      // Within brackets, a key without a value lacks the space, and may lack the colon too.
+      String gap = source.text().startsWith(":", old.valueStart() - 1) ? " " : ": ";
+      return source.splice(
+          old.valueStart(), old.end(), (written.isEmpty() ? gap : "") + inBrackets(value, old));
     }
     boolean oneLine = source.lineEnd(old.start()) >= old.end();
-    if (oneLine && !written.isEmpty() && !ValueWriter.isBlock(value)) {
+    if (oneLine && !written.isEmpty() && !writer.isBlock(value)) {
       return source.splice(old.valueStart(), old.end(), writer.inline(value, written));
     }
     Matcher indicator = KEY_OR_DASH.matcher(source.text()).region(old.start(), old.end());
@@ -36,11 +39,23 @@ record ValueSplices(FileContent source, ValueWriter writer) {
     return source.splice(start, source.lineEnd(old.end()), commented);
   }
 
-  /** Inserts into a list or map that is not empty, so that the value gets this position. */
+  /** Whether a list or map can take a value as it is written. Otherwise it has to be replaced. */
+  boolean canInsert(SourceNode parent) {
+    return !parent.children().isEmpty() || (writer.compact() && parent.data().isContainerNode());
+  }
+
+  /** Inserts into a list or map, so that the value gets this position. */
   FileContent insert(SourceNode parent, int position, String key, JsonNode value) {
+    if (parent.children().isEmpty() && !parent.flow()) {
+      return source.append(writer.blockEntry(parent.data(), key, value, "", "").stripLeading());
+    }
+    if (parent.children().isEmpty()) {
+      return source.insert(
+          parent.end() - 1, writer.label(parent.data(), key) + writer.inline(value, ""));
+    }
     Child neighbour = parent.children().get(Math.max(0, position - 1));
     String indent = source.indentTo(neighbour.start());
-    int lineEnd = source.lineEnd(neighbour.end());
+    int lineEnd = source.lineEnd(endWithKeptLines(neighbour));
     if (!parent.flow()) {
       boolean isItem = parent.data().isArray();
       String entry =
@@ -95,6 +110,18 @@ record ValueSplices(FileContent source, ValueWriter writer) {
     return value.isContainerNode() && source.beginsLine(model.start()) && !compact
         ? writer.spread(value, source.indentTo(model.start()))
         : writer.inline(value, written(model));
+  }
+
+  /** Blank lines at the end of a {@code |+} block are part of its value. */
+  private static int endWithKeptLines(Child child) {
+    SourceNode node = child.node();
+    if (node.flow() || node.end() != child.end()) {
+      return child.end();
+    }
+    if (!node.children().isEmpty()) {
+      return endWithKeptLines(node.children().getLast());
+    }
+    return node.scalar().endsWith("\n\n") ? Math.max(node.end(), node.reach() - 1) : node.end();
   }
 
   private boolean hasOwnLines(Child child) {

@@ -1,8 +1,8 @@
-package dev.tasuki.activities.git.edit;
+package dev.tasuki.values.yaml.edit;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.activities.git.edit.SourceNode.Child;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.yaml.edit.SourceNode.Child;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -58,6 +58,21 @@ public record FieldLocation(SourceNode document, List<Child> steps, List<String>
       throw source.invalid(Text.of("git.field-ambiguous", field, reached.size()));
     }
     return reached.stream().findFirst();
+  }
+
+  /** Follows keys as they are: none is joined with the next, or names the item of a list. */
+  static FieldLocation along(SourceNode document, List<String> keys) {
+    List<Child> steps = new ArrayList<>();
+    SourceNode node = document;
+    for (String key : keys) {
+      Optional<Child> entry = node.entry(key);
+      if (entry.isEmpty()) {
+        break;
+      }
+      steps.add(entry.get());
+      node = entry.get().node();
+    }
+    return new FieldLocation(document, steps, keys.subList(steps.size(), keys.size()));
   }
 
   boolean exists() {

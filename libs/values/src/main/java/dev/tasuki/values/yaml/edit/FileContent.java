@@ -1,4 +1,4 @@
-package dev.tasuki.activities.git.edit;
+package dev.tasuki.values.yaml.edit;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -6,13 +6,13 @@ import dev.tasuki.values.message.Text;
 
 /** The text of a file, with its lines and its kind of line end. */
 public record FileContent(String file, String text) {
-  int lineStart(int at) {
+  public int lineStart(int at) {
     int start = text.lastIndexOf('\n', at - 1) + 1;
     return start == 0 && text.startsWith("\uFEFF") ? 1 : start;
   }
 
   /** The index of the line break, or the end of the text. */
-  int lineEnd(int at) {
+  public int lineEnd(int at) {
     int end = text.indexOf('\n', at);
     if (end < 0) {
       return text.length();
@@ -34,21 +34,27 @@ public record FileContent(String file, String text) {
   }
 
   /** Replaces a range. The new text gets the line ends that the file has there. */
-  FileContent splice(int start, int end, String written) {
+  public FileContent splice(int start, int end, String written) {
     int lineBreak = text.indexOf('\n', start);
     boolean crlf = text.startsWith("\r", (lineBreak < 0 ? text.lastIndexOf('\n') : lineBreak) - 1);
     String fitted = written.replaceAll("\r?\n", crlf ? "\r\n" : "\n");
     return new FileContent(file, text.substring(0, start) + fitted + text.substring(end));
   }
 
-  FileContent insert(int at, String written) {
+  public FileContent insert(int at, String written) {
     return splice(at, at, written);
+  }
+
+  /** Adds lines at the end. A missing last line break stays missing. */
+  public FileContent append(String lines) {
+    boolean ended = text.isEmpty() || text.endsWith("\n");
+    return insert(text.length(), ended ? lines + "\n" : "\n" + lines);
   }
 
   /**
    * Removes the lines of two indexes and those between. A missing last line break stays missing.
    */
-  FileContent removeLines(int first, int last) {
+  public FileContent removeLines(int first, int last) {
     int lineBreak = text.indexOf('\n', last);
     if (lineBreak >= 0) {
       return splice(lineStart(first), lineBreak + 1, "");
