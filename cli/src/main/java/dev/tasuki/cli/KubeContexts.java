@@ -22,7 +22,10 @@ import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
-/** The contexts of the user's kubeconfig files, merged as kubectl merges them. */
+/**
+ * The contexts of the user's kubeconfig files, merged as kubectl merges them. The worker's reader
+ * cannot serve here, because it fills the model of the Kubernetes client, which this module lacks.
+ */
 public record KubeContexts(List<Path> files, List<KubeContext> all, Optional<String> current) {
   /**
    * A context.

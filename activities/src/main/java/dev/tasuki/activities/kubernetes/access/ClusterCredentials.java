@@ -63,7 +63,7 @@ public final class ClusterCredentials {
         all.add(Expiry.of(part, Text.of("expiry.certificate", "kubeconfig"), certificate));
       }
     } catch (IOException | CertificateException | IllegalArgumentException mayQuoteAKey) {
-      throw UserKubeconfig.unusable(
+      throw Kubeconfigs.unusable(
           Text.of("kubeconfig.settings", cluster, CauseText.of(mayQuoteAKey)));
     }
     return all;

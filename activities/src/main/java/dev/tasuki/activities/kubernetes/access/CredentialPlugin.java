@@ -44,7 +44,7 @@ record CredentialPlugin(
       user.setClientCertificateData(base64(status.path("clientCertificateData")));
       user.setClientKeyData(base64(status.path("clientKeyData")));
     } else {
-      throw UserKubeconfig.unusable(Text.of("user-kubeconfig.plugin-answer", command()));
+      throw Kubeconfigs.unusable(Text.of("user-kubeconfig.plugin-answer", command()));
     }
   }
 
@@ -61,7 +61,7 @@ record CredentialPlugin(
         Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent()
             && !"Never".equals(exec.getInteractiveMode());
     if (!interactive && "Always".equals(exec.getInteractiveMode())) {
-      throw UserKubeconfig.unusable(Text.of("user-kubeconfig.plugin-terminal", command()));
+      throw Kubeconfigs.unusable(Text.of("user-kubeconfig.plugin-terminal", command()));
     }
     ProcessBuilder builder =
         new ProcessBuilder(words)
@@ -86,12 +86,12 @@ record CredentialPlugin(
       }
       int code = process.onExit().join().exitValue();
       if (code != 0) {
-        throw UserKubeconfig.unusable(Text.of("user-kubeconfig.plugin-failed", command(), code));
+        throw Kubeconfigs.unusable(Text.of("user-kubeconfig.plugin-failed", command(), code));
       }
       return new String(answer, StandardCharsets.UTF_8);
     } catch (IOException e) {
       Text missing = Text.of("user-kubeconfig.plugin-missing", command());
-      throw UserKubeconfig.unusable(
+      throw Kubeconfigs.unusable(
           exec.getInstallHint() == null
               ? missing
               : Text.join(". ", missing, Text.literal(exec.getInstallHint()).oneLine().cut(400)));
@@ -127,7 +127,7 @@ record CredentialPlugin(
             "certificate-authority-data",
             Base64.getEncoder().encodeToString(Files.readAllBytes(authority)));
       } catch (IOException e) {
-        throw UserKubeconfig.unusable(
+        throw Kubeconfigs.unusable(
             Text.of("user-kubeconfig.unreadable", authority, CauseText.ofFile(e)));
       }
     }
@@ -138,7 +138,7 @@ record CredentialPlugin(
     try {
       return Json.mapper().readTree(answer).path("status");
     } catch (JsonProcessingException mayQuoteAToken) {
-      throw UserKubeconfig.unusable(Text.of("user-kubeconfig.plugin-answer", command()));
+      throw Kubeconfigs.unusable(Text.of("user-kubeconfig.plugin-answer", command()));
     }
   }
 

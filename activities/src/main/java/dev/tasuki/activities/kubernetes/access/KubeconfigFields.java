@@ -41,18 +41,12 @@ record KubeconfigFields(
   /** Of the first cluster and user that have the names which the context gives. */
   static KubeconfigFields of(NamedContext context, List<Config> files) {
     Optional<NamedCluster> cluster =
-        files.stream()
-            .map(Config::getClusters)
-            .filter(Objects::nonNull)
-            .flatMap(List::stream)
+        Kubeconfigs.all(files, Config::getClusters)
             .filter(one -> Objects.equals(one.getName(), context.getContext().getCluster()))
             .filter(one -> one.getCluster() != null)
             .findFirst();
     Optional<NamedAuthInfo> user =
-        files.stream()
-            .map(Config::getUsers)
-            .filter(Objects::nonNull)
-            .flatMap(List::stream)
+        Kubeconfigs.all(files, Config::getUsers)
             .filter(one -> Objects.equals(one.getName(), context.getContext().getUser()))
             .findFirst();
     return new KubeconfigFields(
@@ -99,7 +93,7 @@ record KubeconfigFields(
     }
     if (!isSet(user.getAs())
         && (isSet(user.getAsUid()) || !groups().isEmpty() || !extras().isEmpty())) {
-      throw UserKubeconfig.unusable(Text.of("kubeconfig.as-missing", context));
+      throw Kubeconfigs.unusable(Text.of("kubeconfig.as-missing", context));
     }
   }
 
@@ -213,10 +207,10 @@ record KubeconfigFields(
   }
 
   private RunbookException conflict(String one, String other) {
-    return UserKubeconfig.unusable(Text.of("kubeconfig.conflict", context, one, other));
+    return Kubeconfigs.unusable(Text.of("kubeconfig.conflict", context, one, other));
   }
 
   private RunbookException unsupported(String field, Text instead) {
-    return UserKubeconfig.unusable(Text.of("kubeconfig.unsupported", context, field, instead));
+    return Kubeconfigs.unusable(Text.of("kubeconfig.unsupported", context, field, instead));
   }
 }

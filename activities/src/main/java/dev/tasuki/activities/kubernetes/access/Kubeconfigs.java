@@ -4,17 +4,20 @@ import dev.tasuki.configuration.targets.ClusterAccess.Login;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Text;
+import io.fabric8.kubernetes.api.model.Config;
 import io.fabric8.kubernetes.api.model.NamedContext;
-import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.internal.KubeConfigUtils;
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -32,10 +35,12 @@ final class Kubeconfigs {
    * @param needsServer false where tasuki.yml itself has the address of the API server
    * @throws RunbookException {@code TARGET_UNCONFIGURED}
    */
-  static Config read(String cluster, Login.Kubeconfig at, boolean needsServer) {
+  static io.fabric8.kubernetes.client.Config read(
+      String cluster, Login.Kubeconfig at, boolean needsServer) {
     String file = names(at);
-    Optional<String> wanted = contextName(at, parse(cluster, at));
-    Config config = merge(cluster, at, wanted);
+    List<Config> files = parse(cluster, at);
+    Optional<String> wanted = contextName(at.context(), files);
+    var config = merge(cluster, at, wanted, files);
     if (at.files().isEmpty() && wanted.isEmpty()) {
       // The client may have found the service account of a pod instead.
       return config;
@@ -43,26 +48,19 @@ final class Kubeconfigs {
     Optional<String> found =
         Optional.ofNullable(config.getCurrentContext()).map(NamedContext::getName);
     if (wanted.isPresent() && !found.equals(wanted)) {
-      throw broken(Text.of("kubeconfig.context", file, cluster, wanted.get()));
+      throw unusable(Text.of("kubeconfig.context", file, cluster, wanted.get()));
     }
     if (needsServer && (found.isEmpty() || config.getFileWithCluster() == null)) {
-      throw broken(Text.of("kubeconfig.server", file, cluster));
+      throw unusable(Text.of("kubeconfig.server", file, cluster));
     }
     return config;
   }
 
   /** The fields of the context that a login uses; absent if no file has that context. */
   static Optional<KubeconfigFields> fields(String cluster, Login.Kubeconfig at) {
-    List<io.fabric8.kubernetes.api.model.Config> files = parse(cluster, at);
-    Optional<String> name = contextName(at, files);
-    return files.stream()
-        .map(file -> file.getContexts())
-        .filter(Objects::nonNull)
-        .flatMap(List::stream)
-        .filter(
-            context ->
-                context.getContext() != null && name.equals(Optional.ofNullable(context.getName())))
-        .findFirst()
+    List<Config> files = parse(cluster, at);
+    return contextName(at.context(), files)
+        .flatMap(name -> context(name, files))
         .map(context -> KubeconfigFields.of(context, files));
   }
 
@@ -71,15 +69,26 @@ final class Kubeconfigs {
    */
   static void requireUser(String cluster, Login.Kubeconfig at, KubeconfigFields fields) {
     if (fields.missingUser().isPresent()) {
-      throw broken(Text.of("kubeconfig.user", names(at), cluster, fields.missingUser().get()));
+      throw unusable(Text.of("kubeconfig.user", names(at), cluster, fields.missingUser().get()));
     }
   }
 
+  /** The files of {@code KUBECONFIG}, else {@code ~/.kube/config}. */
+  static List<Path> usual(Map<String, String> environment) {
+    List<Path> listed =
+        Stream.of(environment.getOrDefault("KUBECONFIG", "").split(File.pathSeparator, -1))
+            .filter(name -> !name.isEmpty())
+            .map(Path::of)
+            .toList();
+    String home = environment.getOrDefault("HOME", System.getProperty("user.home"));
+    return listed.isEmpty() ? List.of(Path.of(home, ".kube", "config")) : listed;
+  }
+
   /** Parses one file. As in kubectl, it may be empty or hold only comments. */
-  static io.fabric8.kubernetes.api.model.Config parse(Path file) throws IOException {
+  static Config parse(Path file) throws IOException {
     String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
     return text.lines().allMatch(line -> line.strip().matches("(#.*|---)?"))
-        ? new io.fabric8.kubernetes.api.model.Config()
+        ? new Config()
         : KubeConfigUtils.parseConfig(file.toAbsolutePath().toFile());
   }
 
@@ -87,13 +96,12 @@ final class Kubeconfigs {
    * A file that tasuki.yml names must exist. Without it, another cluster of the same name in a
    * later file would take effect.
    */
-  private static List<io.fabric8.kubernetes.api.model.Config> parse(
-      String cluster, Login.Kubeconfig at) {
+  private static List<Config> parse(String cluster, Login.Kubeconfig at) {
     List<Path> paths =
         at.files().isEmpty()
-            ? UserKubeconfig.usual(System.getenv()).stream().filter(Files::exists).toList()
+            ? usual(System.getenv()).stream().filter(Files::exists).toList()
             : at.files();
-    List<io.fabric8.kubernetes.api.model.Config> files = new ArrayList<>();
+    List<Config> files = new ArrayList<>();
     for (Path path : paths) {
       try {
         files.add(parse(path));
@@ -104,33 +112,42 @@ final class Kubeconfigs {
             e);
       } catch (RuntimeException quotesTheFile) {
         // Not kept as the cause: a parser quotes the text that it stopped at, which may be a token.
-        throw broken(Text.of("kubeconfig.syntax", path.toString(), cluster));
+        throw unusable(Text.of("kubeconfig.syntax", path.toString(), cluster));
       }
     }
     return files;
   }
 
-  private static Config merge(String cluster, Login.Kubeconfig at, Optional<String> context) {
-    var files = parse(cluster, at).toArray(io.fabric8.kubernetes.api.model.Config[]::new);
+  private static io.fabric8.kubernetes.client.Config merge(
+      String cluster, Login.Kubeconfig at, Optional<String> context, List<Config> files) {
     try {
       if (at.files().isEmpty()) {
-        return Config.autoConfigure(context.orElse(null));
+        return io.fabric8.kubernetes.client.Config.autoConfigure(context.orElse(null));
       }
-      Config merged = Config.empty();
-      KubeConfigUtils.merge(merged, context.orElse(null), files);
+      var merged = io.fabric8.kubernetes.client.Config.empty();
+      KubeConfigUtils.merge(merged, context.orElse(null), files.toArray(Config[]::new));
       return merged;
     } catch (RuntimeException mayQuoteAToken) {
-      throw broken(Text.of("kubeconfig.syntax", names(at), cluster));
+      throw unusable(Text.of("kubeconfig.syntax", names(at), cluster));
     }
   }
 
-  /** The context that tasuki.yml names, else the first current context of the files. */
-  private static Optional<String> contextName(
-      Login.Kubeconfig at, List<io.fabric8.kubernetes.api.model.Config> files) {
-    return Stream.concat(
-            at.context().stream(), files.stream().map(file -> file.getCurrentContext()))
+  /** The context that is wanted, else the first current context of the files. */
+  static Optional<String> contextName(Optional<String> wanted, List<Config> files) {
+    return Stream.concat(wanted.stream(), files.stream().map(Config::getCurrentContext))
         .filter(one -> one != null && !one.isEmpty())
         .findFirst();
+  }
+
+  static Optional<NamedContext> context(String name, List<Config> files) {
+    return all(files, Config::getContexts)
+        .filter(one -> name.equals(one.getName()) && one.getContext() != null)
+        .findFirst();
+  }
+
+  /** The entries of one section, in the order of the files. */
+  static <T> Stream<T> all(List<Config> files, Function<Config, List<T>> section) {
+    return files.stream().map(section).filter(Objects::nonNull).flatMap(List::stream);
   }
 
   private static String names(Login.Kubeconfig at) {
@@ -139,7 +156,7 @@ final class Kubeconfigs {
         : at.files().stream().map(Path::toString).collect(Collectors.joining(", "));
   }
 
-  private static RunbookException broken(Text message) {
+  static RunbookException unusable(Text message) {
     return new RunbookException(RunbookError.TARGET_UNCONFIGURED, message);
   }
 }

@@ -1,8 +1,9 @@
 package dev.tasuki.activities.kubernetes.access;
 
+import static dev.tasuki.activities.kubernetes.access.Kubeconfigs.unusable;
+
 import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.targets.ClusterAccess;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.message.Text;
@@ -13,7 +14,6 @@ import io.fabric8.kubernetes.api.model.NamedCluster;
 import io.fabric8.kubernetes.api.model.NamedContext;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.internal.KubeConfigUtils;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,9 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The kubeconfig of the user at a terminal, found as kubectl finds it. Unlike the Kubernetes client
@@ -43,27 +41,24 @@ public final class UserKubeconfig {
   public UserKubeconfig(
       Optional<Path> file, Optional<String> wanted, Map<String, String> environment) {
     this.environment = environment;
-    List<Path> paths = file.map(List::of).orElseGet(() -> usual(environment));
+    List<Path> paths = file.map(List::of).orElseGet(() -> Kubeconfigs.usual(environment));
     String names = paths.stream().map(Path::toString).collect(Collectors.joining(", "));
     files = paths.stream().filter(Files::exists).map(UserKubeconfig::parse).toList();
     if (files.isEmpty()) {
       throw unusable(Text.of("user-kubeconfig.none", names));
     }
-    List<String> known = all(Config::getContexts).map(NamedContext::getName).toList();
+    List<String> known =
+        Kubeconfigs.all(files, Config::getContexts).map(NamedContext::getName).toList();
     String contexts = known.isEmpty() ? "-" : String.join(", ", ShortList.of(known, 10));
     String name =
-        Stream.concat(wanted.stream(), files.stream().map(Config::getCurrentContext))
-            .filter(one -> one != null && !one.isEmpty())
-            .findFirst()
+        Kubeconfigs.contextName(wanted, files)
             .orElseThrow(() -> unusable(Text.of("user-kubeconfig.no-current", names, contexts)));
     context =
-        all(Config::getContexts)
-            .filter(one -> name.equals(one.getName()) && one.getContext() != null)
-            .findFirst()
+        Kubeconfigs.context(name, files)
             .orElseThrow(
                 () -> unusable(Text.of("user-kubeconfig.no-context", names, name, contexts)));
     cluster =
-        all(Config::getClusters)
+        Kubeconfigs.all(files, Config::getClusters)
             .filter(one -> Objects.equals(one.getName(), context.getContext().getCluster()))
             .findFirst()
             .filter(one -> one.getCluster() != null && one.getCluster().getServer() != null)
@@ -136,20 +131,6 @@ public final class UserKubeconfig {
     }
   }
 
-  private <T> Stream<T> all(Function<Config, List<T>> part) {
-    return files.stream().map(part).filter(Objects::nonNull).flatMap(List::stream);
-  }
-
-  static List<Path> usual(Map<String, String> environment) {
-    List<Path> listed =
-        Stream.of(environment.getOrDefault("KUBECONFIG", "").split(File.pathSeparator, -1))
-            .filter(name -> !name.isEmpty())
-            .map(Path::of)
-            .toList();
-    String home = environment.getOrDefault("HOME", System.getProperty("user.home"));
-    return listed.isEmpty() ? List.of(Path.of(home, ".kube", "config")) : listed;
-  }
-
   private static Config parse(Path file) {
     try {
       return Kubeconfigs.parse(file);
@@ -159,9 +140,5 @@ public final class UserKubeconfig {
       // Not kept as the cause: a parser quotes the text that it stopped at, which may be a token.
       throw unusable(Text.of("user-kubeconfig.syntax", file));
     }
-  }
-
-  static RunbookException unusable(Text message) {
-    return new RunbookException(RunbookError.TARGET_UNCONFIGURED, message);
   }
 }
