@@ -1,6 +1,5 @@
 package dev.tasuki.activities.trust;
 
-import com.google.common.cache.CacheBuilder;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.declared.DeclaredAction;
@@ -29,7 +28,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,14 +46,6 @@ final class ApprovalCheck {
   static final Duration OLDEST = Duration.ofDays(1);
 
   private final Verifier verifier;
-
-  /** Caches valid signatures. Whether a decision covers a change is checked for each call. */
-  private final Set<Signed<DecisionRecord>> verified =
-      Collections.newSetFromMap(
-          CacheBuilder.newBuilder()
-              .maximumSize(1_000)
-              .<Signed<DecisionRecord>, Boolean>build()
-              .asMap());
 
   private final Function<GateRequest, GatePolicy> policy;
   private final Trust.Approvers approvers;
@@ -191,7 +181,16 @@ final class ApprovalCheck {
     }
   }
 
-  private static boolean covers(GateProof proof, GateStep step) {
+  /** Whether approvers were shown the call at this path, with these facts. */
+  private static boolean covers(
+      ActionCall call,
+      String action,
+      GateProof proof,
+      String path,
+      SortedMap<String, Object> facts) {
+    SortedMap<String, Object> known = new TreeMap<>(call.input());
+    known.keySet().removeAll(proof.deferred().keySet());
+    GateStep step = new GateStep(path, action, call.target(), known, proof.deferred(), facts);
     return DigestTree.rootOf(step.leaf(proof.aside()), proof.inclusionProof())
         .equals(proof.question().covered());
   }
@@ -203,16 +202,7 @@ final class ApprovalCheck {
   private static void checkAside(ActionCall call, String action, GateProof proof) {
     boolean shown =
         GateStep.askedAs(call.step()).stream()
-            .map(
-                path ->
-                    new GateStep(
-                        path,
-                        action,
-                        call.target(),
-                        known(call, proof),
-                        proof.deferred(),
-                        new TreeMap<>()))
-            .anyMatch(step -> covers(proof, step));
+            .anyMatch(path -> covers(call, action, proof, path, new TreeMap<>()));
     if (!shown) {
       throw unproven(call, Text.of("approval.other-undo", proof.question().gate()));
     }
@@ -224,16 +214,7 @@ final class ApprovalCheck {
    */
   private static boolean coversStep(ActionCall call, String action, GateProof proof) {
     Predicate<SortedMap<String, Object>> coveredWith =
-        facts ->
-            covers(
-                proof,
-                new GateStep(
-                    call.step(),
-                    action,
-                    call.target(),
-                    known(call, proof),
-                    proof.deferred(),
-                    facts));
+        facts -> covers(call, action, proof, call.step(), facts);
     SortedMap<String, Object> approved = call.approvedFacts().orElseGet(TreeMap::new);
     SortedMap<String, Object> implementation = new TreeMap<>(approved);
     implementation.keySet().retainAll(Set.of(DeclaredAction.IMPLEMENTATION));
@@ -242,18 +223,11 @@ final class ApprovalCheck {
             && (coveredWith.test(implementation) || coveredWith.test(new TreeMap<>())));
   }
 
-  private static SortedMap<String, Object> known(ActionCall call, GateProof proof) {
-    SortedMap<String, Object> known = new TreeMap<>(call.input());
-    known.keySet().removeAll(proof.deferred().keySet());
-    return known;
-  }
-
   private List<DecisionRecord> decisions(ActionCall call, GateProof proof) {
     String digest = proof.question().digest();
     List<DecisionRecord> decisions = new ArrayList<>();
     for (Signed<DecisionRecord> signed : proof.decisions()) {
-      DecisionRecord decision = verified.contains(signed) ? signed.body() : verifier.verify(signed);
-      verified.add(signed);
+      DecisionRecord decision = verifier.verify(signed);
       if (!decision.workflowId().equals(call.run().workflowId())
           || !decision.firstRunId().equals(call.run().firstRunId())
           || !decision.gate().equals(proof.question().gate())

@@ -61,11 +61,11 @@ final class SignedStarts {
   Origin of(ActionCall call, Caller caller) {
     ExecutionStart run = beginning(caller.workflowId(), caller.runId());
     Origin origin = origin(run);
-    same(Text.of("start.part.run"), run.firstRunId(), call.run().firstRunId());
-    same(Text.of("start.part.run"), run.workflowId(), call.run().workflowId());
-    same(Text.of("start.part.runbook"), run.type(), call.run().runbook());
-    same(Text.of("start.part.mode"), origin.start().mode(), call.mode());
-    same(Text.of("start.time"), proven(run).at(), call.lineage().since());
+    same("start.part.run", run.firstRunId(), call.run().firstRunId());
+    same("start.part.run", run.workflowId(), call.run().workflowId());
+    same("start.part.runbook", run.type(), call.run().runbook());
+    same("start.part.mode", origin.start().mode(), call.mode());
+    same("start.time", proven(run).at(), call.lineage().since());
     return origin;
   }
 
@@ -107,9 +107,9 @@ final class SignedStarts {
     if (carried(first)) {
       throw unproven(Text.of("start.has-memory"));
     }
-    same(Text.of("start.part.start"), origin(first).start(), origin(run).start());
-    same(Text.of("start.part.runbook"), first.type(), run.type());
-    same(Text.of("start.part.parent"), first.parent(), run.parent());
+    same("start.part.start", origin(first).start(), origin(run).start());
+    same("start.part.runbook", first.type(), run.type());
+    same("start.part.parent", first.parent(), run.parent());
     return first;
   }
 
@@ -135,20 +135,20 @@ final class SignedStarts {
         histories
             .childOrder(by.workflowId(), by.runId(), run.workflowId())
             .orElseThrow(() -> unproven(Text.of("start.not-by-parent", by.workflowId())));
-    same(Text.of("start.child-type"), order.type(), run.type());
-    same(Text.of("start.child-input"), order.inputDigest(), run.inputDigest());
+    same("start.child-type", order.type(), run.type());
+    same("start.child-input", order.inputDigest(), run.inputDigest());
     Origin of = origin(parent);
     if (!of.runbook().runbooks().containsKey(run.type())) {
       throw unproven(Text.of("start.not-a-child", run.type()));
     }
     PinnedRunbook child = of.runbook().child(run.type(), origin.start().target());
-    same(Text.of("start.part.definition"), child.digest(), origin.start().definitionDigest());
-    same(Text.of("start.part.requester"), of.start().requester(), origin.start().requester());
-    same(Text.of("start.part.requester"), of.start().accountable(), origin.start().accountable());
-    same(Text.of("start.part.agent"), of.start().agent(), origin.start().agent());
-    same(Text.of("start.part.bundle"), of.start().bundle(), origin.start().bundle());
+    same("start.part.definition", child.digest(), origin.start().definitionDigest());
+    same("start.part.requester", of.start().requester(), origin.start().requester());
+    same("start.part.requester", of.start().accountable(), origin.start().accountable());
+    same("start.part.agent", of.start().agent(), origin.start().agent());
+    same("start.part.bundle", of.start().bundle(), origin.start().bundle());
     if (of.start().mode() != Mode.EXECUTE) {
-      same(Text.of("start.part.mode"), of.start().mode(), origin.start().mode());
+      same("start.part.mode", of.start().mode(), origin.start().mode());
     }
     return prove(parent, depth + 1);
   }
@@ -157,10 +157,10 @@ final class SignedStarts {
   private Origin origin(ExecutionStart run) {
     ExecutionStart.Input input = run.input().orElseThrow(() -> unproven(Text.of("start.missing")));
     StartRecord start = input.start().body();
-    same(Text.of("start.part.run"), start.workflowId(), run.workflowId());
-    same(Text.of("start.part.definition"), start.definitionDigest(), input.digest());
-    same(Text.of("start.part.runbook"), input.runbook().definition().id(), run.type());
-    same(Text.of("start.queue"), taskQueue, run.taskQueue());
+    same("start.part.run", start.workflowId(), run.workflowId());
+    same("start.part.definition", start.definitionDigest(), input.digest());
+    same("start.part.runbook", input.runbook().definition().id(), run.type());
+    same("start.queue", taskQueue, run.taskQueue());
     return new Origin(start, input.runbook());
   }
 
@@ -180,9 +180,9 @@ final class SignedStarts {
         .orElseThrow(() -> unproven(Text.of("start.no-execution", runId, workflowId)));
   }
 
-  private static void same(Text what, Object expected, Object found) {
+  private static void same(String part, Object expected, Object found) {
     if (!expected.equals(found) && !Json.write(expected).equals(Json.write(found))) {
-      throw unproven(Text.of("start.differs", what));
+      throw unproven(Text.of("start.differs", Text.of(part)));
     }
   }
 

@@ -85,14 +85,7 @@ public final class Trust implements Credentials {
 
   @Override
   public Proven checkRun(ActionCall call, Caller caller) {
-    StartRecord start = lineage.of(call, caller).start();
-    return new Proven(
-        false,
-        start.accountable().name(),
-        List.of(),
-        lineage.root(caller),
-        start.alert(),
-        start.occasion());
+    return proven(lineage.of(call, caller).start(), caller, false, List.of());
   }
 
   @Override
@@ -122,20 +115,14 @@ public final class Trust implements Credentials {
       PinnedContracts.checkRequest(
           origin.runbook().facts(facts.action(), call.input()), facts, written.aside());
     }
-    Risk risk = stricter(facts.risk(), stricter(written.risk(), call.risk()));
+    Risk risk = stricter(stricter(facts.risk(), written.risk()), call.risk());
     // A gate that covers only read-only scripts uses the policy for reversible changes.
     Risk asked = risk.changes() ? risk : Risk.REVERSIBLE;
     List<String> approvers = approvals.check(call, facts.action(), asked, origin.start(), changed);
     if (approvers.isEmpty() && !written.aside()) {
       reachable.checkRequester(lineage.signed(caller));
     }
-    return new Proven(
-        written.aside(),
-        origin.start().accountable().name(),
-        approvers,
-        lineage.root(caller),
-        origin.start().alert(),
-        origin.start().occasion());
+    return proven(origin.start(), caller, written.aside(), approvers);
   }
 
   @Override
@@ -148,8 +135,14 @@ public final class Trust implements Credentials {
         changes);
   }
 
-  private static Optional<Risk> stricter(Optional<Risk> one, Optional<Risk> other) {
-    return one.filter(risk -> other.isEmpty() || risk.atLeast(other.get())).or(() -> other);
+  private Proven proven(StartRecord start, Caller caller, boolean aside, List<String> approvers) {
+    return new Proven(
+        aside,
+        start.accountable().name(),
+        approvers,
+        lineage.root(caller),
+        start.alert(),
+        start.occasion());
   }
 
   private static Risk stricter(Risk known, Optional<Risk> raised) {

@@ -253,33 +253,32 @@ public final class TemporalRuns {
   }
 
   private RunView ask(String id) {
-    try {
-      return client.newUntypedWorkflowStub(id).query(RunOperations.VIEW, RunView.class);
-    } catch (RuntimeException e) {
-      throw TemporalFailures.ofWorker(e, id, Text.of("no-worker.run"));
-    }
+    return query(id, RunOperations.VIEW, RunView.class, Text.of("no-worker.run"));
   }
 
   /** Queries the state of a lock. A lock without a workflow is free. */
   public LockState lock(String key) {
     String id = LockWorkflow.idOf(key);
     try {
-      return client.newUntypedWorkflowStub(id).query(LockWorkflow.STATE, LockState.class);
-    } catch (RuntimeException e) {
-      RunbookException failure = TemporalFailures.ofWorker(e, id, Text.of("no-worker.lock", key));
-      if (failure.error() == RunbookError.RUN_UNKNOWN) {
+      return query(id, LockWorkflow.STATE, LockState.class, Text.of("no-worker.lock", key));
+    } catch (RunbookException e) {
+      if (e.error() == RunbookError.RUN_UNKNOWN) {
         return LockState.free(key);
       }
-      throw failure;
+      throw e;
     }
   }
 
   public ReviewView review(String run) {
     String id = ReviewWorkflow.idOf(run);
+    return query(id, ReviewWorkflow.VIEW, ReviewView.class, Text.of("no-worker.review"));
+  }
+
+  private <R> R query(String id, String name, Class<R> type, Text unanswered) {
     try {
-      return client.newUntypedWorkflowStub(id).query(ReviewWorkflow.VIEW, ReviewView.class);
+      return client.newUntypedWorkflowStub(id).query(name, type);
     } catch (RuntimeException e) {
-      throw TemporalFailures.ofWorker(e, id, Text.of("no-worker.review"));
+      throw TemporalFailures.ofWorker(e, id, unanswered);
     }
   }
 
@@ -292,7 +291,8 @@ public final class TemporalRuns {
     Semaphore lane = lanes.get(id);
     acquire(lane, id);
     try {
-      return updateNow(id, name, clickId, record);
+      Text unanswered = Text.of("order.unconfirmed", patience.toSeconds());
+      return inTime(id, unanswered, () -> send(id, name, clickId, record));
     } finally {
       lane.release();
     }
@@ -307,13 +307,6 @@ public final class TemporalRuns {
       Thread.currentThread().interrupt();
       throw new RunbookException(RunbookError.NO_WORKER, Text.of("order.starter-stopping"), e);
     }
-  }
-
-  private Answer updateNow(String id, String name, String clickId, Object record) {
-    return inTime(
-        id,
-        Text.of("order.unconfirmed", patience.toSeconds()),
-        () -> send(id, name, clickId, record));
   }
 
   /** What a worker answers in time to something that is sent to a workflow. */

@@ -1,5 +1,7 @@
 package dev.tasuki.runs.signature;
 
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.signed.Signed;
@@ -22,6 +24,10 @@ import org.bouncycastle.crypto.signers.Ed25519Signer;
  */
 public final class Verifier {
   private final SortedMap<String, Ed25519PublicKeyParameters> keys = new TreeMap<>();
+
+  /** Every attempt of a step carries the same approvals and commands. */
+  private final Cache<Signed<?>, Boolean> verified =
+      CacheBuilder.newBuilder().maximumSize(1_000).build();
 
   /**
    * A verifier.
@@ -55,6 +61,9 @@ public final class Verifier {
    *     is not known here, or not as it stands
    */
   public <T extends Record> T verify(Signed<T> signed) {
+    if (verified.getIfPresent(signed) != null) {
+      return signed.body();
+    }
     String what = Signed.nameOf(signed.body().getClass());
     Optional<String> id = signed.keyId();
     if (id.isEmpty() || signed.signature().isEmpty()) {
@@ -69,6 +78,7 @@ public final class Verifier {
     if (!fits(key, signed.body(), signed.signature().get())) {
       throw refused(Text.of("signature.mismatch", what, id.get()));
     }
+    verified.put(signed, true);
     return signed.body();
   }
 

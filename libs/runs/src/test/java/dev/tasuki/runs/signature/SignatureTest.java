@@ -146,7 +146,12 @@ class SignatureTest {
             start(new TreeMap<>(Map.of("node", "ip-10-0-1-18"))),
             signed.keyId(),
             signed.signature());
-    refused(KEYS.verifier(), other, "does not fit");
+    Verifier verifier = KEYS.verifier();
+    refused(verifier, other, "does not fit");
+
+    // Neither the refusal nor a valid signature is remembered for the other record.
+    assertThat(verifier.verify(signed)).isEqualTo(start());
+    refused(verifier, other, "does not fit");
   }
 
   @Test
