@@ -15,4 +15,6 @@ triggers:
   - { source: schedule, target: prod-a, cron: "TEN_MINUTES_AGO", zone: Etc/GMT, paused: true, with: { word: paused } }
   - { source: schedule, target: prod-a, cron: "TEN_MINUTES_AGO", zone: Zulu, start: execute }
 steps:
+  - { id: heard, set: { word: params.word } }
+  - { assert: "vars.word != 'faulty'", message: The word is faulty. }
   - finish: { outcome: done, message: "${params.word} ${params.beside}" }

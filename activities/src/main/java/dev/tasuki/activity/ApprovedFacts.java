@@ -109,6 +109,14 @@ public final class ApprovedFacts {
     }
   }
 
+  /** Whether the approved facts name another jar or other settings than the handler has. */
+  public static boolean nameOtherImplementation(ActionHandler<?, ?> handler, ActionCall call) {
+    return call.approvedFacts()
+        .map(facts -> only(List.of(DeclaredAction.IMPLEMENTATION), facts))
+        .filter(approved -> !approved.equals(implementation(handler)))
+        .isPresent();
+  }
+
   private static SortedMap<String, Object> implementation(ActionHandler<?, ?> handler) {
     String settings = handler.settingsDigest().map(digest -> ", settings " + digest).orElse("");
     SortedMap<String, Object> fact = new TreeMap<>();

@@ -353,7 +353,6 @@ public final class ActionActivity implements DynamicActivity {
       ActionPhase phase,
       ActivityTask task,
       TemporalAttempt.Pass pass) {
-
     return new TemporalAttempt(
             call,
             proven,

@@ -64,13 +64,9 @@ final class Answers {
 
   /** Reduces the result of a lost attempt, if the probe has recovered one. */
   ProbeAnswer reduced(ProbeAnswer probed, ActionHandler<?, ?> handler, ActionCall call) {
-    return switch (probed) {
-      case ProbeAnswer.Happened happened ->
-          new ProbeAnswer.Happened(
-              reduced(happened.answer(), handler.contract().facts(call.input()), call));
-      case ProbeAnswer.DidNotHappen did -> did;
-      case ProbeAnswer.CannotTell cannot -> cannot;
-    };
+    return probed instanceof ProbeAnswer.Happened(ActionAnswer answer)
+        ? new ProbeAnswer.Happened(reduced(answer, handler.contract().facts(call.input()), call))
+        : probed;
   }
 
   /** The work is over, so a result that cannot be passed on fails the step. */

@@ -1,5 +1,7 @@
 package dev.tasuki.activities.dispatch;
 
+import dev.tasuki.activity.ActionHandler;
+import dev.tasuki.activity.ApprovedFacts;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.attempt.ActionCall;
@@ -19,7 +21,6 @@ import dev.tasuki.protocol.journal.JournalEntry;
 import dev.tasuki.values.message.Text;
 import io.temporal.failure.ApplicationFailure;
 import java.time.Instant;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -112,12 +113,13 @@ final class AttemptJournal {
         .anyMatch(it -> !it.request().equals(IntentId.of(call).orElseThrow().request()));
   }
 
-  /** A probe cannot rule out a forgotten attempt that used other inputs or tokens. */
-  ProbeAnswer probed(ProbeAnswer found) {
+  /** A probe cannot rule out a forgotten attempt that used other inputs, settings or tokens. */
+  ProbeAnswer probed(ProbeAnswer found, ActionHandler<?, ?> prober) {
     boolean blind =
         found instanceof ProbeAnswer.DidNotHappen
             && attempt.call().group() == ActionCall.ANY_GROUP
-            && mayHaveHadOtherTokens();
+            && (mayHaveHadOtherTokens()
+                || ApprovedFacts.nameOtherImplementation(prober, attempt.call()));
     ProbeAnswer answer =
         blind ? new ProbeAnswer.CannotTell(Text.of("journal.other-attempt")) : found;
     var _ = stored(entries.probe(answer));
@@ -125,15 +127,18 @@ final class AttemptJournal {
   }
 
   void answered(ActionAnswer answer) {
-    if (outcomeDue && !stored(entries.outcome(answer))) {
-      throw new RunbookException(RunbookError.OUTCOME_UNKNOWN, Text.of("journal.outcome-late"));
+    if (outcomeDue) {
+      storeOutcome(entries.outcome(answer));
     }
   }
 
   /** Writes the outcome of a change that an earlier activity has started. */
   void followed(ExecutionReport report) {
-    Optional<JournalEntry> outcome = entries.outcome(report);
-    if (outcome.isPresent() && !stored(outcome.get())) {
+    entries.outcome(report).ifPresent(this::storeOutcome);
+  }
+
+  private void storeOutcome(JournalEntry outcome) {
+    if (!stored(outcome)) {
       throw new RunbookException(RunbookError.OUTCOME_UNKNOWN, Text.of("journal.outcome-late"));
     }
   }

@@ -38,7 +38,7 @@ record HandlerCall<I extends Record, O>(
       case LOOK ->
           offload.ready(ApprovedFacts.withImplementation(handler, handler.look(input(), attempt)));
       case PROBE ->
-          offload.ready(answers.reduced(journal.probed(probe()), handler, attempt.call()));
+          offload.ready(answers.reduced(journal.probed(probe(), handler), handler, attempt.call()));
       case RESERVE -> offload.ready(detached().reserve(approvedInput(), attempt));
       case FOLLOW -> offload.ready(follow());
       case RELEASE -> offload.ready(detached().release(input(), attempt));

@@ -15,6 +15,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.MDC;
 
@@ -27,9 +28,11 @@ final class ActionThreads {
 
   private final String action;
   private final ClassLoader loader;
+  private final Consumer<Thread> starter;
   private final Set<Thread> abandoned = ConcurrentHashMap.newKeySet();
 
-  ActionThreads(String action, ClassLoader loader) {
+  ActionThreads(String action, ClassLoader loader, Consumer<Thread> starter) {
+    this.starter = starter;
     this.action = action;
     this.loader = loader;
   }
@@ -54,7 +57,7 @@ final class ActionThreads {
             });
     Thread thread = Thread.ofPlatform().daemon().name("action " + action).unstarted(task);
     thread.setContextClassLoader(loader);
-    thread.start();
+    starter.accept(thread);
     try {
       return task.get(limit.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {

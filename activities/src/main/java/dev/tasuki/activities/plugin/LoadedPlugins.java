@@ -64,7 +64,7 @@ public final class LoadedPlugins implements AutoCloseable {
               jar.file(), file -> PluginClassLoader.open(file, jar.digest(), temporary));
       loaded.put(
           action.name(),
-          new ActionThreads(action.name(), loader)
+          new ActionThreads(action.name(), loader, Thread::start)
               .call(limit, () -> ActionCode.load(action, jar.className(), loader), () -> {}));
     } catch (RunbookException e) {
       failures.put(

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Calls the methods of one action, with its records, its context and its time limit. */
@@ -35,12 +36,22 @@ final class SdkAction {
 
   SdkAction(
       ActionCode code, PluginSettings settings, PluginSecrets secrets, ContextSources sources) {
+    this(code, settings, secrets, sources, Thread::start);
+  }
+
+  SdkAction(
+      ActionCode code,
+      PluginSettings settings,
+      PluginSecrets secrets,
+      ContextSources sources,
+      Consumer<Thread> starter) {
     this.code = code;
     this.settings = settings;
     this.secrets = secrets;
     this.sources = sources;
     this.threads =
-        new ActionThreads(code.action().name(), code.instance().getClass().getClassLoader());
+        new ActionThreads(
+            code.action().name(), code.instance().getClass().getClassLoader(), starter);
   }
 
   DeclaredAction declared() {

@@ -402,4 +402,21 @@ final class UnattendedIT {
         .containsExactly("running", "done");
     assertThat(here.taken).anyMatch(one -> one.header("webhook-id").equals(first));
   }
+
+  @Test
+  @Order(11)
+  void theLastCallBackTellsAFailedCheckFromARefusal() {
+    String run =
+        Json.read(
+                here.post(DEPLOYER, "runs", look("parameters", Map.of("word", "faulty"))).body(),
+                StartAnswer.class)
+            .id();
+
+    RunStateChange last =
+        await(() -> here.calledBack(run), all -> all.stream().anyMatch(RunStateChange::ended))
+            .getLast();
+
+    assertThat(last.state()).isEqualTo("refused");
+    assertThat(last.caveat()).contains("check-failed");
+  }
 }

@@ -74,6 +74,10 @@ record HoldAnswers(Scene scene, StepId step, HeldStep held) {
   SortedMap<String, Object> prepare(Command command, int degree) {
     boolean script = held.action().startsWith("script.");
     SortedMap<String, Object> fields = new TreeMap<>();
+    if (List.of(Command.RETRY, Command.CONFIRM).contains(command)
+        && held.whyText().argumentOf("undo.change-may-run", 0).isPresent()) {
+      step.undoes().ifPresent(scene.hosts::stopByHand);
+    }
     if (command == Command.RETRY_WITH_OTHER_INPUT) {
       if (degree <= 6 || !SimulatedActions.changes(held.action())) {
         fields.put("host", degree % 2 == 0 ? "b" : "d");

@@ -67,6 +67,14 @@ final class Hosts {
         });
   }
 
+  /** A responder logs in, and ends the scripts of this step. */
+  void stopByHand(StepId step) {
+    byAddress.values().stream()
+        .flatMap(scripts -> scripts.values().stream())
+        .filter(script -> script.effect.filter(it -> it.step().equals(step)).isPresent())
+        .forEach(script -> script.end(new ScriptState.Stopped()));
+  }
+
   ScriptPlace open(String host, int site) {
     return new Place(host, site);
   }

@@ -27,6 +27,12 @@ record ReportChecks(Scene scene, RunView view) {
                     scene.targets.of(id(it)).findAny().isPresent(),
                     "a script is said to have run, but did not",
                     it));
+    require(
+        view.result().argumentOf("run.nothing-changed", 0).isEmpty()
+            || scene.targets.effects.stream()
+                .noneMatch(it -> it.step().run().equals(view.id()) && !it.disowned),
+        "the result says that nothing was changed",
+        view.result());
     if (view.state() == RunState.DONE) {
       checkSuccess();
     } else if (!view.state().good()) {

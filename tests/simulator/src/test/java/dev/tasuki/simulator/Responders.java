@@ -6,6 +6,7 @@ import dev.tasuki.runs.signed.AnswerRecord;
 import dev.tasuki.runs.signed.CommandRecord;
 import dev.tasuki.runs.signed.DecisionRecord;
 import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.TakeRecord;
 import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.signed.WayOn;
@@ -174,7 +175,7 @@ final class Responders {
             "checked",
             scene.click(),
             scene.now());
-    return scene.engine.update(run.workflowId(), new Event.Decided(Scene.SIGNER.sign(decision)));
+    return scene.engine.update(run.workflowId(), new Event.Decided(Scene.sign(decision)));
   }
 
   private void fillIn(RunReference run, OpenForm form) {
@@ -195,8 +196,7 @@ final class Responders {
             scene.click(),
             scene.now());
     var _ = count(step);
-    var _ =
-        scene.engine.update(run.workflowId(), new Event.FormAnswered(Scene.SIGNER.sign(answer)));
+    var _ = scene.engine.update(run.workflowId(), new Event.FormAnswered(Scene.sign(answer)));
   }
 
   private void resolve(RunReference run, HeldStep held) {
@@ -248,8 +248,15 @@ final class Responders {
   }
 
   private boolean send(CommandRecord order) {
+    // The simulated workflow verifies no signature, and workers get only these two kinds.
+    boolean verified =
+        scene.engine instanceof RealTemporal
+            || !order.fields().isEmpty()
+            || order.wayOn() == WayOn.PASS;
     boolean accepted =
-        scene.engine.update(order.workflowId(), new Event.Commanded(Scene.SIGNER.sign(order)));
+        scene.engine.update(
+            order.workflowId(),
+            new Event.Commanded(verified ? Scene.sign(order) : Signed.unsigned(order)));
     if (order.wayOn() == WayOn.ABORT && !order.undo()) {
       Invariant.ENDS_OR_ASKS.require(accepted, "the run refuses an abort", order.workflowId());
       scene.statements.left.add(order.workflowId());
@@ -269,7 +276,7 @@ final class Responders {
                 "urgent",
                 scene.click(),
                 scene.now());
-        if (scene.engine.update(id, new Event.LockTaken(Scene.SIGNER.sign(take)))) {
+        if (scene.engine.update(id, new Event.LockTaken(Scene.sign(take)))) {
           return true;
         }
       }

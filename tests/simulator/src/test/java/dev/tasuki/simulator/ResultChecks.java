@@ -22,6 +22,7 @@ record ResultChecks(Scene scene, Exemptions exemptions, RunView view) {
       if (effect.step().run().equals(view.id())
           && !scene.plan.isCleanup(effect.step())
           && !effect.disowned
+          && !isTaskOfAnEarlierRun(effect)
           && !exemptions.couldNotWarn(view)
           && !exemptions.isOutOfSight(effect)
           && !exemptions.mayBeForgotten(effect)
@@ -43,6 +44,11 @@ record ResultChecks(Scene scene, Exemptions exemptions, RunView view) {
           "a change is called done, but did not happen",
           step);
     }
+  }
+
+  /** A parent that was reset starts its child again. The first child has listed its own tasks. */
+  private boolean isTaskOfAnEarlierRun(Effect effect) {
+    return effect.request.byHand() && effect.began.isBefore(view.start().at());
   }
 
   private boolean wasLeft() {

@@ -161,6 +161,18 @@ final class ResultsTest {
   }
 
   @Test
+  void anAbortedRunNamesTheCleanupThatAloneHasChangedSomething() throws IOException {
+    String steps =
+        "{ id: all, steps: [{ wait: 1s }], finally: [{ id: tidy, action: store.safe, with: { host: a, value: x } }] }, { id: next, action: store.get, with: { host: a } }";
+    String abort = "'first next store.get #1': refused 1, 'first next hold #1': abort-and-leave 1";
+
+    assertThat(end(play(steps, abort)).result().english())
+        .endsWith("(only these cleanup steps may have changed something: tidy)");
+    assertThat(end(play(steps.substring(steps.indexOf("{ id: next")), abort)).result().english())
+        .endsWith("Nothing was changed.");
+  }
+
+  @Test
   void aCheckThatFindsAFaultHasFailedButAPreconditionRefuses() throws IOException {
     RunView check = end(play(CHECK, ""));
 

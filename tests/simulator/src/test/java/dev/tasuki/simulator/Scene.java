@@ -1,5 +1,8 @@
 package dev.tasuki.simulator;
 
+import com.google.common.cache.CacheBuilder;
+import com.google.common.cache.CacheLoader;
+import com.google.common.cache.LoadingCache;
 import com.google.common.collect.Comparators;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.protocol.journal.Journal;
@@ -8,6 +11,7 @@ import dev.tasuki.record.Target;
 import dev.tasuki.runs.signature.Signer;
 import dev.tasuki.runs.signature.SigningKeys;
 import dev.tasuki.runs.signature.Verifier;
+import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.testrunner.simulation.SimulatedClock;
 import dev.tasuki.workflows.run.RunInput;
@@ -26,8 +30,12 @@ import java.util.function.Supplier;
 /** The world of one story around Temporal: targets, worker, people, and what interrupts them. */
 final class Scene {
   private static final SigningKeys KEYS = SigningKeys.make("simulator");
-  static final Signer SIGNER = KEYS.signer();
+  private static final Signer SIGNER = KEYS.signer();
   static final Verifier VERIFIER = KEYS.verifier();
+
+  /** Signing is slow, and the stories of one plan begin with the same start and decisions. */
+  private static final LoadingCache<Record, Signed<Record>> SIGNED =
+      CacheBuilder.newBuilder().maximumSize(200).build(CacheLoader.from(SIGNER::sign));
 
   final Plan plan;
   final Choices choices;
@@ -71,6 +79,11 @@ final class Scene {
     this.engine = engine.apply(this);
   }
 
+  static <T extends Record> Signed<T> sign(T body) {
+    Signed<Record> signed = SIGNED.getUnchecked(body);
+    return new Signed<>(body, signed.keyId(), signed.signature());
+  }
+
   static Target target(String name) {
     return new Target(name, "cluster", "main", "eu-west-1", "production", "@sre");
   }
@@ -93,7 +106,7 @@ final class Scene {
               Optional.empty(),
               now());
       RunTags tags = RunTags.of(false, false, one.runbook().definition(), start, "");
-      engine.start(new RunInput(SIGNER.sign(start), one.runbook(), false, Optional.of(tags)));
+      engine.start(new RunInput(sign(start), one.runbook(), false, Optional.of(tags)));
     }
   }
 

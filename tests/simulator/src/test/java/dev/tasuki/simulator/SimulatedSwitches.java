@@ -64,7 +64,7 @@ final class SimulatedSwitches {
         time,
         on -> {
           Signed<SwitchRecord> order =
-              Scene.SIGNER.sign(
+              Scene.sign(
                   new SwitchRecord(
                       scope, name, on, Responders.RESPONDER, "wait", scene.click(), scene.now()));
           board = board.with(order);
@@ -100,7 +100,7 @@ final class SimulatedSwitches {
                   "sale",
                   scene.click(),
                   scene.now());
-          board = board.withFreeze(Scene.SIGNER.sign(order), scene.now());
+          board = board.withFreeze(Scene.sign(order), scene.now());
         });
   }
 

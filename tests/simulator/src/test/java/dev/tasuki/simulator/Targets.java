@@ -2,6 +2,7 @@ package dev.tasuki.simulator;
 
 import com.google.common.collect.Comparators;
 import dev.tasuki.activities.dispatch.AuditIds;
+import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Text;
@@ -102,8 +103,11 @@ final class Targets {
     if (same.isEmpty()) {
       return record(request, whole);
     }
+    // A target that knows the token of a whole change does nothing. A safe request acts again.
+    if (!same.get().whole || SimulatedActions.repeat(request.action()) == Repeat.SAFE) {
+      same.get().ended = scene.now();
+    }
     same.get().whole |= whole;
-    same.get().ended = scene.now();
     scene.say("the target recognises a repeat of %s", request);
     return same.get();
   }

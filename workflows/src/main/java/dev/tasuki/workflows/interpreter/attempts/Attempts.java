@@ -17,6 +17,7 @@ import dev.tasuki.workflows.interpreter.guards.Guards;
 import dev.tasuki.workflows.interpreter.locks.Locks;
 import dev.tasuki.workflows.interpreter.protocol.RunOrder;
 import dev.tasuki.workflows.interpreter.state.Purpose;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import java.util.Optional;
 
@@ -147,6 +148,13 @@ public final class Attempts {
 
   public void releaseAbandoned() {
     executions.releaseAbandoned();
+  }
+
+  /** Call it before an ended step begins again, since its release needs the inputs that it had. */
+  public void releaseIfAbandoned(Node node) {
+    if (run.memory.follows(RuleChange.RESTART_RELEASES_THE_LAST_EXECUTION)) {
+      executions.releaseIfAbandoned(node);
+    }
   }
 
   public void acknowledgeReset(Node node) {

@@ -344,17 +344,18 @@ final class Executions {
 
   /** Releases abandoned executions, and stops those that no responder has confirmed as done. */
   void releaseAbandoned() {
-    for (Node node :
-        run.tree.inOrder(
-            run.memory.steps,
-            step ->
-                step.detached.execution().isPresent()
-                    && !(step.phase() instanceof StepPhase.Acting))) {
+    run.tree.inOrder(run.memory.steps, Executions::isAbandoned).forEach(this::releaseIfAbandoned);
+  }
+
+  void releaseIfAbandoned(Node node) {
+    StepMemory step = run.step(node);
+    if (isAbandoned(step)) {
       calls.release(
-          node,
-          run.step(node).state() == StepState.DONE
-              ? Execution.Stage.OPEN
-              : Execution.Stage.STOPPING);
+          node, step.state() == StepState.DONE ? Execution.Stage.OPEN : Execution.Stage.STOPPING);
     }
+  }
+
+  private static boolean isAbandoned(StepMemory step) {
+    return step.detached.execution().isPresent() && !(step.phase() instanceof StepPhase.Acting);
   }
 }

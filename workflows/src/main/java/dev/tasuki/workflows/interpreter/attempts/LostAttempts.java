@@ -2,6 +2,7 @@ package dev.tasuki.workflows.interpreter.attempts;
 
 import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.attempt.ProbeAnswer;
+import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.ActionPhase;
@@ -52,6 +53,12 @@ final class LostAttempts {
   void settled(Node node) {
     StepMemory step = run.step(node);
     step.calls.oweProbe(false);
+    if (resets.precedesItsChange(node) && run.facts(node).repeat() != Repeat.SAFE) {
+      // The target may still know the forgotten token, and would ignore a request that repeats it.
+      step.newGroup();
+      askWhatHappened(node, Text.of("lost-attempt.changed-since"));
+      return;
+    }
     if (node.action().probe().isPresent()
         && !step.inputs.replacements().isEmpty()
         && run.memory.follows(RuleChange.PROBE_FITS_ITS_CHANGE)) {

@@ -2,12 +2,14 @@ package dev.tasuki.workflows.interpreter.attempts;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.context.ChangeList;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.gates.Gatekeeper;
 import dev.tasuki.workflows.interpreter.locks.Locks;
 import dev.tasuki.workflows.interpreter.state.GateMemory;
 import dev.tasuki.workflows.interpreter.state.Hold;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import java.util.List;
 import java.util.Optional;
@@ -38,6 +40,7 @@ final class Resets {
     step.resets.notice(reset, run.now);
     if (news) {
       run.memory.lossFound = attempt;
+      run.memory.lossNoticed = Math.max(run.memory.lastSent, run.now.toEpochMilli());
       run.note(Text.of("reset.note", reset));
       locks.lost();
       for (var gate : List.copyOf(run.memory.gates.entrySet())) {
@@ -60,6 +63,20 @@ final class Resets {
       }
       case DENIED, CLOSED -> {}
     }
+  }
+
+  /** Whether a forgotten run of this cleanup cannot cover a change, which was made only later. */
+  boolean precedesItsChange(Node node) {
+    if (!node.unwinding()
+        || run.step(node).resets.open().isEmpty()
+        || !run.memory.follows(RuleChange.PROBED_CLEANUP_COVERS_NO_LATER_CHANGE)) {
+      return false;
+    }
+    Node owner = node.origin.orElseThrow();
+    return run.changes.all().stream()
+        .map(ChangeList.ChangedStep::node)
+        .anyMatch(
+            it -> it.inside(owner) && run.step(it).resets.sent().latest() > run.memory.lossNoticed);
   }
 
   /** Holds a repeatable step until a responder acknowledges the reset. */

@@ -350,9 +350,11 @@ public final class Run extends Outbox {
           node.unwinding() && memory.follows(RuleChange.CLEANUP_STOPS_AT_ITS_TIMEOUT);
       return good && !cutShort ? StepState.DONE : StepState.FAILED;
     }
-    return step.tries.began() || step.state() == StepState.HELD
-        ? StepState.FAILED
-        : StepState.NOT_RUN;
+    boolean acted =
+        memory.follows(RuleChange.GROUP_RETRY_BEGINS_A_NEW_TRY)
+            ? step.mayHaveChanged()
+            : step.tries.began();
+    return acted || step.state() == StepState.HELD ? StepState.FAILED : StepState.NOT_RUN;
   }
 
   private static Text plan(Node node) {

@@ -317,7 +317,10 @@ final class ApprovalRequests {
     }
     StepMemory step = run.step(held);
     step.backToStart();
-    waiters.forEach(waiter -> ask(node, waiter, List.of()));
+    boolean onlyAtGate = run.memory.follows(RuleChange.RETRY_WAKES_ONLY_STEPS_AT_THE_GATE);
+    waiters.stream()
+        .filter(waiter -> !onlyAtGate || run.step(waiter).phase() instanceof StepPhase.AtGate)
+        .forEach(waiter -> ask(node, waiter, List.of()));
   }
 
   /** Handles a failed policy lookup, target lookup, preview or premise check. */

@@ -16,6 +16,7 @@ import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.state.GateMemory;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
+import dev.tasuki.workflows.interpreter.state.StepPhase;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -43,8 +44,15 @@ final class Approvals {
   List<Node> covered(Node gate) {
     return ahead.inside(gate).stream()
         .filter(run.tree::approvable)
+        .filter(node -> !hasEnded(node))
         .filter(node -> node.gatekeeper().filter(g -> g == gate).isPresent())
         .toList();
+  }
+
+  /** Only its {@code finally} is left. A failed preview must not hold it, or a retry repeat it. */
+  private boolean hasEnded(Node node) {
+    return run.step(node).phase() instanceof StepPhase.Leaving
+        && run.memory.follows(RuleChange.ENDED_CHANGE_IS_NOT_APPROVED_AGAIN);
   }
 
   List<Node> inside(Node gate) {

@@ -95,6 +95,11 @@ public final class HeldSteps {
         && !run.holds().containsKey(command.step());
   }
 
+  /** A step can still be held while the {@code finally} of another one runs. */
+  private boolean endsWithoutRollback() {
+    return run.memory.ending.filter(it -> !it.undo()).isPresent();
+  }
+
   private boolean unknownAt(String path) {
     return run.tree.find(path).map(n -> run.step(n).tries.unknown() && !n.aside()).orElse(false);
   }
@@ -110,6 +115,9 @@ public final class HeldSteps {
       throw new RunbookException(
           RunbookError.NOT_HELD,
           Text.of("order.held-again", command.step(), hold.get().revision(), command.revision()));
+    }
+    if (command.wayOn() == WayOn.UNDO && endsWithoutRollback()) {
+      throw new RunbookException(RunbookError.NOT_HELD, Text.of("order.ends-without-rollback"));
     }
     if (command.wayOn() == WayOn.CLOSE) {
       closing.check();
@@ -321,6 +329,9 @@ public final class HeldSteps {
             .map(advice -> Text.of("close.held", advice, warned.orElse(hold.whyText())))
             .or(() -> warned);
     List<WayOn> ways = new ArrayList<>(hold.ways());
+    if (endsWithoutRollback() && run.memory.follows(RuleChange.RESULT_COMES_FROM_THE_CHANGES)) {
+      ways.remove(WayOn.UNDO);
+    }
     if (closing.advised()) {
       ways.addFirst(WayOn.CLOSE);
     }

@@ -209,6 +209,7 @@ final class Retries {
   }
 
   private void restart(Node node, StepMemory step) {
+    attempts.releaseIfAbandoned(node);
     if (run.inDoubt(node)) {
       // A new token could make the change a second time.
       step.time.dropDeadline();

@@ -250,7 +250,14 @@ public final class Locks {
     late(key, Text.of("run.lock.long", key, ValueText.of(LONGEST)));
   }
 
+  /** The request may have arrived although its call failed, and a change may rely on the lock. */
   private void failed(String key, CallFailure failure) {
+    LockMemory lock = run.memory.locks.get(key);
+    if (lock != null
+        && lock.held
+        && run.memory.follows(RuleChange.GRANTED_LOCK_SURVIVES_ITS_REQUEST)) {
+      return;
+    }
     late(key, Text.of("lock.request-failed", key, failure.message()));
   }
 

@@ -102,7 +102,25 @@ public enum RuleChange {
   RESULT_COMES_FROM_THE_CHANGES(10),
 
   /** Before, a read or a preview did not say why Temporal was repeating it. */
-  FAILING_CALLS_SAY_WHY(10);
+  FAILING_CALLS_SAY_WHY(10),
+  /** Before, a cleanup that a probe found after a reset counted for changes made since then. */
+  PROBED_CLEANUP_COVERS_NO_LATER_CHANGE(10),
+  /**
+   * Before, a new approval request covered a change that had ended and was in its {@code finally}.
+   */
+  ENDED_CHANGE_IS_NOT_APPROVED_AGAIN(10),
+  /**
+   * Before, another branch of a held loop item could go on without a turn, beyond {@code at-most}.
+   */
+  PARKED_ITEM_WAITS_FOR_ITS_TURN(10),
+  /** Before, the retry of a late group merged a failed try inside it with the next one. */
+  GROUP_RETRY_BEGINS_A_NEW_TRY(10),
+  /** Before, the retry of a held gate moved steps back to it that had long passed it. */
+  RETRY_WAKES_ONLY_STEPS_AT_THE_GATE(10),
+  /** Before, a run gave up a lock that it held if the call that had requested it failed later. */
+  GRANTED_LOCK_SURVIVES_ITS_REQUEST(10),
+  /** Before, a script that was confirmed by hand and then retried kept its files at its place. */
+  RESTART_RELEASES_THE_LAST_EXECUTION(10);
 
   /** The rules of the first release, which have none of these changes. */
   public static final int FIRST = 1;

@@ -72,6 +72,9 @@ public final class RunMemory {
   /** The timestamp of the attempt that revealed the latest reset or history loss. */
   public long lossFound;
 
+  /** When the run last learned of a reset or a history loss, on the scale of {@link #lastSent}. */
+  public long lossNoticed;
+
   /** The next steps of the cleanups that wait for a lock. */
   @JsonInclude(JsonInclude.Include.NON_EMPTY)
   public SortedSet<String> cleanupsAtLocks = new TreeSet<>();

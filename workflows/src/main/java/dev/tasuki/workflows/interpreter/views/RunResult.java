@@ -31,8 +31,8 @@ public record RunResult(Text message, Optional<String> caveat) {
   /** Computes the final result. If the history has lost changes, it never says that none remain. */
   public static RunResult of(Run run, RunMemory.Ending ending, boolean hasForgotten) {
     Text said = run.ends.result(ending);
-    boolean computed =
-        run.memory.follows(RuleChange.RESULT_COMES_FROM_THE_CHANGES) && !run.dryRun.on();
+    boolean current = run.memory.follows(RuleChange.RESULT_COMES_FROM_THE_CHANGES);
+    boolean computed = current && !run.dryRun.on();
     if (computed && ending.outcome() == RunState.DONE && ending.stop()) {
       Text stopped = said.replace(Text.of("ending.all-done"), Text.of("result.stopped-in-cleanup"));
       Text whole = new MissedSteps(run).inWords().map(it -> remarked(stopped, it)).orElse(stopped);
@@ -57,11 +57,12 @@ public record RunResult(Text message, Optional<String> caveat) {
               .orElse(said),
           missed.map(_ -> RunState.INCOMPLETE));
     }
-    if (!computed || ending.outcome().good()) {
+    if (!current || ending.outcome().good()) {
       return new RunResult(said, Optional.empty());
     }
+    // A dry run changes nothing, but its checks read the real target.
     return new RunResult(
-        afterRollback(run, said, hasForgotten),
+        computed ? afterRollback(run, said, hasForgotten) : said,
         Optional.of(RunState.CHECK_FAILED)
             .filter(_ -> ending.outcome() == RunState.REFUSED && hasFailedCheck(run)));
   }

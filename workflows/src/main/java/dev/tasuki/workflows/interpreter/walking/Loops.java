@@ -10,6 +10,7 @@ import dev.tasuki.workflows.interpreter.context.LoopItems;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.context.Walk;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import java.util.ArrayList;
 import java.util.List;
@@ -103,7 +104,10 @@ final class Loops {
     if (step.over()) {
       return;
     }
-    if (!step.inside.entered() || (step.loop.parked() && !run.held(item))) {
+    boolean needsTurn =
+        step.loop.parked()
+            && (run.memory.follows(RuleChange.PARKED_ITEM_WAITS_FOR_ITS_TURN) || !run.held(item));
+    if (!step.inside.entered() || needsTurn) {
       boolean free = working(node) < loop.atMost();
       if (!free || (!step.inside.entered() && bad(node) >= loop.stopAfter())) {
         return;

@@ -10,6 +10,7 @@ import dev.tasuki.workflows.interpreter.forms.Forms;
 import dev.tasuki.workflows.interpreter.gates.Gatekeeper;
 import dev.tasuki.workflows.interpreter.locks.Locks;
 import dev.tasuki.workflows.interpreter.protocol.RunOrder;
+import dev.tasuki.workflows.interpreter.state.Hold;
 import dev.tasuki.workflows.interpreter.state.Purpose;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.RunMemory;
@@ -149,8 +150,15 @@ final class Stopping {
             ? !run.memory.leaves()
             : run.memory.ending.map(RunMemory.Ending::undo).orElse(true);
     if (!step.tries.unknown() || !changesFollow) {
+      boolean failed = step.holds.current().filter(it -> it.kind() == Hold.Kind.STEP).isPresent();
       step.holds.close();
       if (run.memory.ending.isEmpty()) {
+        if (failed
+            && step.tries.began()
+            && run.memory.follows(RuleChange.GROUP_RETRY_BEGINS_A_NEW_TRY)) {
+          run.undoValues.beforeAnotherChange(node);
+          step.newGroup();
+        }
         step.backToStart();
       }
       return true;
